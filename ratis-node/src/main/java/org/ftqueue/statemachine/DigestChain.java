@@ -17,6 +17,9 @@ final class DigestChain {
     private static final int APPLIED = 1;
     private static final int REJECTED = 2;
 
+    /** Looking for one takes longer than the digest of an entry. */
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(DigestChain::sha256);
+
     private final byte[] value;
 
     private DigestChain(byte[] value) {
@@ -68,7 +71,7 @@ final class DigestChain {
         }
 
         DigestChain close() {
-            MessageDigest digest = sha256();
+            MessageDigest digest = SHA_256.get();
             digest.update(value);
             digest.update(ByteBuffer.allocate(16)
                     .putLong(entry.index())

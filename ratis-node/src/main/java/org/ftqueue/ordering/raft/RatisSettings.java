@@ -116,6 +116,8 @@ final class RatisSettings {
     }
 
     private static void threads(RaftProperties properties) {
+        // It would pass each append through two more threads to keep them in order, which AppendQueue has done.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.ThreadPool.setClientCached(properties, false);
         RaftServerConfigKeys.ThreadPool.setClientSize(properties, 2);
     }

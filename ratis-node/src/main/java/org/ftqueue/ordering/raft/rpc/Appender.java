@@ -74,10 +74,15 @@ final class Appender extends LogAppenderBase {
         return Long::compare;
     }
 
-    /** Does not get lost when the thread is just about to wait, as a signal to a condition does. */
+    /**
+     * Does not get lost when the thread is just about to wait, as a signal to a condition does. Ratis calls it also when the
+     * commit index moves, which wakes nothing.
+     */
     @Override
     public void notifyLogAppender() {
-        LockSupport.unpark(runner);
+        if (!isRunning() || shouldSendAppendEntries()) {
+            LockSupport.unpark(runner);
+        }
     }
 
     @Override
@@ -130,7 +135,7 @@ final class Appender extends LogAppenderBase {
         }
     }
 
-    /** Waits as long, or until there is something to send: Ratis signals also that something was committed. */
+    /** Waits as long, or until there is something to send. */
     private void awaitEntries(long millis) {
         Timestamp from = Timestamp.currentTime();
         long left;
@@ -193,7 +198,8 @@ final class Appender extends LogAppenderBase {
         }
         follower.updateLastRpcResponseTime();
         follower.updateLastRespondedAppendEntriesSendTime(sent);
-        getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+        // Not through the leader's state, which would work out what Ratis' watches wait for: a node has none.
+        follower.updateCommitIndex(reply.getFollowerCommit());
         switch (reply.getResult()) {
             case SUCCESS -> appended(heartbeat ? follower.getNextIndex() : reply.getNextIndex());
             case NOT_LEADER -> onFollowerTerm(reply.getTerm());

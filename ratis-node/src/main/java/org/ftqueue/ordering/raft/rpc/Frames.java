@@ -74,10 +74,17 @@ final class Frames {
         this.out = out;
     }
 
-    /** Long entries go out as they lie in memory, all that is short in one piece: each write wakes somebody up. */
+    /** Long entries go out as they lie in memory, all that is short in one piece: each write wakes the reader. */
     void write(int kind, MessageLite message) throws IOException {
         int size = message.getSerializedSize();
-        CodedOutputStream frame = CodedOutputStream.newInstance(out, Math.min(HEADER_BYTES + size, BUFFER_BYTES));
+        if (size <= BUFFER_BYTES) {
+            // Not through a stream, which writes early when a string might not fit into what is left of its buffer.
+            byte[] whole = Arrays.copyOf(header(kind, size), HEADER_BYTES + size);
+            message.writeTo(CodedOutputStream.newInstance(whole, HEADER_BYTES, size));
+            out.write(whole);
+            return;
+        }
+        CodedOutputStream frame = CodedOutputStream.newInstance(out, BUFFER_BYTES);
         frame.writeRawBytes(header(kind, size));
         message.writeTo(frame);
         frame.flush();

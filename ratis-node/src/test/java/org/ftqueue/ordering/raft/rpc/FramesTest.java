@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +44,24 @@ class FramesTest {
     void close() throws IOException {
         sender.close();
         receiver.close();
+    }
+
+    /** Each write is a packet, and wakes the reader. */
+    @Test
+    void aShortCallIsOneWriteAlsoWhenItEndsWithText() throws IOException {
+        List<Integer> writes = new ArrayList<>();
+        OutputStream counted = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int count) {
+                writes.add(count);
+            }
+        };
+        RaftPeerProto peer =
+                RaftPeerProto.newBuilder().setAddress("127.0.0.1:7101").build();
+
+        new Frames(sender, sender.getInputStream(), counted).write(Frames.APPEND, peer);
+
+        assertThat(writes).containsExactly(5 + peer.getSerializedSize());
     }
 
     @Test
