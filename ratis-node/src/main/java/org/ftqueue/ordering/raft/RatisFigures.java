@@ -5,13 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.metrics.Timekeeper;
-import org.apache.ratis.metrics.impl.DefaultTimekeeperImpl;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.RaftLogMetricsBase;
-import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Snapshot;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
@@ -60,9 +57,9 @@ final class RatisFigures {
 
     /** The registry is there already, under the name of this node's log. */
     private static LogSync logSync(RaftServer.Division division) {
-        Timekeeper sync = RaftLogMetricsBase.createRegistry(division.getMemberId())
-                .timer(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME);
-        return sync instanceof DefaultTimekeeperImpl measured ? logSync(measured.getTimer()) : LogSync.NONE;
+        return RaftLogMetricsBase.createRegistry(division.getMemberId()) instanceof RatisMetricRegistries.Registry log
+                ? logSync(log.logSyncs())
+                : LogSync.NONE;
     }
 
     private static LogSync logSync(Timer timer) {
