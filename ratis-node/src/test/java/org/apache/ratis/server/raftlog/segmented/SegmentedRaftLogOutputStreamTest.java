@@ -65,14 +65,15 @@ class SegmentedRaftLogOutputStreamTest {
         assertThat(file.length()).isLessThan(RESERVED);
     }
 
-    /** What is reserved is written, too. */
+    /** What is reserved is written, too; the last block is whole. */
     @Test
     void nothingIsReservedForLargerOnes() throws IOException {
         try (SegmentedRaftLogOutputStream out = open(false)) {
             for (int entries = 1; entries <= 20; entries++) {
                 write(out, 20_000);
                 out.flush();
-                assertThat(file.length()).isLessThanOrEqualTo(Math.max(RESERVED, entries * 20_030));
+                assertThat(file.length())
+                        .isLessThanOrEqualTo(Math.max(RESERVED, entries * 20_030 + BlockAppender.BLOCK_BYTES));
             }
         }
     }
