@@ -89,6 +89,11 @@ final class DiskSpace {
 
     /** The log reaches back over two snapshots; on a small disk these come after less than the file says. */
     long logBytesBetweenSnapshots(int everyMebibytes) {
-        return Math.max(MEBIBYTE, Math.min(everyMebibytes * MEBIBYTE, sizeBytes / LOGS_ON_A_DISK));
+        return Math.min(everyMebibytes * MEBIBYTE, mostLogBytes());
+    }
+
+    /** Between two snapshots, whatever else speaks for fewer of them. */
+    long mostLogBytes() {
+        return Math.max(MEBIBYTE, sizeBytes / LOGS_ON_A_DISK);
     }
 }

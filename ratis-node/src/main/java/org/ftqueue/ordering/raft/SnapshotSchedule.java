@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
@@ -8,7 +9,8 @@ import org.ftqueue.env.Clock;
 /**
  * Says when the next snapshot is due: after so many entries, so much log or so long, never two at a time, and never
  * without an entry since the last. A state that is larger than that much log is written after as much log as it was long, so that
- * snapshots never write more than the log does. All nodes apply the same entries at about the same time, so each begins at another
+ * snapshots never write more than the log does. While a backlog grows, the length of the log makes none due: it would write the
+ * same items once more. All nodes apply the same entries at about the same time, so each begins at another
  * part of the way, and their distance stays. Thread-safe.
  */
 final class SnapshotSchedule {
@@ -17,24 +19,34 @@ final class SnapshotSchedule {
 
     private static final double GOLDEN_SECTION = (Math.sqrt(5) - 1) / 2;
 
+    /** Bytes of log for each byte that the state has grown, from which on a snapshot is worth it; up to half a byte more. */
+    private static final double LOG_FOR_GROWTH = 1.5;
+
     private final int everyEntries;
     private final int everyMebibytes;
     private final long everyBytesInNeed;
     private final long everyNanos;
     private final DiskSpace disk;
     private final Clock clock;
+    private final LongSupplier heldBytes;
+    private final double logForGrowth;
 
     private long everyBytes;
     private long entries;
     private long bytes;
+    private long aheadBytes;
+    private long lastBytes;
     private long sinceNanos;
     private boolean anythingNew;
     private boolean writing;
     private boolean postponed;
     private long postponedNanos;
 
-    /** @param ahead which part of the way to the first snapshot is left out, from 0 to 1 */
-    SnapshotSchedule(RaftConfig raft, DiskSpace disk, double ahead, Clock clock) {
+    /**
+     * @param ahead     which part of the way to the first snapshot is left out, from 0 to 1
+     * @param heldBytes about how long a snapshot would be now
+     */
+    SnapshotSchedule(RaftConfig raft, DiskSpace disk, double ahead, LongSupplier heldBytes, Clock clock) {
         this.everyEntries = raft.snapshotEveryEntries();
         this.everyMebibytes = raft.snapshotEveryMebibytes();
         this.everyBytes = disk.logBytesBetweenSnapshots(everyMebibytes);
@@ -43,7 +55,9 @@ final class SnapshotSchedule {
         this.disk = disk;
         this.clock = clock;
         this.entries = (long) (ahead * everyEntries);
-        this.bytes = (long) (ahead * everyBytes);
+        this.heldBytes = heldBytes;
+        this.logForGrowth = LOG_FOR_GROWTH + ahead / 2;
+        this.aheadBytes = (long) (ahead * everyBytes);
         this.sinceNanos = clock.monotonicNanos() - (long) (ahead * everyNanos);
     }
 
@@ -68,7 +82,7 @@ final class SnapshotSchedule {
             return false;
         }
         long now = clock.monotonicNanos();
-        boolean due = bytes >= (need ? everyBytesInNeed : everyBytes)
+        boolean due = (need ? bytes + aheadBytes >= everyBytesInNeed : isLogLong())
                 || (postponed
                         ? now - postponedNanos >= TimeUnit.SECONDS.toNanos(RETRY_SECONDS)
                         : entries >= everyEntries || now - sinceNanos >= everyNanos);
@@ -76,16 +90,23 @@ final class SnapshotSchedule {
         return due;
     }
 
+    private boolean isLogLong() {
+        return bytes + aheadBytes >= disk.mostLogBytes()
+                || bytes + aheadBytes >= everyBytes && bytes >= logForGrowth * (heldBytes.getAsLong() - lastBytes);
+    }
+
     /** The state is frozen: what is applied from now on counts for the next snapshot. */
     synchronized void frozen() {
         entries = 0;
         bytes = 0;
+        aheadBytes = 0;
         sinceNanos = clock.monotonicNanos();
         anythingNew = false;
     }
 
     /** How long the last snapshot is, whoever wrote it. */
     synchronized void last(long snapshotBytes) {
+        lastBytes = snapshotBytes;
         int mebibytes = (int) Math.min(Integer.MAX_VALUE, snapshotBytes / DiskSpace.MEBIBYTE);
         everyBytes = disk.logBytesBetweenSnapshots(Math.max(everyMebibytes, mebibytes));
     }

@@ -52,7 +52,7 @@ final class StorageMaintenance implements AutoCloseable {
         this.admission = new AdmissionControl(
                 self, disk, new HeapBudget(Runtime.getRuntime().maxMemory(), heldBytes), events);
         this.snapshots = new SnapshotStore(disk);
-        this.schedule = new SnapshotSchedule(config, disk, SnapshotSchedule.ahead(self), clock);
+        this.schedule = new SnapshotSchedule(config, disk, SnapshotSchedule.ahead(self), heldBytes, clock);
         this.writer = new SnapshotWriter(schedule, snapshots, clock, new Written());
     }
 

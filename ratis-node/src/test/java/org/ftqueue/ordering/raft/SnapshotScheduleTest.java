@@ -18,8 +18,10 @@ class SnapshotScheduleTest {
     private final VirtualClock clock = new VirtualClock();
     private final DiskSpace disk = new DiskSpace(1L << 40, 64L << 20, () -> 1L << 39);
 
+    private long heldBytes;
+
     private SnapshotSchedule schedule(double ahead) {
-        return new SnapshotSchedule(EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR, disk, ahead, clock);
+        return new SnapshotSchedule(EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR, disk, ahead, () -> heldBytes, clock);
     }
 
     @Test
@@ -54,6 +56,47 @@ class SnapshotScheduleTest {
 
         schedule.last(1);
         apply(schedule, 3, MEBIBYTE);
+        written(schedule);
+    }
+
+    @Test
+    void aBacklogThatGrowsIsWrittenOnceAThirdOfItsLogIsNeededNoMore() {
+        SnapshotSchedule schedule = schedule(0);
+        apply(schedule, 30, MEBIBYTE);
+        heldBytes = 30 * MEBIBYTE;
+        assertThat(schedule.due(false)).isFalse();
+        heldBytes = 21 * MEBIBYTE;
+        assertThat(schedule.due(false)).isFalse();
+        heldBytes = 20 * MEBIBYTE;
+        written(schedule);
+
+        // It stays as long as it is.
+        schedule.last(heldBytes);
+        apply(schedule, 20, MEBIBYTE);
+        written(schedule);
+    }
+
+    @Test
+    void nodesTakeTurnsWhenABacklogShrinks() {
+        SnapshotSchedule first = schedule(0.1);
+        SnapshotSchedule second = schedule(0.9);
+        apply(first, 8, MEBIBYTE);
+        apply(second, 8, MEBIBYTE);
+        heldBytes = 5 * MEBIBYTE;
+
+        assertThat(first.due(false)).isTrue();
+        assertThat(second.due(false)).isFalse();
+    }
+
+    @Test
+    void aSmallDiskHasNoRoomForTheLogOfAGrowingBacklog() {
+        DiskSpace small = new DiskSpace(160 * MEBIBYTE, 0, () -> 100 * MEBIBYTE);
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(EVERY_90_ENTRIES_3_MEBIBYTES_OR_HOUR, small, 0, () -> heldBytes, clock);
+        heldBytes = 10 * MEBIBYTE;
+        apply(schedule, 9, MEBIBYTE);
+        assertThat(schedule.due(false)).isFalse();
+        apply(schedule, 1, MEBIBYTE);
         written(schedule);
     }
 
@@ -134,7 +177,7 @@ class SnapshotScheduleTest {
     @Test
     void inNeedALittleLogIsEnough() {
         RaftConfig rare = new RaftConfig(300, 600, 1, 1_000_000, 256, 3_600, 64, false);
-        SnapshotSchedule schedule = new SnapshotSchedule(rare, disk, 0, clock);
+        SnapshotSchedule schedule = new SnapshotSchedule(rare, disk, 0, () -> 0, clock);
 
         apply(schedule, 16, MEBIBYTE);
 
