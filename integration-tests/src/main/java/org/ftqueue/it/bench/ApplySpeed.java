@@ -1,5 +1,8 @@
 package org.ftqueue.it.bench;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +29,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** A push and a pop as the state machine executes them, without log and network, in a short and in a long queue. */
+/** A push and a pop as the state machine executes them, without log and network, in a short and in a long queue; and their memory. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,6 +37,9 @@ public class ApplySpeed {
     private static final QueueRef QUEUE = QueueRef.of(1);
     private static final byte[] PUSH = QueueCodec.encode(new QueueCommand.Push(QUEUE, List.of(Item.of(12_345))));
     private static final byte[] POP = QueueCodec.encode(new QueueCommand.Pop(QUEUE, 1, false));
+
+    private static final int ITEM_BYTES = 100;
+    private static final int ITEMS = 1_000_000;
 
     @Param({"10", "10000000"})
     public int depth;
@@ -60,6 +66,33 @@ public class ApplySpeed {
                 Locale.ROOT,
                 "%nin the long queue as fast as %.2f of the short one%n",
                 nanos(results.get(0)) / nanos(results.get(1)));
+        printMemory();
+    }
+
+    private static void printMemory() {
+        ApplySpeed machine = new ApplySpeed();
+        machine.depth = 1;
+        machine.fill();
+        byte[] push = QueueCodec.encode(new QueueCommand.Push(QUEUE, List.of(new byte[ITEM_BYTES])));
+        long empty = liveBytes();
+        for (int i = 0; i < ITEMS; i++) {
+            machine.apply(push);
+        }
+        long held = liveBytes() - empty;
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < ITEMS; i++) {
+            machine.apply(POP);
+        }
+        System.out.printf(
+                "an item of %d bytes takes %d of the heap, and its pop allocates %d%n",
+                ITEM_BYTES, held / ITEMS, (threads.getCurrentThreadAllocatedBytes() - before) / ITEMS);
+    }
+
+    private static long liveBytes() {
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        return memory.getHeapMemoryUsage().getUsed();
     }
 
     private static double nanos(RunResult result) {

@@ -28,6 +28,11 @@ public final class Runs {
         return median(ClosedLoop.Figures::operationsPerSecond);
     }
 
+    /** The median of the medians. */
+    public double p50Micros() {
+        return median(ClosedLoop.Figures::p50Micros);
+    }
+
     /** Three cells: operations a second as median, minimum and maximum; milliseconds p50; p99. */
     public String cells() {
         return String.format(
@@ -36,7 +41,7 @@ public final class Runs {
                 rate(),
                 sorted(ClosedLoop.Figures::operationsPerSecond)[0],
                 sorted(ClosedLoop.Figures::operationsPerSecond)[figures.size() - 1],
-                median(ClosedLoop.Figures::p50Micros) / 1e3,
+                p50Micros() / 1e3,
                 median(ClosedLoop.Figures::p99Micros) / 1e3);
     }
 

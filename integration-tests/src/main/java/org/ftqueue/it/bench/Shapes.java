@@ -25,7 +25,6 @@ public final class Shapes {
             new Shape("1 client", 1, 16, 1),
             new Shape("8 clients", 8, 16, 1),
             new Shape("512 clients", 512, 16, 1),
-            new Shape("4,096 clients", 4096, 16, 1),
             new Shape("items of 1 KiB", 64, 1 << 10, 1),
             new Shape("items of 64 KiB", 64, 64 << 10, 1),
             new Shape("1,000 queues", 64, 16, 1_000));
