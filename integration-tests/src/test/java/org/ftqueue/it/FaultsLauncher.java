@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.it.process.ClassArchive;
 
 /** {@code integration-tests/faults} as a person runs it. What a run leaves is kept under {@code target/faults}. */
 record FaultsLauncher(String run) {
@@ -24,6 +25,8 @@ record FaultsLauncher(String run) {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // Its nodes start again and again.
+        builder.environment().put("JDK_JAVA_OPTIONS", "-D" + ClassArchive.WANTED + "=true");
         Process process = builder.start();
         try {
             if (!process.waitFor(minutes, TimeUnit.MINUTES)) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,11 +20,16 @@ import org.ftqueue.env.PasswordHashing;
  * the processors until they are there. Only where the system property {@value #WANTED} is set, so not in benchmarks.
  */
 public final class ClassArchive {
-    private static final String WANTED = "ftq.classes";
+    public static final String WANTED = "ftq.classes";
 
     private static final int SECONDS = 120;
 
-    private static final String QUICK_PASSWORDS = "-D" + PasswordHashing.ITERATIONS_PROPERTY + "=1000";
+    /** Cheap passwords; and since most of these JVMs live for seconds, one compiler thread for what runs often, and no counters. */
+    private static final List<String> SHORT_LIVED = List.of(
+            "-D" + PasswordHashing.ITERATIONS_PROPERTY + "=1000",
+            "-XX:CICompilerCount=1",
+            "-XX:CompileThresholdScaling=5",
+            "-XX:-UsePerfData");
 
     /** By the home of the distribution; guarded by the class. */
     private static final Map<Path, Optional<Path>> KNOWN = new HashMap<>();
@@ -35,13 +41,14 @@ public final class ClassArchive {
         return KNOWN.computeIfAbsent(distribution.home(), ClassArchive::find);
     }
 
-    /** Variables for processes of a distribution: its archive is there, and they hash passwords quickly. */
+    /** Variables for processes of a distribution: its archive is there, and they start and hash passwords quickly. */
     public static Map<String, String> variables(Distribution distribution) {
         if (!Boolean.getBoolean(WANTED)) {
             return Map.of();
         }
         of(distribution);
-        return Map.of("FTQ_CLI_OPTS", QUICK_PASSWORDS, "FTQ_NODE_OPTS", QUICK_PASSWORDS);
+        String options = String.join(" ", SHORT_LIVED);
+        return Map.of("FTQ_CLI_OPTS", options, "FTQ_NODE_OPTS", options);
     }
 
     /** Options for a node that is started without the shell script. */
@@ -58,7 +65,7 @@ public final class ClassArchive {
                         "-Xlog:cds=off",
                         "-XX:+UnlockDiagnosticVMOptions",
                         "-XX:ArchiveRelocationMode=0"));
-        return Stream.concat(Stream.of(QUICK_PASSWORDS), archive);
+        return Stream.concat(SHORT_LIVED.stream(), archive);
     }
 
     private static Optional<Path> find(Path home) {
