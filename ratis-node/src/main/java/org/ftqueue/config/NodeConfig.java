@@ -14,9 +14,9 @@ import org.ftqueue.api.NodeId;
  *                   a wildcard ({@code 0.0.0.0}, {@code ::}) for all of the machine's
  * @param raftPort   for the other nodes
  * @param binaryPort for clients, and for nodes that forward for theirs
- * @param grpcPort   for clients that speak gRPC; empty if that door stays shut
- * @param linePort   for lines of chat, which a person can type; empty if that door stays shut
- * @param httpPort   for those who watch: health and metrics; empty if that door stays shut
+ * @param grpcPort   for clients that speak gRPC; empty if that port stays shut
+ * @param linePort   for lines of chat, which a person can type; empty if that port stays shut
+ * @param httpPort   for those who watch: health and metrics; empty if that port stays shut
  */
 public record NodeConfig(
         NodeId id,
@@ -28,7 +28,7 @@ public record NodeConfig(
         OptionalInt linePort,
         OptionalInt httpPort) {
 
-    /** Listens where it is reached, and has only the doors that every node has. */
+    /** Listens where it is reached, and has only the ports that every node has. */
     public NodeConfig(NodeId id, String host, int raftPort, int binaryPort) {
         this(id, host, host, raftPort, binaryPort, OptionalInt.empty(), OptionalInt.empty(), OptionalInt.empty());
     }

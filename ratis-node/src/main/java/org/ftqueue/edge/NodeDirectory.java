@@ -9,7 +9,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.wire.NodeFrame;
 
-/** What the doors tell about their node. Any thread; answers at once. */
+/** What the servers tell about their node. Any thread; answers at once. */
 public interface NodeDirectory {
 
     NodeId self();
@@ -21,7 +21,7 @@ public interface NodeDirectory {
 
     NodeLevels levels();
 
-    /** Who leads, with the address of its binary door. */
+    /** Who leads, with the address of its binary server. */
     NodeFrame.Leader leader();
 
     NodeStatus status();

@@ -1,2 +1,2 @@
-/** What doors for clients have in common: finding the node that orders, and waiting a moment when there is none. */
+/** What servers for clients have in common: finding the node that orders, and waiting a moment when there is none. */
 package org.ftqueue.edge;

@@ -46,17 +46,17 @@ record AddressCheck(Optional<String> refusal, List<String> notices) {
                 notices);
     }
 
-    /** The other doors are for people and programs, which are told where they are. */
+    /** The other ports are for people and programs, which are told where they are. */
     private static boolean differ(Endpoints told, Endpoints logged) {
         return !told.raft().equals(logged.raft()) || !told.binary().equals(logged.binary());
     }
 
     private static String difference(Member member, Endpoints told) {
-        return member.id() + " is at " + doors(member.endpoints()) + " by the log and at " + doors(told)
+        return member.id() + " is at " + addresses(member.endpoints()) + " by the log and at " + addresses(told)
                 + " by the configuration";
     }
 
-    private static String doors(Endpoints endpoints) {
+    private static String addresses(Endpoints endpoints) {
         return endpoints.raft() + " and " + endpoints.binary();
     }
 }

@@ -45,7 +45,7 @@ public final class AddressMigration implements AutoCloseable {
                         + " is empty: a node that has no state yet reads the addresses from its configuration"));
         DirectoryLock lock = DirectoryLock.take(directory);
         try {
-            StoredMembers members = new StoredMembers(directory.resolve("raft"), identity.seat(config.nodes()));
+            StoredMembers members = new StoredMembers(directory.resolve("raft"), identity.raftMember(config.nodes()));
             List<Member> known =
                     members.membership().map(membership -> membership.members()).orElse(List.of());
             return new AddressMigration(

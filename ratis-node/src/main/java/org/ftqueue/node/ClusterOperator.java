@@ -89,19 +89,19 @@ final class ClusterOperator implements ClusterChanges {
 
     /** Why it cannot be added: only a node that waits for that may be, or two clusters would share a node. */
     private CompletableFuture<Optional<Outcome>> notJoining(Member newcomer) {
-        NodeAddress door;
+        NodeAddress address;
         try {
-            door = NodeAddress.parse(newcomer.endpoints().binary()).as(sockets.tls());
+            address = NodeAddress.parse(newcomer.endpoints().binary()).as(sockets.tls());
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(
                     Optional.of(Outcome.rejected(Reason.MALFORMED, "the new node has no address")));
         }
-        return NodeProbe.status(sockets, door, ANSWER_TIME)
+        return NodeProbe.status(sockets, address, ANSWER_TIME)
                 .thenCombine(
-                        NodeProbe.introduction(sockets, door, ANSWER_TIME),
+                        NodeProbe.introduction(sockets, address, ANSWER_TIME),
                         (status, who) -> notJoining(newcomer, status.state(), who))
                 .exceptionally(silent -> Optional.of(Outcome.rejected(
-                        Reason.NOT_JOINING, newcomer.id() + " does not answer at " + door + " from here")));
+                        Reason.NOT_JOINING, newcomer.id() + " does not answer at " + address + " from here")));
     }
 
     private Optional<Outcome> notJoining(Member newcomer, String state, NodeInfo who) {

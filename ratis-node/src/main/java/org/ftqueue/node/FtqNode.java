@@ -48,8 +48,8 @@ import org.ftqueue.statemachine.Replica;
 import org.ftqueue.tls.Tls;
 
 /**
- * One node of a cluster, in this process: the replica, the Raft engine that drives it, the router and the doors before
- * it. Starts from the state outwards and stops from the doors inwards, so that no door is open without something behind
+ * One node of a cluster, in this process: the replica, the Raft engine that drives it, the router and the servers before
+ * it. Starts from the state outwards and stops from the servers inwards, so that no server is open without something behind
  * it.
  */
 public final class FtqNode implements AutoCloseable {
@@ -103,7 +103,7 @@ public final class FtqNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node; returns when its doors are open, whether or not there is a leader yet. If its directory is empty, that
+     * Starts a node; returns when its servers are open, whether or not there is a leader yet. If its directory is empty, that
      * may take as long as the other nodes take to answer.
      *
      * @param waiting told, in one line each time, what the node waits for before it can start
@@ -187,7 +187,7 @@ public final class FtqNode implements AutoCloseable {
         this.engine = new RaftEngine(
                 config.raft(),
                 self,
-                identity.get().seat(config.nodes()),
+                identity.get().raftMember(config.nodes()),
                 // Asked for each request between nodes; the state is locked, and knows it before the file does.
                 () -> identity.get().clusterId().or(() -> replica.figures().clusterId()),
                 () -> identity.get()
@@ -204,7 +204,7 @@ public final class FtqNode implements AutoCloseable {
                 events);
         this.copies = new StateCopies(directory, replica::freeze);
         this.view = new NodeView(config, self, engine, replica, copies, identity, clock);
-        LeaderLinks links = new LeaderLinks(sockets, view::binaryDoor, view);
+        LeaderLinks links = new LeaderLinks(sockets, view::binaryAddress, view);
         Duration patience = Duration.ofMillis(3L * config.raft().electionTimeoutMaxMillis());
         RequestRouter router = new RequestRouter(
                 engine,
@@ -241,7 +241,7 @@ public final class FtqNode implements AutoCloseable {
         engine.onRemoval(new End()::removed);
     }
 
-    /** The door needs somebody who carries changes out, and that one needs the door. */
+    /** The server needs the operator, which carries changes out, and the operator needs the server. */
     private CompletableFuture<Outcome> carryOut(ClusterChange change) {
         return operator.carryOut(change);
     }
@@ -277,7 +277,7 @@ public final class FtqNode implements AutoCloseable {
             // Last, because clients go to a node that they can reach.
             binary.listen(sockets, self.bind(), self.binaryPort());
         }
-        view.doorsAreOpen();
+        view.portsAreOpen();
         queues.begin();
         events.started(config.name(), self.endpoints());
         new MembershipMonitor(config, sockets, timer, background, engine, view, identity, events, new End()).begin();
@@ -364,7 +364,7 @@ public final class FtqNode implements AutoCloseable {
     }
 
     /**
-     * Closes the doors, then stops taking part; returns when that is done, also if another thread does it. A disk may hang, and
+     * Closes the servers, then stops taking part; returns when that is done, also if another thread does it. A disk may hang, and
      * Ratis waits for its threads without end: after {@link #CLOSE_SECONDS} this returns as if the process had been killed.
      */
     @Override

@@ -143,8 +143,8 @@ final class MembershipMonitor {
     }
 
     private void ask(Member member) {
-        HostAndPort door = HostAndPort.parse(member.endpoints().binary());
-        NodeProbe.introduction(sockets, new NodeAddress(door.host(), door.port()), ANSWER_TIME)
+        HostAndPort address = HostAndPort.parse(member.endpoints().binary());
+        NodeProbe.introduction(sockets, new NodeAddress(address.host(), address.port()), ANSWER_TIME)
                 .thenAccept(who -> thread.execute(() -> introduced(member, who)));
     }
 

@@ -166,7 +166,7 @@ record NodeIdentity(
     }
 
     /** Its place in the Raft group, if these are the nodes that the group began with. */
-    RaftMember seat(List<NodeConfig> founders) {
+    RaftMember raftMember(List<NodeConfig> founders) {
         return new RaftMember(
                 id,
                 incarnation,

@@ -40,7 +40,7 @@ final class NodeView implements NodeDirectory {
     private final Clock clock;
     private final StateCopies copies;
     private final long startedNanos;
-    private volatile boolean doorsOpen;
+    private volatile boolean portsOpen;
     private volatile boolean drained;
 
     NodeView(
@@ -98,8 +98,8 @@ final class NodeView implements NodeDirectory {
     }
 
     /** From now on this node says how it is. Until then it is starting, whatever Raft does already. */
-    void doorsAreOpen() {
-        doorsOpen = true;
+    void portsAreOpen() {
+        portsOpen = true;
     }
 
     @Override
@@ -115,8 +115,8 @@ final class NodeView implements NodeDirectory {
                         .orElse(""));
     }
 
-    /** Where the binary door of a node of this cluster is. Any thread. */
-    Optional<HostAndPort> binaryDoor(NodeId node) {
+    /** Where the binary port of a node of this cluster is. Any thread. */
+    Optional<HostAndPort> binaryAddress(NodeId node) {
         return engine.membership()
                 .member(node)
                 .map(member -> HostAndPort.parse(member.endpoints().binary()));
@@ -139,7 +139,7 @@ final class NodeView implements NodeDirectory {
 
     @Override
     public NodeStatus status() {
-        RaftStatus raft = doorsOpen ? engine.status() : RaftStatus.STARTING;
+        RaftStatus raft = portsOpen ? engine.status() : RaftStatus.STARTING;
         Replica.Figures figures = replica.figures();
         List<NodeStatus.Peer> peers = membership().members().stream()
                 .map(member -> new NodeStatus.Peer(

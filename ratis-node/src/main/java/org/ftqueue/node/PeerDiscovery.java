@@ -14,7 +14,7 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.Sockets;
 
-/** Asks the other nodes of the configuration who they are, at their binary doors and all at the same time. */
+/** Asks the other nodes of the configuration who they are, at their binary ports and all at the same time. */
 final class PeerDiscovery {
     /** Long enough for a process that is just starting, or on another continent. */
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);

@@ -39,7 +39,7 @@ import org.ftqueue.wire.datagram.MemberReport;
 import org.ftqueue.wire.datagram.Packet;
 
 /**
- * One member of a sequencer group, in this process: the replica, the member that delivers to it, and the UDP door before
+ * One member of a sequencer group, in this process: the replica, the member that delivers to it, and the UDP socket before
  * both. Nothing is on a disk: what a member knows ends with its process.
  */
 public final class SequencerNode implements AutoCloseable {
@@ -86,7 +86,7 @@ public final class SequencerNode implements AutoCloseable {
             InetSocketAddress address = resolve(self.host(), self.port());
             Growth.Joins way = new Growth.Joins(resolve(contact.host(), contact.port()), address);
             // First of all, for what a group says to a process that runs already would be misleading.
-            Datagrams door = open(self, Optional.empty(), faults);
+            Datagrams socket = open(self, Optional.empty(), faults);
             try {
                 Packet.JoinOffer offer = GroupContact.offer(contact, self.id(), address, patience);
                 GroupSettings group = new GroupSettings(
@@ -99,9 +99,9 @@ public final class SequencerNode implements AutoCloseable {
                         offer.strict(),
                         "",
                         way);
-                return new SequencerNode(group, door, QueueLimits.DEFAULT);
+                return new SequencerNode(group, socket, QueueLimits.DEFAULT);
             } catch (NodeStartException refused) {
-                door.close();
+                socket.close();
                 throw refused;
             }
         });
@@ -125,14 +125,14 @@ public final class SequencerNode implements AutoCloseable {
         this(settings(config, id, growth), open(config, id, faults), config.limits());
     }
 
-    private SequencerNode(GroupSettings group, Datagrams door, QueueLimits limits) {
+    private SequencerNode(GroupSettings group, Datagrams socket, QueueLimits limits) {
         this.log = new GroupLog(group.self());
         Replica replica = new Replica(background);
         OwnRequests requests = new OwnRequests(group);
         this.member = new SequencerMember(
                 group,
-                door,
-                new RequestFrames(replica, limits, requests, background, door),
+                socket,
+                new RequestFrames(replica, limits, requests, background, socket),
                 requests,
                 new View(replica),
                 new MemberContext(Clock.system(), Randomness.system(), background, log, new End(), FtqNode.version()));

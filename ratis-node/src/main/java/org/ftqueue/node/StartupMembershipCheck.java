@@ -180,7 +180,7 @@ final class StartupMembershipCheck {
         return latest.known().values().stream().map(who -> who.levels().node()).reduce(Level.NEWEST, Level::orLower);
     }
 
-    /** The binary door of a node may be right and its Raft address somebody else's. */
+    /** The binary port of a node may be right and its Raft address somebody else's. */
     private static void requireSameRaftAddress(NodeConfig there, NodeInfo who) {
         String says = who.membership()
                 .member(there.id())

@@ -23,16 +23,16 @@ public final class EventLog {
         this.self = self;
     }
 
-    public void started(String cluster, Endpoints doors) {
+    public void started(String cluster, Endpoints endpoints) {
         LOG.info(
                 "node {} of cluster {} started: raft {} binary {}{}{}{}",
                 self,
                 cluster,
-                doors.raft(),
-                doors.binary(),
-                doors.grpc().map(address -> " grpc " + address).orElse(""),
-                doors.line().map(address -> " line " + address).orElse(""),
-                doors.http().map(address -> " http " + address).orElse(""));
+                endpoints.raft(),
+                endpoints.binary(),
+                endpoints.grpc().map(address -> " grpc " + address).orElse(""),
+                endpoints.line().map(address -> " line " + address).orElse(""),
+                endpoints.http().map(address -> " http " + address).orElse(""));
     }
 
     /** One line for each change of the role of this node or of the leader. */

@@ -51,11 +51,11 @@ public final class NodeMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(new QueueMetrics(queues));
     }
 
-    /** Adds how many connections a door has; {@code connections} is called by any thread. */
-    public void showConnections(String door, Supplier<Number> connections) {
+    /** Adds how many connections a protocol has; {@code connections} is called by any thread. */
+    public void showConnections(String protocol, Supplier<Number> connections) {
         Gauge.builder("ftqueue_connections", connections)
                 .description("Open connections of clients, and of nodes that forward for theirs")
-                .tag("door", door)
+                .tag("door", protocol)
                 .register(registry);
     }
 

@@ -1,2 +1,2 @@
-/** The port between the doors, the protocols that order requests, and the replicated state. */
+/** The interfaces between the servers, the protocols that order requests, and the replicated state. */
 package org.ftqueue.ordering;

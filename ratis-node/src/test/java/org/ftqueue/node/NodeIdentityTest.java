@@ -110,7 +110,7 @@ class NodeIdentityTest {
         assertThat(NodeIdentity.find(directory(), "demo", N1)).contains(newcomer);
         assertThat(newcomer.member()).isFalse();
         assertThat(newcomer.group()).isEqualTo(group);
-        assertThat(newcomer.seat(FOUNDERS).founders()).isEmpty();
+        assertThat(newcomer.raftMember(FOUNDERS).founders()).isEmpty();
         assertThat(newcomer.asMember().member()).isTrue();
     }
 

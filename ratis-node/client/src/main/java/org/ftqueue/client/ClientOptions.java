@@ -8,7 +8,7 @@ import org.ftqueue.tls.Tls;
 /**
  * How a client reaches its cluster.
  *
- * @param nodes          binary doors of some nodes, from any of which the client finds the leader, or some members of a
+ * @param nodes          binary ports of some nodes, from any of which the client finds the leader, or some members of a
  *                       sequencer group, from any of which it finds the others
  * @param deadline       how long one operation is tried before its outcome is reported unknown or the cluster unavailable
  * @param attemptTimeout how long one node may stay silent before the client goes to another; without meaning for a group

@@ -27,7 +27,7 @@ import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.StatusCodec;
 
 /**
- * Changes a cluster through the node that leads it, and goes on with the next one when that loses its office: a change
+ * Changes a cluster through the node that leads it, and goes on with the next one when that loses its leadership: a change
  * says what it was made for, so that asking again never does it twice. Blocking; not safe for use by several threads.
  */
 public final class ClusterAdmin {

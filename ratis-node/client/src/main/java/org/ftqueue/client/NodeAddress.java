@@ -9,7 +9,7 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.tls.Tls;
 
 /**
- * Host and port of a node's binary door, {@code 127.0.0.1:7201}, or of a member of a sequencer group,
+ * Host and port of a node's binary port, {@code 127.0.0.1:7201}, or of a member of a sequencer group,
  * {@code udp://127.0.0.1:9000}.
  *
  * @param tls as whom to connect there; empty for a node that speaks no TLS, and for a group
@@ -38,7 +38,7 @@ public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls
         this(protocol, host, port, Optional.empty());
     }
 
-    /** A node's binary door. */
+    /** A node's binary port. */
     public NodeAddress(String host, int port) {
         this(Protocol.BINARY, host, port);
     }

@@ -1,7 +1,7 @@
 package org.ftqueue.env;
 
 /**
- * What befalls datagrams at the door, on real sockets: each is rolled for by itself, by a seeded chance.
+ * What befalls datagrams on their way, on real sockets: each is rolled for by itself, by a seeded chance.
  *
  * @param loss           share of datagrams that vanish, 0 to 1
  * @param duplication    share that arrive twice

@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * The only door to UDP: one bound address, one thread that receives, sends and keeps time, and the faults that tests ask
+ * The only access to UDP: one bound address, one thread that receives, sends and keeps time, and the faults that tests ask
  * for. Buffers are reused; a datagram that the system has no room for is lost, as any datagram may be.
  */
 public final class Datagrams implements Executor, AutoCloseable {
@@ -58,7 +58,7 @@ public final class Datagrams implements Executor, AutoCloseable {
     private Handler handler;
     private volatile boolean closed;
 
-    /** Whom the datagrams are for. All calls come on the one thread of the door. */
+    /** Whom the datagrams are for. All calls come on the one thread of the socket. */
     public interface Handler {
         /** A datagram arrived; the bytes are valid during the call. */
         void received(byte[] bytes, int count, InetSocketAddress from, long nowNanos);
@@ -66,10 +66,10 @@ public final class Datagrams implements Executor, AutoCloseable {
         /** What had arrived was handed over, or {@link #wakeAtNanos} has come. */
         void settled(long nowNanos);
 
-        /** When {@link #settled} is to be called at the latest, on the door's clock. */
+        /** When {@link #settled} is to be called at the latest, on the socket's clock. */
         long wakeAtNanos();
 
-        /** Something in here threw, or the socket broke; the door is closed. */
+        /** Something in here threw, or the socket broke; the socket is closed. */
         void failed(Throwable cause);
     }
 
@@ -186,7 +186,7 @@ public final class Datagrams implements Executor, AutoCloseable {
         thread.start();
     }
 
-    /** Runs the task on the thread of the door, between datagrams. Any thread; does not block. */
+    /** Runs the task on the thread of the socket, between datagrams. Any thread; does not block. */
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
@@ -195,12 +195,12 @@ public final class Datagrams implements Executor, AutoCloseable {
         }
     }
 
-    /** Sends the first {@code count} bytes. Thread of the door only; does not block and does not keep the array. */
+    /** Sends the first {@code count} bytes. Thread of the socket only; does not block and does not keep the array. */
     public void send(byte[] bytes, int count, InetSocketAddress to) {
         outgoing.pass(bytes, count, to, nowNanos);
     }
 
-    /** Datagrams that the system did not take. Thread of the door only. */
+    /** Datagrams that the system did not take. Thread of the socket only. */
     public long unsent() {
         return unsent;
     }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.PriorityQueue;
 
 /**
- * One way through the door, on which datagrams are lost, doubled, overtaken and late. Time is passed in; the same seed
+ * One direction of a socket, in which datagrams are lost, doubled, overtaken and late. Time is passed in; the same seed
  * and the same datagrams give the same fate. Not safe for use by two threads.
  */
 final class FaultyPath {

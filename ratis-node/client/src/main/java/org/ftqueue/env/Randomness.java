@@ -5,7 +5,7 @@ import java.security.SecureRandom;
 import java.util.Random;
 import java.util.UUID;
 
-/** The only door to chance. Thread-safe. */
+/** The only access to chance. Thread-safe. */
 public interface Randomness {
 
     /** A number from 0 to {@code bound - 1}. */

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 import org.ftqueue.tls.Tls;
 
 /**
- * The only door to TCP, and to UDP for clients: Netty behind a few small interfaces, and its event loops for gRPC.
+ * The only access to TCP, and to UDP for clients: Netty behind a few small interfaces, and its event loops for gRPC.
  * Thread-safe.
  */
 public final class Sockets implements AutoCloseable {

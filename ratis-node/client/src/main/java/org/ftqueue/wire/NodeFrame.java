@@ -26,7 +26,7 @@ public sealed interface NodeFrame {
      * Who leads, sent after the welcome and at each change.
      *
      * @param leader  empty while none is known
-     * @param address {@code host:port} of its binary door, empty with the leader
+     * @param address {@code host:port} of its binary port, empty with the leader
      */
     record Leader(long term, Optional<NodeId> leader, String address) implements NodeFrame {}
 

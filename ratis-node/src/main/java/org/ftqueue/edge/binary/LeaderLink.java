@@ -40,7 +40,7 @@ final class LeaderLink implements Connection.Handler {
 
     private final Sockets sockets;
     private final NodeId leader;
-    private final HostAndPort door;
+    private final HostAndPort address;
     private final NodeDirectory self;
     private final EventThread thread;
 
@@ -69,10 +69,10 @@ final class LeaderLink implements Connection.Handler {
 
     private record Forwarded(Envelope envelope, Consumer<Outcome> answer) {}
 
-    LeaderLink(Sockets sockets, NodeId leader, HostAndPort door, NodeDirectory self) {
+    LeaderLink(Sockets sockets, NodeId leader, HostAndPort address, NodeDirectory self) {
         this.sockets = sockets;
         this.leader = leader;
-        this.door = door;
+        this.address = address;
         this.self = self;
         this.thread = sockets.nextThread();
     }
@@ -129,7 +129,7 @@ final class LeaderLink implements Connection.Handler {
 
     private void connect() {
         connecting = true;
-        sockets.connect(thread, door.host(), door.port(), CONNECT_MILLIS, this);
+        sockets.connect(thread, address.host(), address.port(), CONNECT_MILLIS, this);
     }
 
     private void send(Forwarded forwarded) {
@@ -171,7 +171,7 @@ final class LeaderLink implements Connection.Handler {
             return;
         }
         if (opened.caller().isNode() && !opened.caller().name().equals(leader.value())) {
-            refusal = Optional.of(door + " is " + opened.caller());
+            refusal = Optional.of(address + " is " + opened.caller());
             opened.close();
             return;
         }

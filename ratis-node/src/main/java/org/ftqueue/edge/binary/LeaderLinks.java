@@ -17,14 +17,14 @@ import org.ftqueue.env.Sockets;
 /** One {@link LeaderLink} to each node that leads or led. */
 public final class LeaderLinks implements Forwarding {
     private final Sockets sockets;
-    private final Function<NodeId, Optional<HostAndPort>> doors;
+    private final Function<NodeId, Optional<HostAndPort>> addresses;
     private final NodeDirectory self;
     private final Map<NodeId, LeaderLink> links = new TreeMap<>();
 
-    /** @param doors where the binary door of a node is; empty for one that does not belong to the cluster */
-    public LeaderLinks(Sockets sockets, Function<NodeId, Optional<HostAndPort>> doors, NodeDirectory self) {
+    /** @param addresses where the binary address of a node is; empty for one that does not belong to the cluster */
+    public LeaderLinks(Sockets sockets, Function<NodeId, Optional<HostAndPort>> addresses, NodeDirectory self) {
         this.sockets = sockets;
-        this.doors = doors;
+        this.addresses = addresses;
         this.self = self;
     }
 
@@ -47,8 +47,8 @@ public final class LeaderLinks implements Forwarding {
 
     private synchronized Optional<LeaderLink> link(NodeId leader) {
         return Optional.ofNullable(links.get(leader))
-                .or(() -> doors.apply(leader).map(door -> {
-                    LeaderLink link = new LeaderLink(sockets, leader, door, self);
+                .or(() -> addresses.apply(leader).map(address -> {
+                    LeaderLink link = new LeaderLink(sockets, leader, address, self);
                     links.put(leader, link);
                     return link;
                 }));

@@ -24,7 +24,7 @@ import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
 
 /**
- * Chat for one user whose door is simple: the node keeps the session and the login for him, renews the lease, hashes the
+ * Chat for one user whose protocol is simple: the node keeps the session and the login, renews the lease, hashes the
  * password, and remembers what it has shown. Messages that waited at log-in are for {@link #deliver}; later ones come by
  * themselves.
  *

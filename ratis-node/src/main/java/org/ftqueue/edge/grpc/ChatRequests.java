@@ -29,7 +29,7 @@ import org.ftqueue.wire.WireWriter;
 
 /**
  * What the messages of the chat ask for, in the words of the node. A command that carries no password becomes exactly the
- * bytes that a client of the binary door would send.
+ * bytes that a client of the binary protocol would send.
  *
  * <p>All methods throw {@link IllegalArgumentException} if the message is no request, with one line for the caller.
  */

@@ -21,7 +21,7 @@ import org.ftqueue.edge.chat.PasswordThread;
 import org.ftqueue.env.Sockets;
 
 /**
- * Listens for gRPC clients, on the event threads that all doors share. Only this class and {@link GrpcPort} know Netty
+ * Listens for gRPC clients, on the event threads that all servers share. Only this class and {@link GrpcPort} know Netty
  * as {@link Sockets} does, because gRPC takes its event threads in that form.
  *
  * <p>Bounded: a connection has {@link #MAX_CALLS} calls open, each with a message of {@link #MAX_MESSAGE_BYTES}; a call
@@ -58,7 +58,7 @@ public final class GrpcServer implements AutoCloseable {
     private ChatService chat;
     private Server server;
 
-    /** @param passwords not closed with the door */
+    /** @param passwords not closed with the server */
     public GrpcServer(NodeDirectory node, RequestRouter router, PasswordThread passwords, KeyCheck keys) {
         this.node = node;
         this.keys = keys;
@@ -76,7 +76,7 @@ public final class GrpcServer implements AutoCloseable {
                 .workerEventLoopGroup(sockets.eventLoops())
                 .channelType(sockets.serverType())
                 .withOption(ChannelOption.SO_BACKLOG, Sockets.BACKLOG)
-                // Nothing behind this door blocks, so no other thread is needed.
+                // Nothing behind this server blocks, so no other thread is needed.
                 .directExecutor()
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS)

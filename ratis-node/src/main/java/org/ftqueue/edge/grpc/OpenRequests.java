@@ -8,7 +8,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 
-/** What this door has routed and has no answer to yet, so that a node that stops can say so in each. Thread-safe. */
+/** What this server has routed and has no answer to yet, so that a node that stops can say so in each. Thread-safe. */
 final class OpenRequests {
     private final RequestRouter router;
     private final Set<Open> open = ConcurrentHashMap.newKeySet();

@@ -29,7 +29,7 @@ import org.ftqueue.wire.QueueCodec;
 
 /**
  * What the messages ask for, in the words of the node. A command becomes exactly the bytes that a client of the binary
- * door would send, so that its fingerprint is the same through both.
+ * server would send, so that its fingerprint is the same through both.
  *
  * <p>All methods throw {@link IllegalArgumentException} if the message is no request, with one line for the caller.
  */

@@ -6,7 +6,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.grpc.v1.StatusResponse;
 
-/** The status of a node as the message of this door. */
+/** The status of a node as the message of this server. */
 final class StatusMessage {
     private StatusMessage() {}
 

@@ -86,7 +86,7 @@ final class LeadershipWatch {
         return leads && refusedTerm == leadership.term();
     }
 
-    /** A request failed, perhaps because the office is lost. */
+    /** A request failed, perhaps because leadership is lost. */
     void doubt() {
         accepting = accepting && division.get().map(DivisionInfo::isLeader).orElse(false);
     }

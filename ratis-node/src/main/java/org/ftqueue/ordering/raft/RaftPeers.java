@@ -16,24 +16,24 @@ import org.ftqueue.api.NodeId;
 /**
  * Members as Ratis keeps them in its log: {@code n3}, or {@code n3.58213} for a later incarnation, so that what the first
  * one promised does not bind it. Ratis itself uses the Raft address only; the place for a client's address holds all
- * other doors.
+ * other endpoints.
  */
 final class RaftPeers {
-    private static final String BETWEEN_DOORS = ",";
+    private static final String BETWEEN_ADDRESSES = ",";
 
     private RaftPeers() {}
 
     static RaftPeer peer(Member member) {
-        Endpoints doors = member.endpoints();
+        Endpoints endpoints = member.endpoints();
         return RaftPeer.newBuilder()
                 .setId(id(member.id(), member.incarnation()))
-                .setAddress(doors.raft())
+                .setAddress(endpoints.raft())
                 .setClientAddress(String.join(
-                        BETWEEN_DOORS,
-                        doors.binary(),
-                        doors.grpc().orElse(""),
-                        doors.line().orElse(""),
-                        doors.http().orElse("")))
+                        BETWEEN_ADDRESSES,
+                        endpoints.binary(),
+                        endpoints.grpc().orElse(""),
+                        endpoints.line().orElse(""),
+                        endpoints.http().orElse("")))
                 .build();
     }
 
@@ -46,14 +46,14 @@ final class RaftPeers {
         if (peer.getClientAddress() == null || peer.getClientAddress().isEmpty()) {
             return Optional.empty();
         }
-        String[] doors = peer.getClientAddress().split(BETWEEN_DOORS, -1);
+        String[] endpoints = peer.getClientAddress().split(BETWEEN_ADDRESSES, -1);
         return Optional.of(new Member(
                 node(peer.getId()),
                 incarnation(peer.getId()),
-                new Endpoints(peer.getAddress(), doors[0], ifAny(doors[1]), ifAny(doors[2]), ifAny(doors[3]))));
+                new Endpoints(peer.getAddress(), endpoints[0], ifAny(endpoints[1]), ifAny(endpoints[2]), ifAny(endpoints[3]))));
     }
 
-    /** A peer without doors of its own has those that the founders were told; where it is reached by Raft, the log knows. */
+    /** A peer without endpoints of its own has those that the founders were told; where it is reached by Raft, the log knows. */
     private static Optional<Member> member(RaftPeer peer, RaftMember raftMember) {
         return member(peer)
                 .or(() -> raftMember.founder(node(peer.getId())).map(founder -> {

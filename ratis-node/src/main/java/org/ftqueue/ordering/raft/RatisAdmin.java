@@ -78,7 +78,7 @@ final class RatisAdmin {
                 millis)));
     }
 
-    /** Gives the office up; whoever is elected next, perhaps this node again, begins with a new entry. */
+    /** Gives up leadership; whoever is elected next, perhaps this node again, begins with a new entry. */
     CompletableFuture<Optional<Throwable>> stepDown(long millis) {
         return ask(() -> server.transferLeadershipAsync(new TransferLeadershipRequest(
                 ownClient, server.getId(), group, lastCallId.incrementAndGet(), null, millis)));

@@ -11,7 +11,7 @@ final class StallDetector {
 
     private static final int LOOKS_FOR_TIME = 10;
     private static final int LOOKS_FOR_AN_ANSWER = 3;
-    private static final int LOOKS_FOR_AN_OFFICE = 30;
+    private static final int LOOKS_UNTIL_ELECTION = 30;
 
     private final int looksBetweenEntries;
     private long index;
@@ -20,7 +20,7 @@ final class StallDetector {
     private boolean began;
 
     /** Grows with each election that did not help: the first entry of a leader may wait until a follower has a snapshot. */
-    private int looksForAnOffice = LOOKS_FOR_AN_OFFICE;
+    private int looksUntilElection = LOOKS_UNTIL_ELECTION;
 
     /**
      * @param electionTimeoutMillis the longest. Ratis looks whether a leader still has a majority only when nothing has happened
@@ -52,7 +52,7 @@ final class StallDetector {
             index = appliedIndex;
             looks = 0;
             helped = false;
-            looksForAnOffice = LOOKS_FOR_AN_OFFICE;
+            looksUntilElection = LOOKS_UNTIL_ELECTION;
             return Remedy.NONE;
         }
         if (begins && !began) {
@@ -61,8 +61,8 @@ final class StallDetector {
         began = begins;
         looks++;
         if (begins) {
-            Remedy remedy = after(looksForAnOffice, Remedy.ELECTION);
-            looksForAnOffice *= remedy == Remedy.ELECTION ? 2 : 1;
+            Remedy remedy = after(looksUntilElection, Remedy.ELECTION);
+            looksUntilElection *= remedy == Remedy.ELECTION ? 2 : 1;
             return remedy;
         }
         if (awaited) {

@@ -8,7 +8,7 @@ import org.ftqueue.observe.GroupLog;
 /**
  * What a member is given by its process.
  *
- * @param clock      the same as that of its door
+ * @param clock      the same as that of its socket
  * @param randomness for ids that must be unique, and for spreading repairs
  * @param background runs what takes a while, one after the other
  * @param log        what people read

@@ -9,15 +9,15 @@ import org.ftqueue.wire.datagram.PacketCodec;
 
 /** Packets on their way out: each becomes bytes once, however many get it. Member's thread only. */
 final class PacketSender {
-    private final Datagrams door;
+    private final Datagrams socket;
     private final GroupSettings group;
     private final MemberList members;
     private final Traffic traffic;
     private final WireWriter out = new WireWriter(PacketCodec.MAX_DATAGRAM_BYTES);
     private Header header;
 
-    PacketSender(Datagrams door, GroupSettings group, MemberList members, Traffic traffic) {
-        this.door = door;
+    PacketSender(Datagrams socket, GroupSettings group, MemberList members, Traffic traffic) {
+        this.socket = socket;
         this.group = group;
         this.members = members;
         this.traffic = traffic;
@@ -33,12 +33,12 @@ final class PacketSender {
 
     /** How many bytes each member may have on their way, if another one is to have room for those of all. */
     long shareOfBuffer() {
-        return door.receiveBufferBytes() / members.size();
+        return socket.receiveBufferBytes() / members.size();
     }
 
     /** Something is there to be sent. Any thread. */
     void wake() {
-        door.execute(() -> {});
+        socket.execute(() -> {});
     }
 
     /** To every other member. */
@@ -77,6 +77,6 @@ final class PacketSender {
 
     private void send(InetSocketAddress address) {
         traffic.sent++;
-        door.send(out.array(), out.length(), address);
+        socket.send(out.array(), out.length(), address);
     }
 }

@@ -21,14 +21,14 @@ import org.ftqueue.wire.datagram.ReplyAddress;
 
 /**
  * The rim of one member: brings datagrams to whom they concern, and time to the core. Everything happens on the one
- * thread of the door; other threads leave their tasks there.
+ * thread of the socket; other threads leave their tasks there.
  */
 public final class SequencerMember implements AutoCloseable {
     private static final long HOUSEKEEPING_NANOS = 100_000_000L;
 
     private final GroupSettings group;
     private final int groupCode;
-    private final Datagrams door;
+    private final Datagrams socket;
     private final OrderedFrames content;
     private final FrameSource source;
     private final MemberContext context;
@@ -63,11 +63,11 @@ public final class SequencerMember implements AutoCloseable {
     /**
      * Puts the member together; {@link #start} starts it.
      *
-     * @param door bound already, not started
+     * @param socket bound already, not started
      */
     public SequencerMember(
             GroupSettings group,
-            Datagrams door,
+            Datagrams socket,
             OrderedFrames content,
             FrameSource source,
             StateView state,
@@ -75,18 +75,18 @@ public final class SequencerMember implements AutoCloseable {
         long nowNanos = context.clock().monotonicNanos();
         this.group = group;
         this.groupCode = Header.groupOf(group.name());
-        this.door = door;
+        this.socket = socket;
         this.content = content;
         this.source = source;
         this.context = context;
         this.log = context.log();
         this.identity = GroupIdentity.of(group, context.randomness());
         this.members = new MemberList(group);
-        this.packetSender = new PacketSender(door, group, members, traffic);
+        this.packetSender = new PacketSender(socket, group, members, traffic);
         this.admission = new Admission(group, members, packetSender, log);
         this.membership = new MembershipHandler(group, members, admission, packetSender, log);
         this.replies = new ReplySender(packetSender, group, group.core().maxClients());
-        this.clients = new ClientHandler(group, members, state, packetSender, context.background(), door);
+        this.clients = new ClientHandler(group, members, state, packetSender, context.background(), socket);
         boolean joins = group.growth() instanceof Growth.Joins;
         this.formation = joins ? null : new GroupFormation(identity);
         this.joinHandler = joins ? null : new JoinHandler(formation, group.grows(), packetSender, log, nowNanos);
@@ -96,7 +96,7 @@ public final class SequencerMember implements AutoCloseable {
                         way,
                         identity.incarnation(),
                         members,
-                        new StateLoader(content, context.background(), door),
+                        new StateLoader(content, context.background(), socket),
                         packetSender,
                         start -> member(start, context.clock().monotonicNanos()),
                         this::end,
@@ -104,7 +104,7 @@ public final class SequencerMember implements AutoCloseable {
                 : null;
         this.suspector = new FailureSuspector(members.size(), group.self(), nowNanos);
         this.reports = new MemberReports(
-                group, members, identity, context.version(), state, door.receiveBufferBytes(), nowNanos);
+                group, members, identity, context.version(), state, socket.receiveBufferBytes(), nowNanos);
         this.nextHousekeepingNanos = nowNanos;
     }
 
@@ -117,10 +117,10 @@ public final class SequencerMember implements AutoCloseable {
     public void start() {
         log.started(
                 group.name(),
-                newcomer == null ? group.addresses().get(group.self()) : MemberList.text(door.localAddress()),
-                door.receiveBufferBytes(),
+                newcomer == null ? group.addresses().get(group.self()) : MemberList.text(socket.localAddress()),
+                socket.receiveBufferBytes(),
                 Datagrams.BUFFER_BYTES);
-        door.start(new Ears());
+        socket.start(new Receiver());
     }
 
     /** Whether all members were heard. Any thread. */
@@ -136,21 +136,21 @@ public final class SequencerMember implements AutoCloseable {
     /** The source has something. Any thread; does not block. */
     public void pump() {
         if (pumpWanted.compareAndSet(false, true)) {
-            door.execute(() -> pumpWanted.set(false));
+            socket.execute(() -> pumpWanted.set(false));
         }
     }
 
     /** How the member stands. Any thread; completes on the member's, never if that has ended. */
     public CompletableFuture<MemberReport> report() {
         CompletableFuture<MemberReport> result = new CompletableFuture<>();
-        door.execute(() -> result.complete(reportAt(context.clock().monotonicNanos())));
+        socket.execute(() -> result.complete(reportAt(context.clock().monotonicNanos())));
         return result;
     }
 
     /** Leaves without a word: to the others this member is silent. */
     @Override
     public void close() {
-        door.close();
+        socket.close();
     }
 
     private MemberReport reportAt(long nowNanos) {
@@ -170,9 +170,9 @@ public final class SequencerMember implements AutoCloseable {
         return running != null ? "" : newcomer != null ? newcomer.waitingFor() : joinHandler.waitingFor();
     }
 
-    // ---- the door
+    // ---- the socket
 
-    private final class Ears implements Datagrams.Handler {
+    private final class Receiver implements Datagrams.Handler {
         @Override
         public void received(byte[] bytes, int count, InetSocketAddress from, long nowNanos) {
             traffic.received++;
@@ -327,7 +327,7 @@ public final class SequencerMember implements AutoCloseable {
 
     private void end(String hint) {
         log.refused(hint);
-        door.close();
+        socket.close();
         context.end().refused(hint);
     }
 
@@ -382,7 +382,7 @@ public final class SequencerMember implements AutoCloseable {
         if (running.hasLeft()) {
             log.left();
             isRunning = false;
-            door.close();
+            socket.close();
             context.end().left();
             return;
         }

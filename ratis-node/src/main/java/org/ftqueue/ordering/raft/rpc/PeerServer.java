@@ -144,7 +144,7 @@ final class PeerServer {
             thread("raft-peer", () -> serve(connection));
             return true;
         } catch (OutOfMemoryError noThreadLeft) {
-            // Of threads the system may have some again soon; without its door a node would live on and be deaf.
+            // Of threads the system may have some again soon; without its listener a node would live on and be deaf.
             connections.remove(connection);
             return false;
         }

@@ -24,7 +24,7 @@ import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.PeerProxyMap;
 
-/** What Ratis sees of it: calls to the other nodes, and a door for theirs. */
+/** What Ratis sees of it: calls to the other nodes, and a server for theirs. */
 final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<PeerClient>> {
     /** The last part of a snapshot is answered when all of it is loaded. */
     static final int INSTALL_MILLIS = 120_000;
@@ -36,7 +36,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     private final InetSocketAddress address;
     private final int voteMillis;
     private final int appendMillis;
-    private final PeerServer door;
+    private final PeerServer peerServer;
 
     TcpRaftRpc(RaftServer server, RpcType type, RecipientCheck self, PeerSecurity security) {
         super(
@@ -50,7 +50,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
                 new InetSocketAddress(properties.get(TcpRpcType.HOST_KEY), properties.getInt(TcpRpcType.PORT_KEY, 0));
         this.voteMillis = electionMillis(properties);
         this.appendMillis = RaftServerConfigKeys.Rpc.requestTimeout(properties).toIntExact(TimeUnit.MILLISECONDS);
-        this.door = new PeerServer(
+        this.peerServer = new PeerServer(
                 server,
                 address,
                 new LeaderFailureDetector(server, this::lastEntry),
@@ -75,12 +75,12 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
 
     @Override
     protected void startImpl() throws IOException {
-        door.open();
+        peerServer.open();
     }
 
     @Override
     public void closeImpl() throws IOException {
-        door.close();
+        peerServer.close();
         super.closeImpl();
     }
 

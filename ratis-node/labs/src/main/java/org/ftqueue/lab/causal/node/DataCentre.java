@@ -50,7 +50,7 @@ final class DataCentre {
     private final Consumer<String> halted;
     private final EventRecorder recorder;
     private final CausalReplica replica;
-    private final ConnectionRegistry door;
+    private final ConnectionRegistry registry;
     private final Map<Integer, OutgoingLink> links = new TreeMap<>();
     private final Map<Long, Asked> asked = new HashMap<>();
     private List<Runnable> effects = new ArrayList<>();
@@ -89,7 +89,7 @@ final class DataCentre {
                 disk.writes(),
                 disk.waiting(),
                 nowNanos());
-        this.door = new ConnectionRegistry(this, config, id);
+        this.registry = new ConnectionRegistry(this, config, id);
         for (DataCentreConfig peer : config.dataCentres()) {
             if (peer.id() != id) {
                 // A seed of its own for each link, so that what is drawn for one does not depend on the others.
@@ -129,8 +129,8 @@ final class DataCentre {
         return limits;
     }
 
-    ConnectionRegistry door() {
-        return door;
+    ConnectionRegistry registry() {
+        return registry;
     }
 
     long nowNanos() {
@@ -190,7 +190,7 @@ final class DataCentre {
     /** What was asked is done all the same. */
     void gone(ClientSession client) {
         asked.values().removeIf(request -> request.client() == client);
-        door.gone(client);
+        registry.gone(client);
     }
 
     void replicated(int from, Write write) {
@@ -280,8 +280,8 @@ final class DataCentre {
                 config.dataCentres().size(),
                 replica.figures(),
                 links.values().stream().map(OutgoingLink::status).toList(),
-                door.linksUp(),
-                door.clients());
+                registry.linksUp(),
+                registry.clients());
     }
 
     // ---- what follows
@@ -351,7 +351,7 @@ final class DataCentre {
                 record.sent(time, replicate.write(), peer);
             }
         } else if (message instanceof PeerMessage.Applied report) {
-            door.linkFrom(peer).ifPresent(link -> link.tell(report));
+            registry.linkFrom(peer).ifPresent(link -> link.tell(report));
         }
     }
 
@@ -385,7 +385,7 @@ final class DataCentre {
             ended = true;
             effects.clear();
             links.values().forEach(OutgoingLink::close);
-            door.closeAll(why);
+            registry.closeAll(why);
             record.stopped(replica.time());
             record.close();
             try {

@@ -43,7 +43,7 @@ final class IncomingConnection implements Connection.Handler {
                 turnAway("it did not say hello in " + millis + " ms");
             }
         }));
-        self.door().opened(this);
+        self.registry().opened(this);
     }
 
     @Override
@@ -74,7 +74,7 @@ final class IncomingConnection implements Connection.Handler {
         if (visitor.isPresent()) {
             visitor.get().said(frame);
         } else {
-            visitor = self.door().hello(this, frame);
+            visitor = self.registry().hello(this, frame);
             helloTimer.cancel();
         }
     }
@@ -137,7 +137,7 @@ final class IncomingConnection implements Connection.Handler {
             if (helloTimer != null) {
                 helloTimer.cancel();
             }
-            self.door().closed(this);
+            self.registry().closed(this);
             self.guarded(() -> visitor.ifPresent(Visitor::gone));
         }
     }

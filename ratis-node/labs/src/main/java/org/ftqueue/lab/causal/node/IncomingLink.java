@@ -74,6 +74,6 @@ final class IncomingLink implements Visitor {
 
     @Override
     public void gone() {
-        self.door().gone(this);
+        self.registry().gone(this);
     }
 }
