@@ -50,7 +50,7 @@ final class Dispatcher {
     private final ItemAwaits awaits;
     private final InboxWatches inboxes;
     private final SessionAllowance allowance;
-    private final Silence silence;
+    private final SilenceTimeout silence;
     private Operation opening;
     private long lastCorrelation;
 
@@ -76,7 +76,7 @@ final class Dispatcher {
         this.inboxes = new InboxWatches(route, thread, () -> ++lastCorrelation);
         this.awaits = new ItemAwaits(route, () -> ++lastCorrelation);
         this.allowance = new SessionAllowance(clock.monotonicNanos());
-        this.silence = new Silence(options.attemptTimeout());
+        this.silence = new SilenceTimeout(options.attemptTimeout());
         this.whyUnsent = Outcome.rejected(
                 Reason.NO_LEADER,
                 "no " + (options.overUdp() ? "member" : "node") + " answered in time; tried "

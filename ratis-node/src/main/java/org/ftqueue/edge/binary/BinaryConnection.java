@@ -73,7 +73,7 @@ final class BinaryConnection implements Connection.Handler {
     private ItemAwaits awaits;
     private InboxPushes inboxes;
     private StateDownload download;
-    private Greeting greeting;
+    private HelloExchange helloExchange;
     private boolean welcomed;
     private int version = FrameCodec.FIRST_VERSION;
     private boolean nodeLink;
@@ -105,7 +105,7 @@ final class BinaryConnection implements Connection.Handler {
         identify(Origin.of(opened));
         download = new StateDownload(node.self(), node.copies(), opened.thread());
         connections.add(this);
-        greeting = new Greeting(node, keys, opened, this::welcome, this::goodbye);
+        helloExchange = new HelloExchange(node, keys, opened, this::welcome, this::goodbye);
     }
 
     /** Before it has asked for anything. */
@@ -163,7 +163,7 @@ final class BinaryConnection implements Connection.Handler {
     public void closed() {
         closing = true;
         connections.remove(this);
-        greeting.end();
+        helloExchange.end();
         awaits.cancelAll();
         inboxes.cancelAll();
         download.end();
@@ -177,9 +177,9 @@ final class BinaryConnection implements Connection.Handler {
         }
         ClientFrame frame = FrameCodec.decodeClient(in);
         if (frame instanceof ClientFrame.Hello hello) {
-            greeting.hello(hello);
+            helloExchange.hello(hello);
         } else if (!welcomed) {
-            goodbye(Reason.MALFORMED, greeting.impatient());
+            goodbye(Reason.MALFORMED, helloExchange.impatient());
         } else if (isWork(frame) && node.drained()) {
             // Not answered, so that the client asks another node under the same number.
             leaveOnceAnswered();

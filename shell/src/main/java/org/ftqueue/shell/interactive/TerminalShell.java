@@ -128,8 +128,8 @@ public final class TerminalShell {
     }
 
     private Cancellation.Lines lines(Function<Environment, LineRunner> lines) {
-        Outlet out = new Outlet(environment.out());
-        Outlet err = new Outlet(environment.err());
+        CancellableOutput out = new CancellableOutput(environment.out());
+        CancellableOutput err = new CancellableOutput(environment.err());
         Environment world = environment
                 .withQuestions(new ShellQuestions(terminal))
                 .withScreen(new ShellScreen(terminal, colour))

@@ -89,7 +89,7 @@ class CancellationTest {
     @Test
     void whatWasLeftBehindIsHeardNoMore() {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
-        Outlet outlet = new Outlet(new PrintStream(screen));
+        CancellableOutput outlet = new CancellableOutput(new PrintStream(screen));
         PrintStream out = outlet.stream();
         out.print("before ");
         out.flush();

@@ -14,7 +14,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.util.Timestamp;
 import org.ftqueue.env.LinkFaults;
-import org.ftqueue.env.Patience;
+import org.ftqueue.env.IoTimeout;
 
 /**
  * Calls one other node and waits for its answer. Log and snapshots go over a connection that stays, and while they do, heartbeats
@@ -131,7 +131,7 @@ final class PeerClient implements Closeable {
     private final class Connection implements Closeable {
         private final SocketChannel channel;
         private final Frames frames;
-        private final Patience patience;
+        private final IoTimeout timeout;
         private final BooleanSupplier open;
 
         Connection(int withinMillis) throws IOException {
@@ -141,7 +141,7 @@ final class PeerClient implements Closeable {
             PeerSecurity.Link link = security.connect(address, peer, withinMillis);
             channel = link.channel();
             frames = link.frames();
-            patience = new Patience(channel);
+            timeout = new IoTimeout(channel);
             open = channel::isOpen;
             try {
                 channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -167,16 +167,16 @@ final class PeerClient implements Closeable {
         }
 
         private Frames.Frame exchange(int kind, MessageLite call, int patienceMillis) throws IOException {
-            patience.begin(patienceMillis);
+            timeout.begin(patienceMillis);
             try {
                 frames.write(kind, call);
                 return frames.read();
             } catch (IOException e) {
-                throw patience.isExhausted()
+                throw timeout.isExhausted()
                         ? new SocketTimeoutException(address + " gave no answer within " + patienceMillis + " ms")
                         : e;
             } finally {
-                patience.end();
+                timeout.end();
             }
         }
 

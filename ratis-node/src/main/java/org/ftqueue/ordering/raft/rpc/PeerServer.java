@@ -21,7 +21,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
-import org.ftqueue.env.Patience;
+import org.ftqueue.env.IoTimeout;
 
 /**
  * Where the other nodes call. Each connection has a thread that reads; what was appended is acknowledged by the thread that
@@ -47,7 +47,7 @@ final class PeerServer {
     private final RecipientCheck self;
     private final AtomicBoolean strangerNamed = new AtomicBoolean();
     private final PeerSecurity security;
-    private final Arrivals arrivals;
+    private final PendingAppends pendingAppends;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
     /** Callers who have to prove yet who they are, in the order of their calls. Guarded by itself. */
@@ -59,13 +59,13 @@ final class PeerServer {
             RaftServer server,
             InetSocketAddress address,
             LeaderFailureDetector failureDetector,
-            Arrivals arrivals,
+            PendingAppends pendingAppends,
             RecipientCheck self,
             PeerSecurity security) {
         this.server = server;
         this.address = address;
         this.failureDetector = failureDetector;
-        this.arrivals = arrivals;
+        this.pendingAppends = pendingAppends;
         this.self = self;
         this.security = security;
     }
@@ -127,9 +127,9 @@ final class PeerServer {
         }
     }
 
-    private PeerSecurity.Admitted admit(Socket connection, Patience patience) throws IOException {
+    private PeerSecurity.Admitted admit(Socket connection, IoTimeout timeout) throws IOException {
         try {
-            patience.begin(PROOF_MILLIS);
+            timeout.begin(PROOF_MILLIS);
             return security.admit(connection);
         } finally {
             synchronized (newcomers) {
@@ -152,19 +152,19 @@ final class PeerServer {
 
     private void serve(Socket connection) {
         RaftRpcRequestProto leader = null;
-        Patience patience = new Patience(connection);
+        IoTimeout timeout = new IoTimeout(connection);
         try (connection) {
             connection.setTcpNoDelay(true);
-            PeerSecurity.Admitted caller = admit(connection, patience);
+            PeerSecurity.Admitted caller = admit(connection, timeout);
             while (true) {
-                patience.begin(SILENCE_MILLIS);
+                timeout.begin(SILENCE_MILLIS);
                 Frames.Frame frame = caller.frames().read();
                 // What was asked may take longer than any silence: a snapshot has to be read.
-                patience.end();
+                timeout.end();
                 if (frame.kind() == Frames.APPEND) {
                     AppendEntriesRequestProto call = AppendEntriesRequestProto.parseFrom(frame.content());
                     if (leader == null) {
-                        arrivals.begin();
+                        pendingAppends.begin();
                     }
                     leader = call.getServerRequest();
                     append(call, caller);
@@ -180,14 +180,14 @@ final class PeerServer {
         } catch (IOException | RuntimeException gone) {
             // The other side closed it. Whoever still needs it opens another.
         } finally {
-            patience.end();
+            timeout.end();
             connections.remove(connection);
             if (leader != null) {
-                arrivals.end();
+                pendingAppends.end();
             }
         }
         if (leader != null && !listening.isClosed()) {
-            arrivals.awaitNone();
+            pendingAppends.awaitNone();
             failureDetector.hungUp(leader);
         }
     }
@@ -197,9 +197,9 @@ final class PeerServer {
         try {
             self.requireMeant(caller.requireOwn(call));
             CompletableFuture<AppendEntriesReplyProto> appended = server.appendEntriesAsync(call);
-            arrivals.begin();
+            pendingAppends.begin();
             appended.whenComplete((reply, failure) -> {
-                arrivals.end();
+                pendingAppends.end();
                 try {
                     if (failure == null) {
                         frames.write(Frames.APPEND, reply);
@@ -243,7 +243,7 @@ final class PeerServer {
     }
 
     private MessageLite lastEntry(RaftRpcRequestProto call) throws IOException {
-        arrivals.awaitNone();
+        pendingAppends.awaitNone();
         return server.getDivision(ProtoUtils.toRaftGroupId(call.getRaftGroupId()))
                 .getRaftLog()
                 .getLastEntryTermIndex()

@@ -54,7 +54,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
                 server,
                 address,
                 new LeaderFailureDetector(server, this::lastEntry),
-                new Arrivals(LeaderFailureDetector.KNOCK_MILLIS / 2),
+                new PendingAppends(LeaderFailureDetector.KNOCK_MILLIS / 2),
                 self,
                 security);
     }

@@ -45,7 +45,7 @@ class PeerServerTest {
                 server,
                 new InetSocketAddress("127.0.0.1", port),
                 new LeaderFailureDetector(server, (peer, group, patience) -> last),
-                new Arrivals(TimeUnit.MINUTES.toMillis(1)),
+                new PendingAppends(TimeUnit.MINUTES.toMillis(1)),
                 new RecipientCheck(SELF, Optional::empty, Optional::empty, new EventLog(new NodeId("n2"))),
                 new PeerSecurity(Optional.empty()));
         door.open();
@@ -78,7 +78,7 @@ class PeerServerTest {
     private static boolean waits() {
         return Thread.getAllStackTraces().values().stream()
                 .flatMap(Arrays::stream)
-                .anyMatch(frame -> frame.getClassName().equals(Arrivals.class.getName())
+                .anyMatch(frame -> frame.getClassName().equals(PendingAppends.class.getName())
                         && frame.getMethodName().equals("awaitNone"));
     }
 

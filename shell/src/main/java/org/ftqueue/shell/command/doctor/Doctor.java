@@ -44,7 +44,7 @@ public final class Doctor {
 
     /** Returns before the deadline, with what is known by then. */
     public static Report examine(Subject subject, Duration deadline) throws InterruptedException {
-        return new Report(Examination.of(new Doctor(subject, deadline).checks(), deadline));
+        return new Report(CheckRunner.of(new Doctor(subject, deadline).checks(), deadline));
     }
 
     private List<Check> checks() {

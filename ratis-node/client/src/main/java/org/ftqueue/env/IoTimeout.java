@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Closes a connection when the other side lets this one wait for too long, whether it gives nothing or takes nothing. The timeout
  * of a socket is for reading only, and with one each read takes six more system calls. Thread-safe.
  */
-public final class Patience {
+public final class IoTimeout {
     private final Closeable connection;
     private boolean waiting;
     private long untilNanos;
@@ -17,7 +17,7 @@ public final class Patience {
     private long nextLookNanos;
     private boolean exhausted;
 
-    public Patience(Closeable connection) {
+    public IoTimeout(Closeable connection) {
         this.connection = connection;
     }
 

@@ -13,7 +13,7 @@ import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ExaminationTest {
+class CheckRunnerTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     @TempDir
@@ -31,7 +31,7 @@ class ExaminationTest {
             return List.of(
                     new Finding("second", "s", Verdict.OK, "a", ""), new Finding("second", "s", Verdict.OK, "b", ""));
         });
-        assertThat(Examination.of(List.of(first, second), LONG))
+        assertThat(CheckRunner.of(List.of(first, second), LONG))
                 .extracting(Finding::check)
                 .containsExactly("first", "second", "second");
     }
@@ -44,7 +44,7 @@ class ExaminationTest {
             return List.of();
         });
         Check works = check("works", () -> List.of(new Finding("works", "s", Verdict.OK, "f", "")));
-        List<Finding> findings = Examination.of(List.of(works, hangs), Duration.ofMillis(200));
+        List<Finding> findings = CheckRunner.of(List.of(works, hangs), Duration.ofMillis(200));
         assertThat(findings).hasSize(2);
         assertThat(findings.get(1).verdict()).isEqualTo(Verdict.WARNING);
         assertThat(findings.get(1).finding()).isEqualTo("not known: it took longer than 200 ms");
@@ -55,7 +55,7 @@ class ExaminationTest {
         Check throwing = check("throws", () -> {
             throw new IOException("bad disk");
         });
-        assertThat(Examination.of(List.of(throwing), LONG))
+        assertThat(CheckRunner.of(List.of(throwing), LONG))
                 .extracting(Finding::finding)
                 .containsExactly("not known: java.io.IOException: bad disk");
     }

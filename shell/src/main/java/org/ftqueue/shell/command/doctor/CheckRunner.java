@@ -8,9 +8,9 @@ import org.ftqueue.shell.environment.ParallelWithTimeout;
 import org.ftqueue.shell.environment.ParallelWithTimeout.Ended;
 
 /** Runs checks until all have ended or the time is up. */
-final class Examination {
+final class CheckRunner {
 
-    private Examination() {}
+    private CheckRunner() {}
 
     /** The rows of all checks, in the order of the checks. A check that takes longer is a row that says so. */
     static List<Finding> of(List<Check> checks, Duration deadline) throws InterruptedException {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Tells a node that says nothing from one that is busy with a long message, and from a client that had no time to listen. A link of a
  * megabit takes ten seconds for the longest item, in either direction. To be asked again and again; confined to one thread.
  */
-final class Silence {
+final class SilenceTimeout {
     /** What a link carries at least. */
     static final int BYTES_PER_SECOND = 100_000;
 
@@ -21,7 +21,7 @@ final class Silence {
     private long lookNanos;
     private long quietNanos;
 
-    Silence(Duration patience) {
+    SilenceTimeout(Duration patience) {
         this.patienceNanos = patience.toNanos();
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * leader's death the followers compare their logs to find out whose turn it is; while one of them still reads the last entries, two
  * would take themselves for the first, and split the votes. Thread-safe.
  */
-final class Arrivals {
+final class PendingAppends {
     private final long patienceNanos;
     private final Lock lock = new ReentrantLock();
     private final Condition none = lock.newCondition();
@@ -19,7 +19,7 @@ final class Arrivals {
     private int open;
 
     /** @param patienceMillis less than others wait for an answer that waits for this */
-    Arrivals(long patienceMillis) {
+    PendingAppends(long patienceMillis) {
         this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMillis);
     }
 

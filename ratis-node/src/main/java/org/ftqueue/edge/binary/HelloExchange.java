@@ -18,7 +18,7 @@ import org.ftqueue.wire.FrameCodec;
  * What a client says first: which protocol it speaks, which cluster it looks for, and who it is. Either the client is admitted, once,
  * or it is told why not. Confined to the connection's thread.
  */
-final class Greeting {
+final class HelloExchange {
     private static final long HELLO_MILLIS = 10_000;
 
     private final NodeDirectory node;
@@ -31,7 +31,7 @@ final class Greeting {
     private boolean heard;
 
     /** @param refused may also come later, when the access key of the client is not good any more */
-    Greeting(
+    HelloExchange(
             NodeDirectory node,
             KeyCheck keys,
             Connection connection,

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 
-class SilenceTest {
+class SilenceTimeoutTest {
     private static final long MILLIS = 1_000_000;
     private static final long SENT = 100_000;
 
-    private final Silence silence = new Silence(Duration.ofSeconds(2));
+    private final SilenceTimeout silence = new SilenceTimeout(Duration.ofSeconds(2));
 
     /** How long after a request was sent the node is left, in milliseconds. */
     private long leftAfter(long sentBytes, int lookEveryMillis, LongPredicate heardAt) {

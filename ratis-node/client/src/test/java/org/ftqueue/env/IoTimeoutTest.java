@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class PatienceTest {
+class IoTimeoutTest {
     private static final int SHORT_MILLIS = 20;
     private static final int LONG_MILLIS = 3_600_000;
 
     private final List<String> closed = new CopyOnWriteArrayList<>();
     private final CountDownLatch oneClosed = new CountDownLatch(1);
 
-    private Patience patience(String name) {
-        return new Patience(() -> {
+    private IoTimeout patience(String name) {
+        return new IoTimeout(() -> {
             closed.add(name);
             oneClosed.countDown();
         });
@@ -31,7 +31,7 @@ class PatienceTest {
 
     @Test
     void whoWaitsForTooLongIsFreed() throws InterruptedException {
-        Patience patience = patience("silent");
+        IoTimeout patience = patience("silent");
         patience.begin(SHORT_MILLIS);
         oneClosed.await();
         assertThat(patience.isExhausted()).isTrue();
@@ -39,10 +39,10 @@ class PatienceTest {
 
     @Test
     void whoWasAnsweredOrWaitsForSomethingNewIsLeftAlone() throws InterruptedException {
-        Patience answered = patience("answered");
+        IoTimeout answered = patience("answered");
         answered.begin(SHORT_MILLIS);
         answered.end();
-        Patience again = patience("again");
+        IoTimeout again = patience("again");
         again.begin(SHORT_MILLIS);
         again.begin(LONG_MILLIS);
         awaitLater();
@@ -52,7 +52,7 @@ class PatienceTest {
 
     @Test
     void aShorterWaitAfterALongOneIsNoLonger() throws InterruptedException {
-        Patience patience = patience("silent");
+        IoTimeout patience = patience("silent");
         patience.begin(LONG_MILLIS);
         patience.end();
         patience.begin(SHORT_MILLIS);

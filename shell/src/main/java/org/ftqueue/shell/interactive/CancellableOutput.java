@@ -6,12 +6,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** Passes on what a command prints until it is cut; then writing fails, as it does when a reader has gone. */
-final class Outlet extends FilterOutputStream {
+final class CancellableOutput extends FilterOutputStream {
     private volatile boolean cut;
 
     private final PrintStream target;
 
-    Outlet(PrintStream target) {
+    CancellableOutput(PrintStream target) {
         super(target);
         this.target = target;
     }
