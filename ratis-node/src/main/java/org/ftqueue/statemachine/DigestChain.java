@@ -17,21 +17,22 @@ final class DigestChain {
     private static final int APPLIED = 1;
     private static final int REJECTED = 2;
 
-    /** Looking for one takes longer than the digest of an entry. */
-    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(DigestChain::sha256);
-
     private final byte[] value;
 
-    private DigestChain(byte[] value) {
+    /** Handed from link to link: looking for one takes longer than the digest of an entry. */
+    private final MessageDigest digest;
+
+    private DigestChain(byte[] value, MessageDigest digest) {
         this.value = value;
+        this.digest = digest;
     }
 
     static DigestChain start() {
-        return new DigestChain(new byte[Digest.BYTES]);
+        return of(new byte[Digest.BYTES]);
     }
 
     static DigestChain of(byte[] value) {
-        return new DigestChain(value);
+        return new DigestChain(value, sha256());
     }
 
     byte[] value() {
@@ -71,14 +72,13 @@ final class DigestChain {
         }
 
         DigestChain close() {
-            MessageDigest digest = SHA_256.get();
             digest.update(value);
             digest.update(ByteBuffer.allocate(16)
                     .putLong(entry.index())
                     .putInt(entry.crc())
                     .putInt((int) answers.getValue())
                     .flip());
-            return new DigestChain(digest.digest());
+            return new DigestChain(digest.digest(), digest);
         }
     }
 }
