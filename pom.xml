@@ -64,6 +64,8 @@
     <test.jvm.number>-Dftq.jvm=${surefire.forkNumber}</test.jvm.number>
     <!-- How many JVMs run unit tests at the same time: many wait, for elections and leases. -->
     <test.jvms>4</test.jvms>
+    <!-- The same on every machine, with the longest first. -->
+    <test.order>reversealphabetical</test.order>
     <!-- The tag of unit tests that are left out; -Dquick leaves out the slow ones. -->
     <test.without>nothing</test.without>
     <!-- One test can be named while the modules before its own are built, too. -->
@@ -377,8 +379,7 @@
           <configuration>
             <argLine>${test.jvm.options} ${test.jvm.number}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- The same on every machine. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
             <forkCount>${test.jvms}</forkCount>
             <excludedGroups>${test.without}</excludedGroups>
             <systemPropertyVariables>

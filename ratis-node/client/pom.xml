@@ -14,6 +14,11 @@
   <name>FTQueue client</name>
   <description>What a program needs to talk to a cluster: commands, their bytes, sockets. Netty, and nothing of the node.</description>
 
+  <properties>
+    <!-- Those that wait for the network first. -->
+    <test.order>alphabetical</test.order>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.netty</groupId>

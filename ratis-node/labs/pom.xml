@@ -14,6 +14,11 @@
   <name>FTQueue laboratories</name>
   <description>Causal data centres and logical clocks: to run, to break and to look at. A node needs nothing of them.</description>
 
+  <properties>
+    <!-- These tests compute, and each JVM has to warm up. -->
+    <test.jvms>2</test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ftqueue</groupId>

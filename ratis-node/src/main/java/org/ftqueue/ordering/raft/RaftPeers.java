@@ -50,7 +50,12 @@ final class RaftPeers {
         return Optional.of(new Member(
                 node(peer.getId()),
                 incarnation(peer.getId()),
-                new Endpoints(peer.getAddress(), endpoints[0], ifAny(endpoints[1]), ifAny(endpoints[2]), ifAny(endpoints[3]))));
+                new Endpoints(
+                        peer.getAddress(),
+                        endpoints[0],
+                        ifAny(endpoints[1]),
+                        ifAny(endpoints[2]),
+                        ifAny(endpoints[3]))));
     }
 
     /** A peer without endpoints of its own has those that the founders were told; where it is reached by Raft, the log knows. */

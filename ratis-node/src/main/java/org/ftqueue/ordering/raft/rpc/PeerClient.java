@@ -13,8 +13,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.util.Timestamp;
-import org.ftqueue.env.LinkFaults;
 import org.ftqueue.env.IoTimeout;
+import org.ftqueue.env.LinkFaults;
 
 /**
  * Calls one other node and waits for its answer. Log and snapshots go over a connection that stays, and while they do, heartbeats
