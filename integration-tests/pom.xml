@@ -13,6 +13,8 @@
   <name>FTQueue integration tests</name>
 
   <properties>
+    <!-- These unit tests compute, and each JVM has to warm up. -->
+    <test.jvms>2</test.jvms>
     <!-- How much of everything: "quick" in mvn verify, "full" with -Pfull. -->
     <ftq.it.size>quick</ftq.it.size>
     <!-- The tag of tests that are left out. -->

@@ -12,6 +12,11 @@
   <artifactId>shell</artifactId>
   <name>FTQueue shell and distribution</name>
 
+  <properties>
+    <!-- These tests compute, and each JVM has to warm up. -->
+    <test.jvms>2</test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ftqueue</groupId>
