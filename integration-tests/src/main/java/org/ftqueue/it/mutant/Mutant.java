@@ -37,7 +37,8 @@ public enum Mutant {
     ACKNOWLEDGES_UNWRITTEN(
             "a follower that is asked again while it writes acknowledges what is new in the second request, and has it not",
             List.of(FaultKind.STALL_DISK, FaultKind.STALL_DISK, FaultKind.STALL_DISK),
-            new Patch("ordering/raft/rpc/TcpRpcType.java", "AppendQueue.before(server)", "server")),
+            new Patch("ordering/raft/rpc/TcpRpcType.java", "AppendQueue.before(server)", "server"),
+            new Patch("ordering/raft/RatisSettings.java", "ComposeEnabled(properties, false)", "ComposeEnabled(properties, true)")),
 
     READS_LOCALLY(
             "strict reads are answered from what the node has, without asking anybody",
@@ -149,20 +150,7 @@ public enum Mutant {
     SKIPS_THE_DISK(
             "entries count as written before they are forced to the disk",
             List.of(FaultKind.CUT_POWER, FaultKind.CUT_POWER),
-            new Patch("ordering/raft/RatisSettings.java", "        RaftServerConfigKeys.setStorageDir(", """
-                            properties.setBoolean("raft.server.log.unsafe-flush.enabled", true);
-                            RaftServerConfigKeys.setStorageDir("""),
-            // Ratis still forces them a moment later, on a thread for that.
-            new Patch("ordering/raft/RaftEngine.java", "        server.start();\n", """
-                            server.start();
-                            timer.scheduleWithFixedDelay(
-                                    () -> Thread.getAllStackTraces().keySet().stream()
-                                            .filter(thread -> thread.getName().contains("-flush"))
-                                            .forEach(Thread::suspend),
-                                    1,
-                                    1,
-                                    TimeUnit.SECONDS);
-                    """));
+            new Patch("../apache/ratis/server/raftlog/segmented/BlockAppender.java", "channel.force(false);", ""));
 
     private final String bug;
     private final List<FaultKind> kinds;

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A change of one source file.
  *
- * @param file below {@code org/ftqueue}, in the sources of the client or the node
+ * @param file relative to {@code org/ftqueue}, in the sources of the client or the node
  * @param from what stands there exactly once
  * @param to   what stands there instead
  */
