@@ -24,12 +24,12 @@ public final class ClassArchive {
 
     private static final int SECONDS = 120;
 
-    /** Cheap passwords; and since most of these JVMs live for seconds, one compiler thread for what runs often, and no counters. */
+    /** Cheap passwords; and since most of these JVMs live for seconds, only what runs often is compiled, and no counters are kept. */
     private static final List<String> SHORT_LIVED = List.of(
-            "-D" + PasswordHashing.ITERATIONS_PROPERTY + "=1000",
-            "-XX:CICompilerCount=1",
-            "-XX:CompileThresholdScaling=5",
-            "-XX:-UsePerfData");
+            "-D" + PasswordHashing.ITERATIONS_PROPERTY + "=1000", "-XX:CompileThresholdScaling=5", "-XX:-UsePerfData");
+
+    /** Only beside the first-tier compiler alone, which a node that 'ftq node start' starts has not. */
+    private static final String ONE_COMPILER = "-XX:CICompilerCount=1";
 
     /** By the home of the distribution; guarded by the class. */
     private static final Map<Path, Optional<Path>> KNOWN = new HashMap<>();
@@ -48,7 +48,7 @@ public final class ClassArchive {
         }
         of(distribution);
         String options = String.join(" ", SHORT_LIVED);
-        return Map.of("FTQ_CLI_OPTS", options, "FTQ_NODE_OPTS", options);
+        return Map.of("FTQ_CLI_OPTS", options + " " + ONE_COMPILER, "FTQ_NODE_OPTS", options);
     }
 
     /** Options for a node that is started without the shell script. */
@@ -65,7 +65,7 @@ public final class ClassArchive {
                         "-Xlog:cds=off",
                         "-XX:+UnlockDiagnosticVMOptions",
                         "-XX:ArchiveRelocationMode=0"));
-        return Stream.concat(SHORT_LIVED.stream(), archive);
+        return Stream.of(SHORT_LIVED.stream(), Stream.of(ONE_COMPILER), archive).flatMap(options -> options);
     }
 
     private static Optional<Path> find(Path home) {
