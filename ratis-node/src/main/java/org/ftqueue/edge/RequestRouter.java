@@ -177,7 +177,10 @@ public final class RequestRouter {
         }
     }
 
-    /** The order has names only while somebody asks for them, and those of access keys, which may end. */
+    /**
+     * The caller goes into the log only where replicas need it: while access control is on, for its own commands, and for an access
+     * key, which may have ended when the entry is applied.
+     */
     private Envelope withCallerIfNeeded(Envelope envelope) {
         boolean byKey =
                 envelope.caller().isPresent() && !envelope.caller().get().key().isEmpty();
@@ -200,7 +203,7 @@ public final class RequestRouter {
 
     /** Notes who changed what only admins may change. Any thread. */
     public void changed(Origin origin, String change) {
-        accessLog.changed(origin.identity().anyhow().toString(), origin.place(), change);
+        accessLog.changed(origin.identity().withoutKey().toString(), origin.place(), change);
     }
 
     /** Notes the refusal if it is for want of a right. Any thread. */

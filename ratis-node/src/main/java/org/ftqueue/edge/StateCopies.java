@@ -88,7 +88,7 @@ public final class StateCopies implements AutoCloseable {
             return Optional.empty();
         }
         copy.frozen = state.get();
-        copy.standing = new StateCopy(copy.frozen.index(), copy.frozen.stampNanos(), 0, Optional.empty());
+        copy.progress = new StateCopy(copy.frozen.index(), copy.frozen.stampNanos(), 0, Optional.empty());
         thread.execute(copy::write);
         return Optional.of(copy);
     }
@@ -102,17 +102,17 @@ public final class StateCopies implements AutoCloseable {
         thread.shutdown();
     }
 
-    /** One copy. {@link #standing} and {@link #close} may be called by any thread and do not wait. */
+    /** One copy. {@link #progress} and {@link #close} may be called by any thread and do not wait. */
     public final class Copy implements AutoCloseable {
         private ReplicatedStateMachine.Frozen frozen;
         private FileChannel file;
-        private volatile StateCopy standing;
+        private volatile StateCopy progress;
         private volatile String failure;
         private volatile boolean closed;
 
         /** How far it is. */
-        public StateCopy standing() {
-            return standing;
+        public StateCopy progress() {
+            return progress;
         }
 
         /** Why it will never be complete. */
@@ -122,7 +122,7 @@ public final class StateCopies implements AutoCloseable {
 
         /** Reads a part; {@code answer} is called once, on the thread of the copies or at once. */
         public void read(long offset, Consumer<Outcome> answer) {
-            StateCopy copy = standing;
+            StateCopy copy = progress;
             if (copy.complete() && offset <= copy.bytes()) {
                 thread.execute(() -> answer.accept(part(copy, offset)));
             } else {
@@ -155,7 +155,7 @@ public final class StateCopies implements AutoCloseable {
                 frozen.writeTo(out);
                 out.flush();
                 byte[] digest = frozen.contentDigest();
-                standing = new StateCopy(frozen.index(), frozen.stampNanos(), standing.bytes(), Optional.of(digest));
+                progress = new StateCopy(frozen.index(), frozen.stampNanos(), progress.bytes(), Optional.of(digest));
             } catch (IOException e) {
                 failure = "the node cannot copy its state to " + directory + ": " + e.getMessage();
             } finally {
@@ -182,8 +182,8 @@ public final class StateCopies implements AutoCloseable {
                 while (rest.hasRemaining()) {
                     file.write(rest);
                 }
-                standing = new StateCopy(
-                        standing.index(), standing.stampNanos(), standing.bytes() + count, Optional.empty());
+                progress = new StateCopy(
+                        progress.index(), progress.stampNanos(), progress.bytes() + count, Optional.empty());
             }
         }
 

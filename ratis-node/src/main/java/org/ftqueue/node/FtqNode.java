@@ -226,11 +226,11 @@ public final class FtqNode implements AutoCloseable {
         this.line = new LineServer(view, chats, keys);
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background);
         this.http = new HttpServer(
-                () -> Health.of(view.standing(), patience),
+                () -> Health.of(view.state(), patience),
                 metrics::text,
-                () -> queues.console(view.standing()),
+                () -> queues.console(view.state()),
                 new ConsoleAccess(view, router, keys));
-        metrics.show(view::standing, patience);
+        metrics.show(view::state, patience);
         metrics.showQueues(queues::counted);
         metrics.showConnections("binary", binary::connectionCount);
         metrics.showConnections("grpc", grpc::connectionCount);

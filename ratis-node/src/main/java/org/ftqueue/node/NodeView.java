@@ -212,7 +212,7 @@ final class NodeView implements NodeDirectory {
     }
 
     /** Any thread. */
-    NodeState standing() {
+    NodeState state() {
         return new NodeState(status(), engine.figures(), leads(), engine.shortage());
     }
 }

@@ -65,7 +65,7 @@ final class QueueWatch {
 
     /** While a node catches up, what it applies is no work of clients, and its counts are lower than they were before it stopped. */
     private void mark() {
-        NodeState now = view.standing();
+        NodeState now = view.state();
         boolean ready = Health.passed(Health.of(now, patience).ready());
         if (!counting) {
             committed = !ready ? -1 : committed < 0 ? now.raft().knownCommittedIndex() : committed;

@@ -6,7 +6,7 @@ import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Outcome;
 
 /**
- * Puts envelopes into one total order and tells what became of each. The port between the edges and the protocols that
+ * Puts envelopes into one total order and tells what became of each. The interface between the servers for clients and the protocols that
  * order: Raft today, the UDP sequencer beside it.
  */
 public interface OrderingEngine {
@@ -16,8 +16,8 @@ public interface OrderingEngine {
      *
      * <p>Any thread may call it; it does not wait for the disk or the network. Envelopes that one thread submits one
      * after the other are ordered in that sequence. When the outcome is {@link Outcome.Applied} the envelope is on stable
-     * storage at a majority. A {@link Outcome.Rejected} without a position means that the envelope never entered the
-     * order; {@link Outcome.Unknown} that it may have.
+     * storage at a majority. A {@link Outcome.Rejected} without a position means that it was not executed and did not
+     * use its number; {@link Outcome.Unknown} that it may have been.
      *
      * @param answer called once: in log order on a thread of the engine, which must not be kept waiting, or before this
      *     returns if the envelope is turned away

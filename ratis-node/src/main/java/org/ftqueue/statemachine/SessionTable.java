@@ -61,7 +61,7 @@ final class SessionTable {
         }
         long minute = minute(stampNanos);
         SessionId id = new SessionId(at);
-        sessions.put(id, new Session(id, caller.map(Identity::anyhow), new ReplyWindow(0), minute));
+        sessions.put(id, new Session(id, caller.map(Identity::withoutKey), new ReplyWindow(0), minute));
         uses.add(new Use(minute, id));
         return new Outcome.Applied(at, StateMachineHost.NOTHING);
     }
@@ -136,7 +136,7 @@ final class SessionTable {
         Session session = sessions.read(request.session());
         return session != null
                 && session.owner().isPresent()
-                && !session.owner().get().equals(request.caller().get().anyhow());
+                && !session.owner().get().equals(request.caller().get().withoutKey());
     }
 
     private static Outcome outOfOrder(Position at, Session session, long number) {

@@ -47,8 +47,8 @@ import org.ftqueue.wire.WireException;
 public final class StateMachineHost implements ReplicatedStateMachine {
     static final byte[] NOTHING = new byte[0];
 
-    /** As if it had never been ordered: the node that has the client sends it again, with its name. */
-    private static final Outcome UNNAMED =
+    /** As if it had never been ordered: the node that has the client sends it again, with its caller. */
+    private static final Outcome NO_CALLER =
             Outcome.rejected(Reason.NO_LEADER, "access control begins just now; ask again");
 
     private static final int MAGIC = 0x46545153; // "FTQS"
@@ -118,13 +118,13 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private Outcome execute(Position at, Envelope envelope) {
-        if (isUnnamed(envelope)) {
-            return UNNAMED;
+        if (lacksCaller(envelope)) {
+            return NO_CALLER;
         }
         // A command that was executed before gets its first answer, whatever has become of the key.
-        Outcome keyless = envelope.kind() == Envelope.Kind.COMMAND ? null : keyRefusal(at, envelope.caller());
-        if (keyless != null) {
-            return keyless;
+        Outcome badKey = envelope.kind() == Envelope.Kind.COMMAND ? null : keyRefusal(at, envelope.caller());
+        if (badKey != null) {
+            return badKey;
         }
         return switch (envelope.kind()) {
             case COMMAND -> sessions.execute(at, stampNanos, envelope, execution, refusal);
@@ -139,7 +139,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     /** Whether it was on its way while access control was enabled, so that nobody knows any more who sent it. */
-    private boolean isUnnamed(Envelope envelope) {
+    private boolean lacksCaller(Envelope envelope) {
         return access.isEnabled()
                 && envelope.caller().isEmpty()
                 && envelope.kind() != Envelope.Kind.FOUND
@@ -147,7 +147,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private StateMachine.Reading read(Position at, Envelope request) {
-        Outcome refused = isUnnamed(request) ? UNNAMED : beyondLevel(at, request);
+        Outcome refused = lacksCaller(request) ? NO_CALLER : beyondLevel(at, request);
         return refused == null
                 ? read(at, request.machine(), request.command(), request.caller())
                 : new StateMachine.Reading.Now(refused);
@@ -155,9 +155,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     /** Switches over machines, here and below, so that adding one shows every place that must know it. */
     private StateMachine.Reading read(Position at, Machine machine, byte[] query, Optional<Identity> caller) {
-        Outcome keyless = keyRefusal(at, caller);
-        if (keyless != null) {
-            return new StateMachine.Reading.Now(keyless);
+        Outcome badKey = keyRefusal(at, caller);
+        if (badKey != null) {
+            return new StateMachine.Reading.Now(badKey);
         }
         return switch (machine) {
             case QUEUE -> queues.read(at, query, access.permissions(caller));
@@ -171,9 +171,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         if (beyond != null) {
             return beyond;
         }
-        Outcome keyless = keyRefusal(at, request.caller());
-        if (keyless != null) {
-            return keyless;
+        Outcome badKey = keyRefusal(at, request.caller());
+        if (badKey != null) {
+            return badKey;
         }
         byte[] command = request.command();
         return switch (request.machine()) {

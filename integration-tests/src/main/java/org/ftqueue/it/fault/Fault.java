@@ -362,8 +362,8 @@ public interface Fault {
     }
 
     /** Connections to every node that say nothing, or that ask and never read. */
-    record CrowdDoors(TestCluster cluster, String who, IdleConnections crowd) implements Fault {
-        public CrowdDoors {
+    record CrowdPorts(TestCluster cluster, String who, IdleConnections crowd) implements Fault {
+        public CrowdPorts {
             Objects.requireNonNull(cluster, "cluster");
             Objects.requireNonNull(crowd, "crowd");
         }

@@ -210,13 +210,13 @@ public enum FaultKind {
     IDLE_CONNECTIONS("10,000 connections that say nothing", 1_000, 3_000) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
-            return new Fault.CrowdDoors(cluster, "10,000 silent connections", new IdleConnections(10_000, 0));
+            return new Fault.CrowdPorts(cluster, "10,000 silent connections", new IdleConnections(10_000, 0));
         }
     },
     DEAF_CLIENTS("30 clients that ask and ask, and never read an answer", 1_000, 3_000) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
-            return new Fault.CrowdDoors(cluster, "30 deaf clients", new IdleConnections(30, 100_000));
+            return new Fault.CrowdPorts(cluster, "30 deaf clients", new IdleConnections(30, 100_000));
         }
     };
 

@@ -28,18 +28,18 @@ public final class IdleConnections {
         this.questions = questions;
     }
 
-    void arrive(List<NodeAddress> doors) {
+    void arrive(List<NodeAddress> addresses) {
         byte[] greeting = bytes(new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "crowd"));
         byte[] question = bytes(new ClientFrame.AskStatus(1));
         try {
             for (int i = 0; i < connections; i++) {
-                NodeAddress door = doors.get(i % doors.size());
+                NodeAddress address = addresses.get(i % addresses.size());
                 SocketChannel channel = SocketChannel.open();
                 open.add(channel);
                 channel.setOption(StandardSocketOptions.SO_RCVBUF, SMALL_BUFFER);
-                channel.connect(new InetSocketAddress(door.host(), door.port()));
+                channel.connect(new InetSocketAddress(address.host(), address.port()));
                 channel.configureBlocking(false);
-                if (door.tls().isPresent()) {
+                if (address.tls().isPresent()) {
                     // Nobody without a certificate gets further.
                     continue;
                 }

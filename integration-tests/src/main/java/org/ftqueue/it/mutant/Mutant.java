@@ -38,7 +38,10 @@ public enum Mutant {
             "a follower that is asked again while it writes acknowledges what is new in the second request, and has it not",
             List.of(FaultKind.STALL_DISK, FaultKind.STALL_DISK, FaultKind.STALL_DISK),
             new Patch("ordering/raft/rpc/TcpRpcType.java", "AppendQueue.before(server)", "server"),
-            new Patch("ordering/raft/RatisSettings.java", "ComposeEnabled(properties, false)", "ComposeEnabled(properties, true)")),
+            new Patch(
+                    "ordering/raft/RatisSettings.java",
+                    "ComposeEnabled(properties, false)",
+                    "ComposeEnabled(properties, true)")),
 
     READS_LOCALLY(
             "strict reads are answered from what the node has, without asking anybody",

@@ -38,7 +38,10 @@ public final class MutantClasses {
         List<String> arguments = new ArrayList<>(
                 List.of("-nowarn", "-proc:none", "-implicit:none", "-cp", jars, "-d", classes.toString()));
         for (Map.Entry<String, String> source : sources.entrySet()) {
-            Path file = directory.resolve("sources/org/ftqueue").resolve(source.getKey()).normalize();
+            Path file = directory
+                    .resolve("sources/org/ftqueue")
+                    .resolve(source.getKey())
+                    .normalize();
             Files.createDirectories(file.getParent());
             Files.writeString(file, source.getValue());
             arguments.add(file.toString());

@@ -6,14 +6,14 @@ import java.util.zip.CRC32C;
 
 /**
  * One client request on its way into the total order. Everything a replica needs to decide it is inside: nothing is
- * looked up outside the log when it is applied.
+ * looked up outside the log when it is applied. Its place there, the index of its entry and its ordinal in that, is its {@link Position}.
  *
  * @param kind                what is asked of the session table
  * @param machine             which state machine reads {@code command}
  * @param session             the session, {@link SessionId#NONE} for kinds that belong to none
  * @param number              number of a {@link Kind#COMMAND} in its session, from 1; 0 for other kinds
  * @param acknowledgedThrough the client has every answer up to this number, so they may be forgotten
- * @param fingerprint         {@link #fingerprintOf} the bytes that the client itself sent, before an edge added to them
+ * @param fingerprint         {@link #fingerprintOf} the bytes that the client itself sent, before a node added to them
  * @param command             what the machine is to do; not copied, must not be changed afterwards
  * @param caller              who asks for it; in log entries only while access control is on, and for its commands
  */
@@ -49,7 +49,7 @@ public record Envelope(
         FOUND(6),
         /** Every replica computes its digests at this position. */
         DIGEST(7),
-        /** From here on the cluster is at a higher {@link Level}. */
+        /** From here on the cluster is at a higher {@link Level}: all its nodes know newer commands and formats. */
         RAISE_LEVEL(8);
 
         private static final Kind[] BY_CODE = {null, OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE, FOUND, DIGEST, RAISE_LEVEL

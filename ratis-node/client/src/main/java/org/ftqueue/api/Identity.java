@@ -78,7 +78,7 @@ public record Identity(Kind kind, String name, String key) {
     }
 
     /** Who it is, however that was proved: a client may have a certificate and several keys. */
-    public Identity anyhow() {
+    public Identity withoutKey() {
         return key.isEmpty() ? this : client(name);
     }
 

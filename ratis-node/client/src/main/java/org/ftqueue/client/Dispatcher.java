@@ -23,7 +23,7 @@ import org.ftqueue.wire.NodeFrame;
 /**
  * Gets operations answered: sends each one over the {@link Route}, again and under the same name until the
  * cluster answers it, and ends it when its time is up. Confined to one thread but for {@link #numbered},
- * {@link #plain} and {@link #close}.
+ * {@link #unnumbered} and {@link #close}.
  */
 final class Dispatcher {
     private static final long TICK_MILLIS = 50;
@@ -44,8 +44,8 @@ final class Dispatcher {
     private final AtomicBoolean admitting = new AtomicBoolean();
 
     private final Session session;
-    private final Set<Operation> plain = new LinkedHashSet<>();
-    private final ArrayDeque<Operation> unsentPlain = new ArrayDeque<>();
+    private final Set<Operation> unnumbered = new LinkedHashSet<>();
+    private final ArrayDeque<Operation> unsentUnnumbered = new ArrayDeque<>();
     private final Map<Long, Operation> inFlight = new HashMap<>();
     private final ItemAwaits awaits;
     private final InboxWatches inboxes;
@@ -129,7 +129,7 @@ final class Dispatcher {
     }
 
     /** Sends it without a number. Any thread. */
-    void plain(Operation operation) {
+    void unnumbered(Operation operation) {
         admit(new Incoming(operation, false));
     }
 
@@ -149,8 +149,8 @@ final class Dispatcher {
             } else if (next.numbered()) {
                 session.add(next.operation());
             } else {
-                plain.add(next.operation());
-                unsentPlain.add(next.operation());
+                unnumbered.add(next.operation());
+                unsentUnnumbered.add(next.operation());
             }
         }
         sendNew();
@@ -166,7 +166,7 @@ final class Dispatcher {
             openSession(answer -> {});
         }
         Operation next;
-        while ((next = unsentPlain.poll()) != null) {
+        while ((next = unsentUnnumbered.poll()) != null) {
             sendUnlessInFlight(next);
         }
         Optional<Operation> first;
@@ -182,7 +182,7 @@ final class Dispatcher {
             return;
         }
         session.withdraw();
-        plain.forEach(this::sendUnlessInFlight);
+        unnumbered.forEach(this::sendUnlessInFlight);
         if (!session.withdrawing()) {
             session.outstanding().forEach(this::sendUnlessInFlight);
         }
@@ -216,7 +216,7 @@ final class Dispatcher {
             opening =
                     new Operation(correlation -> new ClientFrame.Submit(correlation, Envelope.open()), deadlineNanos());
             opening.future().thenAccept(this::sessionOpened);
-            plain(opening);
+            unnumbered(opening);
         }
         opening.future().thenAccept(opened);
     }
@@ -246,14 +246,14 @@ final class Dispatcher {
         if (outcome instanceof Outcome.Unknown) {
             operation.lost();
             retrySoon();
-        } else if (outcome instanceof Outcome.Rejected refusal && passing(operation, refusal)) {
+        } else if (outcome instanceof Outcome.Rejected refusal && isRetryable(operation, refusal)) {
             operation.refused(refusal);
             whyUnsent = refusal;
             retrySoon();
             if (refusal.reason() == Reason.NO_LEADER || refusal.reason() == Reason.STOPPING) {
                 route.leave("the node knows no leader");
             }
-        } else if (plain.remove(operation)) {
+        } else if (unnumbered.remove(operation)) {
             operation.answered(outcome);
         } else if (outcome instanceof Outcome.Rejected refusal
                 && refusal.position().isEmpty()) {
@@ -267,8 +267,8 @@ final class Dispatcher {
         }
     }
 
-    private boolean passing(Operation operation, Outcome.Rejected refusal) {
-        return plain.contains(operation) ? refusal.reason().passing() : Session.passing(refusal);
+    private boolean isRetryable(Operation operation, Outcome.Rejected refusal) {
+        return unnumbered.contains(operation) ? refusal.reason().passing() : Session.isRetryable(refusal);
     }
 
     private void retrySoon() {
@@ -284,7 +284,7 @@ final class Dispatcher {
     private void keepAlive() {
         if (!closed) {
             session.id()
-                    .ifPresent(id -> plain(new Operation(
+                    .ifPresent(id -> unnumbered(new Operation(
                             correlation -> new ClientFrame.Submit(correlation, Envelope.keepAlive(id)),
                             deadlineNanos())));
             thread.schedule(KEEP_ALIVE_MILLIS, this::keepAlive);
@@ -294,7 +294,7 @@ final class Dispatcher {
     // ---- time
 
     private void tickWhileBusy() {
-        if (!ticking && !(session.idle() && plain.isEmpty() && inFlight.isEmpty())) {
+        if (!ticking && !(session.idle() && unnumbered.isEmpty() && inFlight.isEmpty())) {
             ticking = true;
             thread.schedule(TICK_MILLIS, this::tick);
         }
@@ -304,7 +304,7 @@ final class Dispatcher {
         ticking = false;
         long now = clock.monotonicNanos();
         session.expire(now, whyUnsent);
-        for (Operation operation : List.copyOf(plain)) {
+        for (Operation operation : List.copyOf(unnumbered)) {
             if (operation.deadlineNanos() - now <= 0) {
                 expire(operation);
             }
@@ -328,7 +328,7 @@ final class Dispatcher {
     }
 
     private void expire(Operation operation) {
-        plain.remove(operation);
+        unnumbered.remove(operation);
         operation.giveUp();
         if (operation.mayHaveHappened()) {
             operation.expiredUnknown();
@@ -383,9 +383,9 @@ final class Dispatcher {
         public void restarted(String why) {
             inFlight.values().forEach(Operation::lost);
             inFlight.clear();
-            for (Operation operation : List.copyOf(plain)) {
+            for (Operation operation : List.copyOf(unnumbered)) {
                 if (operation.request() != null) {
-                    plain.remove(operation);
+                    unnumbered.remove(operation);
                     operation.forgotten(why);
                 }
             }
@@ -395,9 +395,9 @@ final class Dispatcher {
         @Override
         public void denied(String why) {
             whyUnsent = Outcome.rejected(Reason.ACCESS_DENIED, why);
-            for (Operation operation : List.copyOf(plain)) {
+            for (Operation operation : List.copyOf(unnumbered)) {
                 if (operation.request() == null && !operation.mayHaveHappened()) {
-                    plain.remove(operation);
+                    unnumbered.remove(operation);
                     operation.answered(whyUnsent);
                 }
             }
@@ -417,7 +417,7 @@ final class Dispatcher {
             route.close();
             whyUnsent = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
             session.abandon(whyUnsent);
-            List.copyOf(plain).forEach(this::expire);
+            List.copyOf(unnumbered).forEach(this::expire);
             admitAll();
         });
     }

@@ -102,7 +102,7 @@ public final class FtqClient implements AutoCloseable {
                 id.session(),
                 id.number(),
                 dispatcher.session().acknowledgedThrough(),
-                0,
+                0, // The fingerprint is not sent: the node works it out.
                 bytes);
     }
 
@@ -123,7 +123,7 @@ public final class FtqClient implements AutoCloseable {
 
     private CompletableFuture<Answer> read(Machine machine, byte[] query) {
         Envelope envelope = Envelope.read(machine, query);
-        return plain(correlation -> new ClientFrame.Submit(correlation, envelope));
+        return unnumbered(correlation -> new ClientFrame.Submit(correlation, envelope));
     }
 
     /** A read of what the connected node has applied; the outcome carries the position it stands at. */
@@ -137,7 +137,7 @@ public final class FtqClient implements AutoCloseable {
     }
 
     private CompletableFuture<Answer> staleRead(Machine machine, byte[] query) {
-        return plain(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
+        return unnumbered(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
     }
 
     /**
@@ -162,14 +162,14 @@ public final class FtqClient implements AutoCloseable {
     private CompletableFuture<Answer> ask(Envelope envelope, RequestId id) {
         Operation operation =
                 new Operation(correlation -> new ClientFrame.Submit(correlation, envelope), dispatcher.deadlineNanos());
-        operation.name(id);
-        dispatcher.plain(operation);
+        operation.assignId(id);
+        dispatcher.unnumbered(operation);
         return operation.future();
     }
 
     /** Makes every node compute its digests at the position of the answer; {@link NodeProbe#digest} fetches them. */
     public CompletableFuture<Answer> digest() {
-        return plain(correlation -> new ClientFrame.Submit(correlation, Envelope.digest()));
+        return unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.digest()));
     }
 
     /**
@@ -196,9 +196,9 @@ public final class FtqClient implements AutoCloseable {
         return result;
     }
 
-    private CompletableFuture<Answer> plain(LongFunction<ClientFrame> frame) {
+    private CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {
         Operation operation = new Operation(frame, dispatcher.deadlineNanos());
-        dispatcher.plain(operation);
+        dispatcher.unnumbered(operation);
         return operation.future();
     }
 
@@ -246,7 +246,7 @@ public final class FtqClient implements AutoCloseable {
                 .execute(() -> dispatcher
                         .session()
                         .idToClose()
-                        .map(id -> plain(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id))))
+                        .map(id -> unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id))))
                         .orElseGet(() -> CompletableFuture.completedFuture(null))
                         .thenAccept(answer -> result.complete(null)));
         return result;

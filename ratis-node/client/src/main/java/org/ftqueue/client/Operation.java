@@ -10,6 +10,9 @@ import org.ftqueue.wire.ClientFrame;
 /**
  * Something a client wants answered, through as many attempts as it takes. Confined to the client's thread but for the
  * future.
+ *
+ * <p>An attempt ends in one of four ways: {@link #answered}; {@link #lost}, so that it may have happened; {@link #refused} for the
+ * moment; {@link #turnedAway} for good, which frees its number. After the second and third it is sent again, until its time is up.
  */
 final class Operation {
     private final CompletableFuture<Answer> future = new CompletableFuture<>();
@@ -54,17 +57,17 @@ final class Operation {
         return deadlineNanos;
     }
 
-    /** Names it; from now on it is the same request through every attempt. */
-    void name(RequestId id) {
+    /** From now on it is the same request through every attempt. */
+    void assignId(RequestId id) {
         request = id;
     }
 
-    /** It was certainly not executed under its name, and gets another one if it is sent again. */
-    void unname() {
+    /** It was certainly not executed under its id, and gets another one if it is sent again. */
+    void releaseId() {
         request = null;
     }
 
-    /** Its name, once it has one. */
+    /** Its id, once it has one. */
     RequestId request() {
         return request;
     }

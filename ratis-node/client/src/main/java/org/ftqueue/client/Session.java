@@ -79,7 +79,7 @@ final class Session {
             Operation operation = unsent.poll();
             Optional<Outcome> refusal = tooLarge.apply(operation.commandBytes());
             if (refusal.isEmpty()) {
-                operation.name(new RequestId(id, next++));
+                operation.assignId(new RequestId(id, next++));
                 outstanding.add(operation);
                 return Optional.of(operation);
             }
@@ -101,7 +101,7 @@ final class Session {
      * Whether the refusal concerns only the moment. A number is out of order if it came before its predecessor: none is
      * acknowledged before it is answered.
      */
-    static boolean passing(Outcome.Rejected refusal) {
+    static boolean isRetryable(Outcome.Rejected refusal) {
         return refusal.reason().passing() || refusal.reason() == Reason.OUT_OF_ORDER;
     }
 
@@ -150,7 +150,7 @@ final class Session {
     /** Frees the last number, which was certainly not used. Its operation ends if it was turned away, or gets another one. */
     private void takeBackLast() {
         Operation last = outstanding.pollLast();
-        last.unname();
+        last.releaseId();
         next--;
         if (last.isTurnedAway()) {
             last.expiredUnsent(null);
@@ -230,7 +230,7 @@ final class Session {
             if (operation.mayHaveHappened()) {
                 operation.forgotten(why);
             } else if (operation.awaited()) {
-                operation.unname();
+                operation.releaseId();
                 unsent.addFirst(operation);
             }
         }

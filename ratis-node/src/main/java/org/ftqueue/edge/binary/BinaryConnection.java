@@ -40,7 +40,7 @@ final class BinaryConnection implements Connection.Handler {
     private static final long MAX_UNSENT_BYTES = 32 << 20;
     private static final Outcome SLOW_READER =
             Outcome.rejected(Reason.BUSY, "too many bytes of answers wait to be read on this connection; ask again");
-    private static final Outcome PLAIN_NODES = Outcome.rejected(
+    private static final Outcome NODES_WITHOUT_TLS = Outcome.rejected(
             Reason.ACCESS_DENIED,
             "this node talks without certificates, too: 'tls.certificate' with 'tls.mode: required' on every node"
                     + " comes before access control");
@@ -279,7 +279,7 @@ final class BinaryConnection implements Connection.Handler {
 
     private void submit(ClientFrame.Submit submit) {
         if (node.takesPlainConnections() && AccessCodec.isEnable(submit.envelope())) {
-            refuse(submit.correlation(), "access-enable", PLAIN_NODES);
+            refuse(submit.correlation(), "access-enable", NODES_WITHOUT_TLS);
             return;
         }
         outstanding++;
@@ -329,14 +329,14 @@ final class BinaryConnection implements Connection.Handler {
 
     private void reply(long correlation, Outcome outcome) {
         try {
-            FrameCodec.answer(out, correlation, version == FrameCodec.FIRST_VERSION ? inFirstWords(outcome) : outcome);
+            FrameCodec.answer(out, correlation, version == FrameCodec.FIRST_VERSION ? forVersionOne(outcome) : outcome);
         } catch (WireException tooLong) {
             FrameCodec.answer(out, correlation, Outcome.rejected(Reason.TOO_LARGE, tooLong.getMessage()));
         }
     }
 
     /** A program of the first release ends the connection when it hears a reason that it does not know. */
-    private static Outcome inFirstWords(Outcome outcome) {
+    private static Outcome forVersionOne(Outcome outcome) {
         return outcome instanceof Outcome.Rejected rejected
                         && (rejected.reason() == Reason.NOT_YET || rejected.reason() == Reason.ACCESS_DENIED)
                 ? Outcome.rejected(Reason.UNSUPPORTED_VERSION, rejected.hint())

@@ -43,18 +43,18 @@ final class StateDownload {
             }
             copy = begun.get();
         }
-        StateCopy standing = copy.standing();
+        StateCopy progress = copy.progress();
         Optional<String> failure = copy.failure();
         if (failure.isPresent()) {
             end();
             return Outcome.rejected(Reason.BUSY, failure.get());
         }
-        if (standing.index() < index) {
+        if (progress.index() < index) {
             end();
             return Outcome.rejected(Reason.NO_SUCH_POSITION, "node " + node + " has not come to position " + index);
         }
         used();
-        return new Outcome.Applied(new Position(standing.index(), 0), StatusCodec.encode(standing));
+        return new Outcome.Applied(new Position(progress.index(), 0), StatusCodec.encode(progress));
     }
 
     /** Reads a part; {@code answer} is called once, on any thread. */

@@ -22,8 +22,8 @@ import org.ftqueue.wire.LogEntryCodec;
  * Natural batching: whatever waits when the pipe is free becomes one log entry. No timer; under load the entries grow
  * by themselves. With Ratis the cost is per entry, so this is most of the throughput.
  *
- * <p>Invariant: envelopes leave in the order in which they came, because only the thread that holds {@code pumping}
- * takes them and submits the entry before it lets go.
+ * <p>Invariant: envelopes leave in the order in which they came, because only one {@link #sendWhileRoom} runs at a time,
+ * and it submits each entry before it fills the next.
  */
 final class EntryBatcher {
     private static final int MAX_WAITING = 1 << 16;
@@ -53,7 +53,7 @@ final class EntryBatcher {
     record Waiting(Envelope envelope, Consumer<Outcome> answer) {}
 
     private final int entriesInFlight;
-    private final Executor pumper;
+    private final Executor submitter;
     private final Executor background;
     private final Submission submission;
     private final LongSupplier stampNanos;
@@ -65,26 +65,29 @@ final class EntryBatcher {
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    private final AtomicInteger pumping = new AtomicInteger();
+    /** Calls of {@link #sendSoon} that were not looked into yet; the one that finds 0 starts the submitter. */
+    private final AtomicInteger sendRequests = new AtomicInteger();
+
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicLong lastCallId = new AtomicLong();
     private final Map<Long, Batch> batches = new ConcurrentHashMap<>();
     private final LogEntryCodec.Builder builder = new LogEntryCodec.Builder();
 
-    /** How many requests the next entry waits for, and who waits; null if nobody does. */
+    /** How many requests the next entry waits for. */
     private volatile int expected;
 
+    /** The submitter while it waits for them, otherwise null. */
     private volatile Thread gatherer;
 
     /**
-     * @param pumper runs the pump. On a thread of its own it never blocks those who add, and while it wakes up more
+     * @param submitter fills and submits entries. On a thread of its own it never blocks those who add, and while it wakes up more
      *     requests come together than the first one of a burst
      * @param background evaluates answers that take a while
      * @param reads says which reads an entry has room for
      */
     EntryBatcher(
             int entriesInFlight,
-            Executor pumper,
+            Executor submitter,
             Executor background,
             LongSupplier stampNanos,
             BooleanSupplier accepting,
@@ -92,7 +95,7 @@ final class EntryBatcher {
             ReadTurns reads,
             Submission submission) {
         this.entriesInFlight = entriesInFlight;
-        this.pumper = pumper;
+        this.submitter = submitter;
         this.background = background;
         this.stampNanos = stampNanos;
         this.accepting = accepting;
@@ -115,17 +118,17 @@ final class EntryBatcher {
         }
         // If there is no room in the pipe, whoever makes some will see what was just added.
         if (hasRoom()) {
-            pump();
+            sendSoon();
         }
     }
 
     /** Appends an entry without envelopes, however many are on the way; never on the caller's thread, since Ratis may block. */
-    void tick() {
-        if (pumping.compareAndSet(0, 1)) {
-            pumper.execute(() -> {
+    void addEmpty() {
+        if (sendRequests.compareAndSet(0, 1)) {
+            submitter.execute(() -> {
                 builder.start(stampNanos.getAsLong());
                 submit(List.of());
-                pumped();
+                sendWhileRoom();
             });
         }
     }
@@ -145,15 +148,15 @@ final class EntryBatcher {
         return onTheWay < entriesInFlight || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES;
     }
 
-    /** Sends what waits while there is room in the pipe. Any thread; while one pump runs, others leave it to that one. */
-    void pump() {
-        if (pumping.getAndIncrement() == 0) {
-            pumper.execute(this::pumped);
+    /** Has the submitter send what waits while there is room in the pipe. Any thread. */
+    void sendSoon() {
+        if (sendRequests.getAndIncrement() == 0) {
+            submitter.execute(this::sendWhileRoom);
         }
     }
 
-    private void pumped() {
-        int seen = pumping.get();
+    private void sendWhileRoom() {
+        int seen = sendRequests.get();
         do {
             while (!(waiting.isEmpty() && reads.isEmpty()) && hasRoom()) {
                 if (!accepting.getAsBoolean()) {
@@ -162,11 +165,11 @@ final class EntryBatcher {
                 }
                 gather();
                 if (!send()) {
-                    reads.lookAgain(this::pump);
+                    reads.lookAgain(this::sendSoon);
                     break;
                 }
             }
-            seen = pumping.addAndGet(-seen);
+            seen = sendRequests.addAndGet(-seen);
         } while (seen != 0);
     }
 
@@ -192,7 +195,7 @@ final class EntryBatcher {
     /**
      * Fills an entry with what waits and may go in, measured as it is encoded, and submits it unless it is empty.
      *
-     * @return whether anything waits no more
+     * @return whether any request was taken, into the entry or to be refused
      */
     private boolean send() {
         admission.look();
@@ -254,10 +257,11 @@ final class EntryBatcher {
     /** The batch is off the way, one way or the other. */
     void finished(Batch batch) {
         if (batches.remove(batch.callId()) != null) {
+            // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
             int requests = batch.size() + waitingCount.get();
             expected = requests - requests / 8;
             inFlight.decrementAndGet();
-            pump();
+            sendSoon();
         }
     }
 

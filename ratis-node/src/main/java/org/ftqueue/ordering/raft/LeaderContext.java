@@ -30,7 +30,7 @@ record LeaderContext(
     /** Turns requests away that come from now on; their senders keep them until another node leads. */
     void pause() {
         watch.pause();
-        batcher.pump();
+        batcher.sendSoon();
     }
 
     void resume() {

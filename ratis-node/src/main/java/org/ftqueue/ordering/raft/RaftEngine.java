@@ -74,7 +74,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final RaftGroup group;
     private final ClientId ownClient = ClientId.randomId();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(thread("raft-timer"));
-    private final ExecutorService pump = Executors.newSingleThreadExecutor(thread("raft-submit"));
+    private final ExecutorService submitter = Executors.newSingleThreadExecutor(thread("raft-submit"));
     private final AtomicBoolean closing = new AtomicBoolean();
     private final EntryClock stamps;
     private final LeadershipWatch watch;
@@ -143,7 +143,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         ReadTurns reads = new ReadTurns(OutputBudget.ofProcess(), clock, soon);
         this.batcher = new EntryBatcher(
                 config.entriesInFlight(),
-                pump,
+                submitter,
                 background,
                 stamps::next,
                 this::accepting,
@@ -170,7 +170,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                         this::membership, this::status, watch, batcher, () -> timer.execute(this::lookAfterPause)),
                 timer,
                 HEARD_WITHIN_TIMEOUTS * config.electionTimeoutMaxMillis());
-        watch.onChange(batcher::pump);
+        watch.onChange(batcher::sendSoon);
     }
 
     /** Opens the log, loads the newest snapshot and joins the group. */
@@ -286,7 +286,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
 
     private void addEmptyEntry() {
         if (disk.room().forTime()) {
-            batcher.tick();
+            batcher.addEmpty();
         }
     }
 
@@ -405,9 +405,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         closing.set(true);
         watch.pause();
         timer.shutdownNow();
-        batcher.pump();
+        batcher.sendSoon();
         server.close();
-        pump.shutdown();
+        submitter.shutdown();
         disk.close();
     }
 

@@ -50,7 +50,7 @@ public final class AccessStateMachine {
         if (!enabled) {
             return Permissions.ALL;
         }
-        Identity who = caller.orElse(Identity.UNKNOWN).anyhow();
+        Identity who = caller.orElse(Identity.UNKNOWN).withoutKey();
         return switch (who.kind()) {
             case UNKNOWN -> Permissions.of(who, Rights.NONE);
             case NODE -> Permissions.of(who, Rights.ALL);
@@ -134,8 +134,8 @@ public final class AccessStateMachine {
             return Outcome.rejected(
                     at,
                     Reason.NO_ADMIN,
-                    caller.anyhow() + " would be locked out; make it admin first: ftq access grant " + caller.anyhow()
-                            + " admin");
+                    caller.withoutKey() + " would be locked out; make it admin first: ftq access grant "
+                            + caller.withoutKey() + " admin");
         }
         enabled = true;
         return changed(at);
@@ -227,7 +227,7 @@ public final class AccessStateMachine {
             Outcome refusal = permissions(caller).adminRefusal(at);
             return refusal == null ? new Outcome.Applied(at, AccessCodec.keys(keys.list(stampNanos))) : refusal;
         }
-        Optional<Identity> who = caller.map(Identity::anyhow);
+        Optional<Identity> who = caller.map(Identity::withoutKey);
         List<AccessGrant> shown = permissions(caller).isAdmin()
                 ? rules.grants()
                 : rules.grants().stream()

@@ -48,7 +48,7 @@ public final class QueueStateMachine implements StateMachine {
     private final Deliveries deliveries;
 
     /** Whether the cluster is above the first level, which knows no more of a queue than its items. */
-    private boolean tracking;
+    private boolean aboveFirstLevel;
 
     /** Replicated time of the last entry. */
     private long nowNanos;
@@ -73,9 +73,9 @@ public final class QueueStateMachine implements StateMachine {
 
     /** To be called when the level is raised, and before {@link #restore}. */
     public void setLevel(Level level) {
-        boolean before = tracking;
-        tracking = level.isAbove(Level.FIRST);
-        if (tracking && !before) {
+        boolean before = aboveFirstLevel;
+        aboveFirstLevel = level.isAbove(Level.FIRST);
+        if (aboveFirstLevel && !before) {
             queues.noteAges(nowNanos);
         }
     }
@@ -215,7 +215,7 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     private void add(Queue queue, long stampNanos, List<byte[]> items) {
-        if (tracking) {
+        if (aboveFirstLevel) {
             queue.notePush(stampNanos);
         }
         queue.push(items);
@@ -483,7 +483,7 @@ public final class QueueStateMachine implements StateMachine {
     @Override
     public Frozen freeze() {
         return new QueueSnapshot(
-                tracking,
+                aboveFirstLevel,
                 queues.limits(),
                 queues.lastId(),
                 queues.listing(nowNanos, traffic).queues().values());
@@ -493,7 +493,7 @@ public final class QueueStateMachine implements StateMachine {
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
         deliveries.clearSchedule();
-        QueueSnapshot.Header header = QueueSnapshot.read(in, tracking, queues.totals(), queue -> {
+        QueueSnapshot.Header header = QueueSnapshot.read(in, aboveFirstLevel, queues.totals(), queue -> {
             queues.restore(queue);
             deliveries.schedule(queue);
         });

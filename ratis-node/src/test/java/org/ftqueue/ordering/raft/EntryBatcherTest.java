@@ -112,7 +112,7 @@ class EntryBatcherTest extends BatcherRig {
             });
         }
         accepting = false;
-        batcher.pump();
+        batcher.sendSoon();
         assertThat(turnedAway).as("the entry on the way fills the pipe").isEmpty();
         first.fail(LOST);
         finish(first);
@@ -174,7 +174,7 @@ class EntryBatcherTest extends BatcherRig {
         add(request(1, 1, 10));
         Batch first = take();
         add(request(1, 2, 10));
-        batcher.tick();
+        batcher.addEmpty();
         Batch tick = take();
         assertThat(tick.entry().envelopes()).isEmpty();
         assertThat(submitted).isEmpty();
