@@ -1,6 +1,7 @@
 package org.ftqueue.it.mutant;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +37,8 @@ public enum Mutant {
 
     ACKNOWLEDGES_UNWRITTEN(
             "a follower that is asked again while it writes acknowledges what is new in the second request, and has it not",
-            List.of(FaultKind.STALL_DISK, FaultKind.STALL_DISK, FaultKind.STALL_DISK),
+            // Often: the leader's next heartbeat finds the gap, unless it dies within milliseconds of its answer.
+            Collections.nCopies(12, FaultKind.STALL_DISK),
             new Patch("ordering/raft/rpc/TcpRpcType.java", "AppendQueue.before(server)", "server"),
             new Patch(
                     "ordering/raft/RatisSettings.java",
