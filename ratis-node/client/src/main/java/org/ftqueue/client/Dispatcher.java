@@ -57,6 +57,9 @@ final class Dispatcher {
     /** What keeps operations from being sent, as last seen. */
     private Outcome whyUnsent;
 
+    /** Holds this client in memory until it is cancelled. */
+    private volatile EventThread.Timer keepAliveTimer;
+
     private boolean retrying;
     private boolean ticking;
     private boolean closed;
@@ -82,7 +85,7 @@ final class Dispatcher {
                 "no " + (options.overUdp() ? "member" : "node") + " answered in time; tried "
                         + NodeAddress.join(options.nodes()));
         thread.execute(route::open);
-        thread.schedule(KEEP_ALIVE_MILLIS, this::keepAlive);
+        keepAliveTimer = thread.schedule(KEEP_ALIVE_MILLIS, this::keepAlive);
     }
 
     /** For use on {@link #thread()} only. */
@@ -287,7 +290,7 @@ final class Dispatcher {
                     .ifPresent(id -> unnumbered(new Operation(
                             correlation -> new ClientFrame.Submit(correlation, Envelope.keepAlive(id)),
                             deadlineNanos())));
-            thread.schedule(KEEP_ALIVE_MILLIS, this::keepAlive);
+            keepAliveTimer = thread.schedule(KEEP_ALIVE_MILLIS, this::keepAlive);
         }
     }
 
@@ -414,6 +417,7 @@ final class Dispatcher {
     void close() {
         thread.execute(() -> {
             closed = true;
+            keepAliveTimer.cancel();
             route.close();
             whyUnsent = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
             session.abandon(whyUnsent);
