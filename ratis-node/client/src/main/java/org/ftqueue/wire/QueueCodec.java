@@ -22,6 +22,9 @@ import org.ftqueue.api.QueueRef;
 
 /** Commands, queries and replies of the queue machine as bytes. Opcodes stand in logs and never change meaning. */
 public final class QueueCodec {
+    /** Bytes of a reply before its only item: their count, and its length. */
+    public static final int BEFORE_ONE_ITEM = Short.BYTES + Integer.BYTES;
+
     static final int CREATE = 1;
     static final int DESTROY = 2;
     static final int PUSH = 3;
@@ -196,6 +199,16 @@ public final class QueueCodec {
         }
         // Of the right length, so that it need not be copied: each pop makes one.
         return items(new WireWriter(length), items).array();
+    }
+
+    /** Makes the same of an array that has one item behind {@link #BEFORE_ONE_ITEM} zeros, in place. */
+    public static byte[] asOneItemReply(byte[] reply) {
+        reply[1] = 1;
+        int length = reply.length - BEFORE_ONE_ITEM;
+        for (int at = BEFORE_ONE_ITEM - 1; length != 0; length >>>= Byte.SIZE) {
+            reply[at--] = (byte) length;
+        }
+        return reply;
     }
 
     public static List<byte[]> decodeItems(byte[] reply) {

@@ -151,6 +151,20 @@ public final class ItemLog {
     }
 
     /**
+     * Removes the head, and answers a new array that has it behind so many bytes for the caller.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public byte[] popBehind(int freeBytes) {
+        Cursor cursor = cursor();
+        int length = cursor.skip();
+        byte[] padded = new byte[freeBytes + length];
+        System.arraycopy(cursor.chunk.content, cursor.offset - length, padded, freeBytes, length);
+        removed(cursor, length);
+        return padded;
+    }
+
+    /**
      * Removes the head without copying it.
      *
      * @throws IllegalStateException if there is none

@@ -101,7 +101,15 @@ final class FreshItems {
     }
 
     byte[] removeFirst() {
-        byte[] item = items.pop();
+        return removed(items.pop());
+    }
+
+    /** As {@link ItemLog#popBehind}. */
+    byte[] removeFirstBehind(int freeBytes) {
+        return removed(items.popBehind(freeBytes));
+    }
+
+    private byte[] removed(byte[] item) {
         first++;
         if (!gaps.isEmpty() && gaps.firstKey() == first) {
             first = gaps.firstEntry().getValue();

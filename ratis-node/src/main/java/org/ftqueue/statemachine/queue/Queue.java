@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
+import org.ftqueue.wire.QueueCodec;
 
 /**
  * One queue: items that were never given out, and those that were or that are delayed. Ready items come in the order of their
@@ -127,6 +128,17 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
             return item;
         }
         return untrack(tracked.firstReady()).item();
+    }
+
+    /** As {@link #pop}, as the reply to a pop of one item: most pops are such, and the item is copied once. */
+    byte[] popAsReply() {
+        if (!firstIsFresh()) {
+            return QueueCodec.itemsReply(List.of(pop()));
+        }
+        byte[] reply = fresh.removeFirstBehind(QueueCodec.BEFORE_ONE_ITEM);
+        popped++;
+        totals.popped(reply.length - QueueCodec.BEFORE_ONE_ITEM, 0);
+        return QueueCodec.asOneItemReply(reply);
     }
 
     /** Gives the first ready item out; it stays in the queue. */

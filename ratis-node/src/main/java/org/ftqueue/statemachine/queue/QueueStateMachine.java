@@ -236,7 +236,8 @@ public final class QueueStateMachine implements StateMachine {
                         item -> Item.asInt(item).isPresent())) {
             return notAnInt(at, queue);
         }
-        return new Outcome.Applied(at, QueueCodec.itemsReply(pop(queue, pop.count())));
+        return new Outcome.Applied(
+                at, pop.count() == 1 ? queue.popAsReply() : QueueCodec.itemsReply(pop(queue, pop.count())));
     }
 
     /** As many items from the head on as one answer carries, of so many wanted: at least one if there is one. */

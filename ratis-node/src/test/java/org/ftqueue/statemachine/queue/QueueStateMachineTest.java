@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -75,6 +77,26 @@ class QueueStateMachineTest {
         assertThat(pop(2)).containsExactly("a", "b");
         assertThat(pop(9)).containsExactly("c");
         assertRejected(Reason.QUEUE_EMPTY, new Pop(JOBS, 1, false));
+    }
+
+    /** Lengths at which an item lies otherwise in memory, or has one more byte of length. */
+    @Test
+    void aPopOfOneItemHasTheBytesOfAnyPop() {
+        number(new Create(Label.of("jobs")));
+        Random random = new Random(1);
+        List<byte[]> items = IntStream.of(0, 1, 127, 128, 255, 256, 4_095, 4_096, 3, 65_536, Item.MAX_BYTES)
+                .mapToObj(byte[]::new)
+                .toList();
+        for (byte[] item : items) {
+            random.nextBytes(item);
+            number(new Push(JOBS, List.of(item)));
+        }
+
+        for (byte[] item : items) {
+            byte[] reply = ((Outcome.Applied) apply(new Pop(JOBS, 1, false))).reply();
+            assertThat(reply).as("%d bytes", item.length).isEqualTo(QueueCodec.itemsReply(List.of(item)));
+        }
+        assertThat(machine.heldBytes()).isZero();
     }
 
     @Test
