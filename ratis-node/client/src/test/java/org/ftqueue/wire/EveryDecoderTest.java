@@ -40,6 +40,9 @@ class EveryDecoderTest {
     /** Parts of what is listed, public for another package. */
     private static final Set<String> PARTS = Set.of("EnvelopeCodec.decodeWithoutFingerprint");
 
+    /** They write into the bytes, and read none. */
+    private static final Set<String> ENCODERS = Set.of("QueueCodec.asOneItemReply");
+
     /** Read by the state machine and by restores, whose tests damage them. */
     private static final List<String> SNAPSHOTS = List.of("snapshot", "chat-snapshot", "backup");
 
@@ -67,6 +70,7 @@ class EveryDecoderTest {
     void everyMethodThatTakesBytesIsListed() {
         Set<String> listed = new TreeSet<>(TELL_APART);
         listed.addAll(PARTS);
+        listed.addAll(ENCODERS);
         for (Decoders decoder : Decoders.values()) {
             if (decoder != Decoders.STREAM) {
                 listed.add(decoder.method());
