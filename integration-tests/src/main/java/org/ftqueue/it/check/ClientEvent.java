@@ -25,6 +25,11 @@ public interface ClientEvent {
         return ending() instanceof Ending.Answered;
     }
 
+    /** The answer does not say whether it happened. */
+    default boolean isUnknown() {
+        return ending() instanceof Ending.Unknown;
+    }
+
     /** The ending of an event that {@link #isAnswered()}. */
     default Ending.Answered answer() {
         return (Ending.Answered) ending();

@@ -1,7 +1,6 @@
 package org.ftqueue.it.check;
 
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -63,10 +62,5 @@ public sealed interface Ending {
                     .orElseGet(() -> new Refused(returned, rejected.reason()));
         }
         return new Unknown();
-    }
-
-    /** The position, if it was executed for certain. */
-    default Optional<Position> executedAt() {
-        return this instanceof Answered answered ? Optional.of(answered.position()) : Optional.empty();
     }
 }

@@ -1,29 +1,19 @@
 package org.ftqueue.it.check;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 
 /** Everything that all clients of a cluster asked since it was founded, and what they were told. */
-public record History(List<Event> events) {
+public record History(List<Event> events) implements ClientHistory<Event> {
 
     public History {
         events = List.copyOf(events);
     }
 
-    /** The executed operations in the order that the cluster claims. */
-    public List<Event> inOrderOfPosition() {
-        return events.stream()
-                .filter(Event::isAnswered)
-                .sorted(Comparator.comparing(event -> event.answer().position()))
-                .toList();
-    }
-
     /** Commands that may have had an effect at any time, or never. Reads have none and are left out. */
     public List<Event> unknownCommands() {
         return events.stream()
-                .filter(event -> event.ending() instanceof Ending.Unknown
-                        && event.operation().isCommand())
+                .filter(event -> event.isUnknown() && event.isCommand())
                 .toList();
     }
 
@@ -40,9 +30,5 @@ public record History(List<Event> events) {
             last = returned;
         }
         return Duration.ofNanos(longest);
-    }
-
-    public long answered() {
-        return events.stream().filter(Event::isAnswered).count();
     }
 }

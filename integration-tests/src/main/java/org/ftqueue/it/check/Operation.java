@@ -13,17 +13,22 @@ public sealed interface Operation {
 
     /** The queue it names, if it names one by its id. */
     default OptionalInt queueId() {
-        return OptionalInt.empty();
+        return this instanceof OfQueue named ? OptionalInt.of(named.queue()) : OptionalInt.empty();
     }
 
     /** Whether it is a command, numbered in its session, rather than a read. */
     default boolean isCommand() {
-        return true;
+        return !(this instanceof Top || this instanceof Size || this instanceof Id);
     }
 
     /** Whether the effect of either may depend on which of the two comes first. */
     default boolean mayInterfereWith(Operation other) {
         return queueId().isEmpty() || other.queueId().isEmpty() || queueId().equals(other.queueId());
+    }
+
+    /** One that names a queue by its id. */
+    sealed interface OfQueue extends Operation {
+        int queue();
     }
 
     record Create(String label) implements Operation {
@@ -42,15 +47,10 @@ public sealed interface Operation {
         }
     }
 
-    record Destroy(int queue) implements Operation {
+    record Destroy(int queue) implements OfQueue {
         @Override
         public Result applyTo(PlainQueues queues) {
             return queues.destroy(queue);
-        }
-
-        @Override
-        public OptionalInt queueId() {
-            return OptionalInt.of(queue);
         }
 
         @Override
@@ -64,7 +64,7 @@ public sealed interface Operation {
         }
     }
 
-    record Push(int queue, List<Integer> values) implements Operation {
+    record Push(int queue, List<Integer> values) implements OfQueue {
         public Push {
             values = List.copyOf(values);
             if (values.isEmpty()) {
@@ -78,17 +78,12 @@ public sealed interface Operation {
         }
 
         @Override
-        public OptionalInt queueId() {
-            return OptionalInt.of(queue);
-        }
-
-        @Override
         public String toString() {
             return "push " + queue + " " + values.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
     }
 
-    record Pop(int queue, int count) implements Operation {
+    record Pop(int queue, int count) implements OfQueue {
         public Pop {
             if (count < 1) {
                 throw new IllegalArgumentException("a pop takes at least one value, not " + count);
@@ -101,25 +96,15 @@ public sealed interface Operation {
         }
 
         @Override
-        public OptionalInt queueId() {
-            return OptionalInt.of(queue);
-        }
-
-        @Override
         public String toString() {
             return "pop " + queue + " " + count;
         }
     }
 
-    record Purge(int queue) implements Operation {
+    record Purge(int queue) implements OfQueue {
         @Override
         public Result applyTo(PlainQueues queues) {
             return queues.purge(queue);
-        }
-
-        @Override
-        public OptionalInt queueId() {
-            return OptionalInt.of(queue);
         }
 
         @Override
@@ -128,20 +113,10 @@ public sealed interface Operation {
         }
     }
 
-    record Top(int queue) implements Operation {
+    record Top(int queue) implements OfQueue {
         @Override
         public Result applyTo(PlainQueues queues) {
             return queues.top(queue);
-        }
-
-        @Override
-        public OptionalInt queueId() {
-            return OptionalInt.of(queue);
-        }
-
-        @Override
-        public boolean isCommand() {
-            return false;
         }
 
         @Override
@@ -150,20 +125,10 @@ public sealed interface Operation {
         }
     }
 
-    record Size(int queue) implements Operation {
+    record Size(int queue) implements OfQueue {
         @Override
         public Result applyTo(PlainQueues queues) {
             return queues.size(queue);
-        }
-
-        @Override
-        public OptionalInt queueId() {
-            return OptionalInt.of(queue);
-        }
-
-        @Override
-        public boolean isCommand() {
-            return false;
         }
 
         @Override
@@ -180,11 +145,6 @@ public sealed interface Operation {
         @Override
         public Result applyTo(PlainQueues queues) {
             return queues.id(label);
-        }
-
-        @Override
-        public boolean isCommand() {
-            return false;
         }
 
         @Override

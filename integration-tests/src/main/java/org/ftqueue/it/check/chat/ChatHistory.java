@@ -1,28 +1,19 @@
 package org.ftqueue.it.check.chat;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ftqueue.it.check.Ending;
+import org.ftqueue.it.check.ClientHistory;
 
 /**
  * Everything that all chat clients of a cluster asked since it was founded, what they were told, and what they showed.
  *
  * @param shown per client in the order in which it showed them
  */
-public record ChatHistory(List<ChatEvent> events, List<Shown> shown) {
+public record ChatHistory(List<ChatEvent> events, List<Shown> shown) implements ClientHistory<ChatEvent> {
 
     public ChatHistory {
         events = List.copyOf(events);
         shown = List.copyOf(shown);
-    }
-
-    /** The decided operations in the order that the cluster claims. */
-    public List<ChatEvent> inOrderOfPosition() {
-        return events.stream()
-                .filter(ChatEvent::isAnswered)
-                .sorted(Comparator.comparing(event -> event.answer().position()))
-                .toList();
     }
 
     /** Operations of one kind, in the order in which they were asked. */
@@ -32,11 +23,5 @@ public record ChatHistory(List<ChatEvent> events, List<Shown> shown) {
 
     public long applied() {
         return events.stream().filter(ChatEvent::isApplied).count();
-    }
-
-    public long unknown() {
-        return events.stream()
-                .filter(event -> event.ending() instanceof Ending.Unknown)
-                .count();
     }
 }

@@ -13,6 +13,16 @@ public sealed interface ChatOperation {
     /** Whose it is. */
     long account();
 
+    /** One in the name of a login: all but {@link LogIn}. */
+    sealed interface OfLogin extends ChatOperation {
+        Login login();
+
+        @Override
+        default long account() {
+            return login().account();
+        }
+    }
+
     /** Answers with the number of messages that wait; the position of the answer is that of the login. */
     record LogIn(long account) implements ChatOperation {
         @Override
@@ -27,15 +37,10 @@ public sealed interface ChatOperation {
      * @param recipient the account that has the name to which it is sent
      * @param text      without white space; no other send of the history has the same
      */
-    record Send(Login login, long recipient, String text) implements ChatOperation {
+    record Send(Login login, long recipient, String text) implements OfLogin {
         public Send {
             Objects.requireNonNull(login, "login");
             Objects.requireNonNull(text, "text");
-        }
-
-        @Override
-        public long account() {
-            return login.account();
         }
 
         @Override
@@ -45,14 +50,9 @@ public sealed interface ChatOperation {
     }
 
     /** Answers with the number of messages that are left. */
-    record Acknowledge(Login login, long through) implements ChatOperation {
+    record Acknowledge(Login login, long through) implements OfLogin {
         public Acknowledge {
             Objects.requireNonNull(login, "login");
-        }
-
-        @Override
-        public long account() {
-            return login.account();
         }
 
         @Override
@@ -62,14 +62,9 @@ public sealed interface ChatOperation {
     }
 
     /** A strict read; answers with the number of messages in the inbox. */
-    record Count(Login login) implements ChatOperation {
+    record Count(Login login) implements OfLogin {
         public Count {
             Objects.requireNonNull(login, "login");
-        }
-
-        @Override
-        public long account() {
-            return login.account();
         }
 
         @Override
@@ -79,14 +74,9 @@ public sealed interface ChatOperation {
     }
 
     /** Answers with the number of messages that were thrown away. */
-    record Delete(Login login) implements ChatOperation {
+    record Delete(Login login) implements OfLogin {
         public Delete {
             Objects.requireNonNull(login, "login");
-        }
-
-        @Override
-        public long account() {
-            return login.account();
         }
 
         @Override

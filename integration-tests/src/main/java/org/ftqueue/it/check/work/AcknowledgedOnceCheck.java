@@ -25,12 +25,12 @@ final class AcknowledgedOnceCheck {
                 }
             }
             if (event.isApplied()) {
-                event.operation().steps().filter(Acknowledge.class::isInstance).forEach(step -> {
-                    WorkEvent before = done.put(leases.valueOf(((Acknowledge) step).lease()), event);
+                for (Acknowledge step : event.steps(Acknowledge.class)) {
+                    WorkEvent before = done.put(leases.valueOf(step.lease()), event);
                     if (before != null) {
                         violations.add("acknowledged twice: by " + before + " and by " + event);
                     }
-                });
+                }
             }
         }
         return violations;

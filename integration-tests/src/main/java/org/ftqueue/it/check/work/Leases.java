@@ -29,9 +29,8 @@ final class Leases {
         }
         history.events().stream()
                 .filter(WorkEvent::isUnknown)
-                .flatMap(event -> event.operation().steps())
-                .filter(WorkOperation.Settlement.class::isInstance)
-                .forEach(step -> maybeSettled.add(((WorkOperation.Settlement) step).lease()));
+                .flatMap(event -> event.steps(WorkOperation.Settlement.class).stream())
+                .forEach(step -> maybeSettled.add(step.lease()));
     }
 
     int valueOf(Lease lease) {

@@ -36,14 +36,14 @@ final class OneLeaseCheck {
                 }
             }
             if (event.isApplied()) {
-                event.operation().steps().filter(Settlement.class::isInstance).forEach(step -> {
-                    Lease lease = ((Settlement) step).lease();
+                for (Settlement step : event.steps(Settlement.class)) {
+                    Lease lease = step.lease();
                     Holder holder = holders.get(Item.of(lease));
                     if (holder != null && holder.lease().delivery() > lease.delivery()) {
                         violations.add("two good leases: " + event + " was applied, but the item was given to "
                                 + holder.take());
                     }
-                });
+                }
             }
         }
         return violations;

@@ -28,11 +28,7 @@ final class SettlementCheck {
         SettlementCheck check = new SettlementCheck(leases);
         for (WorkEvent event : history.inOrderOfPosition()) {
             event.given().forEach(delivery -> check.latest.put(delivery.value(), delivery.lease()));
-            List<Settlement> settlements = event.operation()
-                    .steps()
-                    .filter(Settlement.class::isInstance)
-                    .map(Settlement.class::cast)
-                    .toList();
+            List<Settlement> settlements = event.steps(Settlement.class);
             if (event.isApplied()) {
                 settlements.forEach(settlement -> check.applied(event, settlement));
             } else if (settlements.size() == 1

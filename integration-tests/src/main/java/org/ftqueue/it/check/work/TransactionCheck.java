@@ -25,10 +25,8 @@ final class TransactionCheck {
         TransactionCheck check = new TransactionCheck(leases);
         history.events().stream()
                 .filter(WorkEvent::isApplied)
-                .forEach(event -> event.operation()
-                        .steps()
-                        .filter(Acknowledge.class::isInstance)
-                        .forEach(step -> check.acknowledged.put(leases.valueOf(((Acknowledge) step).lease()), event)));
+                .forEach(event -> event.steps(Acknowledge.class)
+                        .forEach(step -> check.acknowledged.put(leases.valueOf(step.lease()), event)));
         return history.events().stream()
                 .filter(event -> event.operation() instanceof Transaction)
                 .flatMap(event -> check.look(event).stream())

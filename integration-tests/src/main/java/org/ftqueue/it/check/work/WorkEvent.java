@@ -25,9 +25,9 @@ public record WorkEvent(int client, long id, long invoked, WorkOperation operati
         return ending instanceof Ending.Answered answered && !(answered.result() instanceof Result.Rejected);
     }
 
-    /** Nobody can say from the answer whether it happened. */
-    public boolean isUnknown() {
-        return ending instanceof Ending.Unknown;
+    /** Its steps of one kind, in their order. */
+    <T extends WorkOperation> List<T> steps(Class<T> kind) {
+        return operation.steps().filter(kind::isInstance).map(kind::cast).toList();
     }
 
     /** When the answer came, of an event that {@link #isAnswered()}. */
