@@ -2,6 +2,8 @@ package org.ftqueue.it.load;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -15,7 +17,7 @@ import org.ftqueue.client.FtqClient;
  */
 public final class KnownOutcomes {
     /** These say nothing of whether the command may still be executed when an earlier number of its session is. */
-    private static final Set<Reason> NO_ANSWER_TO_A_REPEATED_REQUEST =
+    public static final Set<Reason> NO_ANSWER_TO_A_REPEATED_REQUEST =
             Set.of(Reason.OUT_OF_ORDER, Reason.SESSION_EXPIRED);
 
     private final FtqClient client;
@@ -27,23 +29,32 @@ public final class KnownOutcomes {
 
     /** The outcome of a command that the client has submitted. */
     public CompletableFuture<Outcome> of(QueueCommand command, CompletableFuture<Answer> submitted) {
+        return known(submitted, request -> client.ask(request, command));
+    }
+
+    public CompletableFuture<Outcome> of(ChatCommand command, CompletableFuture<Answer> submitted) {
+        return known(submitted, request -> client.ask(request, command));
+    }
+
+    private CompletableFuture<Outcome> known(
+            CompletableFuture<Answer> submitted, Function<RequestId, CompletableFuture<Answer>> ask) {
         return submitted.thenCompose(answer ->
                 answer.outcome() instanceof Outcome.Unknown && answer.request().isPresent()
-                        ? askAgain(command, answer.request().get())
+                        ? askAgain(ask, answer.request().get())
                         : CompletableFuture.completedFuture(answer.outcome()));
     }
 
     /** Once an outcome was unknown, only an answer from the log makes it known: a refusal is about the asking. */
-    private CompletableFuture<Outcome> askAgain(QueueCommand command, RequestId request) {
+    private CompletableFuture<Outcome> askAgain(Function<RequestId, CompletableFuture<Answer>> ask, RequestId request) {
         if (givenUp) {
             return CompletableFuture.completedFuture(new Outcome.Unknown("nobody asks any more"));
         }
-        return client.ask(request, command).thenCompose(answer -> {
+        return ask.apply(request).thenCompose(answer -> {
             boolean answered = answer.outcome() instanceof Outcome.Applied
                     || answer.outcome() instanceof Outcome.Rejected rejected
                             && rejected.position().isPresent()
                             && !NO_ANSWER_TO_A_REPEATED_REQUEST.contains(rejected.reason());
-            return answered ? CompletableFuture.completedFuture(answer.outcome()) : askAgain(command, request);
+            return answered ? CompletableFuture.completedFuture(answer.outcome()) : askAgain(ask, request);
         });
     }
 

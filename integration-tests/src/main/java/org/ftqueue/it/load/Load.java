@@ -18,7 +18,6 @@ import org.ftqueue.it.check.Result;
 public final class Load implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final Recorder recorder;
     private final List<RecordingClient> clients = new ArrayList<>();
     private final List<CompletableFuture<Void>> loops = new ArrayList<>();
     private final ScheduledExecutorService executor =
@@ -28,7 +27,6 @@ public final class Load implements AutoCloseable {
     private volatile boolean finishing;
 
     private Load(Workload workload, ClientOptions options, Recorder recorder) {
-        this.recorder = recorder;
         this.pauseMillis = workload.pauseMillis();
         for (int i = 0; i < workload.clients(); i++) {
             clients.add(new RecordingClient(options, recorder));

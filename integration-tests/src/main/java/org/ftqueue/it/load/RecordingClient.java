@@ -97,10 +97,6 @@ public final class RecordingClient implements AutoCloseable {
         return client;
     }
 
-    public int number() {
-        return number;
-    }
-
     /** From now on unknown outcomes are recorded as such. */
     public void giveUp() {
         outcomes.giveUp();

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /** Users who do one thing after the other in the background, each on a thread of its own, until {@link #finish}. */
-public final class UserThreads implements AutoCloseable {
+public class UserThreads implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int PAUSE_MILLIS = 40;
 
@@ -28,7 +28,7 @@ public final class UserThreads implements AutoCloseable {
         void step(SplittableRandom random) throws InterruptedException;
 
         /** Takes what is left for it, after everybody's last step, and returns when there is nothing more. */
-        void drain() throws InterruptedException;
+        default void drain() throws InterruptedException {}
 
         @Override
         void close();

@@ -13,15 +13,13 @@ import org.ftqueue.it.load.UserThreads;
  * Users with accounts of their own who send to each other; every third has a password, every fourth is one of the client
  * library, the clients of the others vanish now and then. The last one of several reads nothing until the end.
  */
-public final class ChatCrowd implements AutoCloseable {
+public final class ChatCrowd extends UserThreads {
     private static final int ONE_WITH_PASSWORD_OF = 3;
     private static final int ONE_OF_THE_LIBRARY_OF = 4;
     private static final int OPERATIONS_OF_A_LIFE = 40;
 
-    private final UserThreads load;
-
-    private ChatCrowd(UserThreads load) {
-        this.load = load;
+    private ChatCrowd(List<User> users, long seed) {
+        super(users, seed);
     }
 
     public static ChatCrowd of(
@@ -48,26 +46,16 @@ public final class ChatCrowd implements AutoCloseable {
                 accounts.add(creator.create("user " + i, passwords.get(i)));
             }
         }
-        List<UserThreads.User> residents = new ArrayList<>();
+        List<User> all = new ArrayList<>();
         for (int i = 0; i < users; i++) {
-            residents.add(
+            all.add(
                     i % ONE_OF_THE_LIBRARY_OF == 0
-                            ? new LibraryResident(options, accounts.get(i), passwords.get(i), accounts, recorder)
+                            ? new LibraryUser(options, accounts.get(i), passwords.get(i), accounts, recorder)
                             : new CrashingUser(nodes, accounts.get(i), accounts, recorder, operationsOfALife));
         }
         if (users > 1) {
-            residents.set(users - 1, new OfflineUser(residents.get(users - 1)));
+            all.set(users - 1, new OfflineUser(all.get(users - 1)));
         }
-        return new ChatCrowd(new UserThreads(residents, random.nextLong()));
-    }
-
-    /** Returns when every inbox was found empty, after everybody has sent for the last time. */
-    public void finish() throws InterruptedException {
-        load.finish();
-    }
-
-    @Override
-    public void close() {
-        load.close();
+        return new ChatCrowd(all, random.nextLong());
     }
 }

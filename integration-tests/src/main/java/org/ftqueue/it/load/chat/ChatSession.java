@@ -3,17 +3,16 @@ package org.ftqueue.it.load.chat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.load.KnownOutcomes;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
@@ -24,9 +23,6 @@ import org.ftqueue.wire.NodeFrame;
  */
 final class ChatSession implements AutoCloseable {
     private static final long BETWEEN_ATTEMPTS_MILLIS = 50;
-
-    /** These say nothing of whether the request was executed when an earlier attempt was not answered. */
-    private static final Set<Reason> NO_ANSWER = Set.of(Reason.OUT_OF_ORDER, Reason.SESSION_EXPIRED);
 
     private final List<NodeAddress> nodes;
     private final Consumer<NodeFrame> pushed;
@@ -106,7 +102,7 @@ final class ChatSession implements AutoCloseable {
     private static boolean isAnswer(Outcome outcome, boolean mayHaveHappened) {
         if (outcome instanceof Outcome.Rejected rejected) {
             return !rejected.reason().passing()
-                    && !(mayHaveHappened && NO_ANSWER.contains(rejected.reason()))
+                    && !(mayHaveHappened && KnownOutcomes.NO_ANSWER_TO_A_REPEATED_REQUEST.contains(rejected.reason()))
                     && (rejected.position().isPresent() || !mayHaveHappened);
         }
         return outcome instanceof Outcome.Applied;

@@ -15,7 +15,6 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.it.check.Ending;
-import org.ftqueue.it.check.chat.ChatEvent;
 import org.ftqueue.it.check.chat.ChatOperation;
 import org.ftqueue.it.check.chat.ChatOperation.Login;
 import org.ftqueue.it.check.chat.Shown;
@@ -148,9 +147,7 @@ public final class ChatUser implements AutoCloseable {
     }
 
     private Ending record(ChatOperation operation, long invoked, Outcome outcome, ToLongFunction<byte[]> number) {
-        Ending ending = recorder.ending(outcome, number);
-        recorder.record(new ChatEvent(client, ++operations, invoked, operation, ending));
-        return ending;
+        return recorder.record(client, ++operations, invoked, operation, outcome, number);
     }
 
     private synchronized void pushed(NodeFrame frame) {

@@ -48,11 +48,6 @@ public final class CommandWorker implements UserThreads.User {
     }
 
     @Override
-    public void drain() {
-        // Nothing is its own.
-    }
-
-    @Override
     public void close() {
         if (process != null) {
             process.destroyForcibly();

@@ -91,11 +91,6 @@ public final class PipelineWorker implements UserThreads.User {
     }
 
     @Override
-    public void drain() {
-        // Nothing is its own.
-    }
-
-    @Override
     public void close() {
         closed = true;
         client.close();

@@ -53,11 +53,6 @@ final class Pusher implements UserThreads.User {
     }
 
     @Override
-    public void drain() {
-        // What it has pushed is for others.
-    }
-
-    @Override
     public void close() {
         client.close();
     }

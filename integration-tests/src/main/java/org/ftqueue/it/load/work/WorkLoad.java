@@ -7,21 +7,12 @@ import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.UserThreads;
 
-/** Workers, and one client who has work for every four of them, in the background until {@link #finish}. */
-public final class WorkLoad implements AutoCloseable {
+/** Workers, and one client who has work for every four of them, in the background until {@link #finish}. Leases may run on then. */
+public final class WorkLoad extends UserThreads {
     private static final int WORKERS_OF_A_PUSHER = 4;
 
-    private final UserThreads users;
-
-    private WorkLoad(int workers, WorkQueues queues, ClientOptions options, WorkRecorder recorder, long seed) {
-        List<UserThreads.User> all = new ArrayList<>();
-        for (int i = 0; i < workers; i++) {
-            all.add(new Worker(options, recorder, queues));
-            if (i % WORKERS_OF_A_PUSHER == 0) {
-                all.add(new Pusher(options, recorder, queues.tasks()));
-            }
-        }
-        this.users = new UserThreads(all, seed);
+    private WorkLoad(List<User> users, long seed) {
+        super(users, seed);
     }
 
     /**
@@ -32,17 +23,15 @@ public final class WorkLoad implements AutoCloseable {
     public static WorkLoad start(
             int workers, ClientOptions options, WorkRecorder recorder, Recorder queues, long seed) {
         try (RecordingClient creator = new RecordingClient(options, queues)) {
-            return new WorkLoad(workers, WorkQueues.create(creator), options, recorder, seed);
+            WorkQueues work = WorkQueues.create(creator);
+            List<User> all = new ArrayList<>();
+            for (int i = 0; i < workers; i++) {
+                all.add(new Worker(options, recorder, work));
+                if (i % WORKERS_OF_A_PUSHER == 0) {
+                    all.add(new Pusher(options, recorder, work.tasks()));
+                }
+            }
+            return new WorkLoad(all, seed);
         }
-    }
-
-    /** Returns when nobody works any more. Leases of some may still run. */
-    public void finish() throws InterruptedException {
-        users.finish();
-    }
-
-    @Override
-    public void close() {
-        users.close();
     }
 }

@@ -1,6 +1,5 @@
 package org.ftqueue.it.load.work;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -11,35 +10,21 @@ import org.ftqueue.it.check.work.Outage;
 import org.ftqueue.it.check.work.WorkEvent;
 import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.it.load.ClientRecorder;
 
-/** The history of all who work in one scenario, under one monotonic clock. Safe for use by several threads. */
-public final class WorkRecorder {
-    private final LongSupplier clock;
-    private final Queue<WorkEvent> events = new ConcurrentLinkedQueue<>();
+/** The history of all who work in one scenario. */
+public final class WorkRecorder extends ClientRecorder<WorkEvent> {
     private final Queue<Outage> outages = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger clients = new AtomicInteger();
     private final AtomicInteger values = new AtomicInteger();
 
     /** @param clock nanoseconds, for example those of the log of faults */
     public WorkRecorder(LongSupplier clock) {
-        this.clock = clock;
-    }
-
-    long now() {
-        return clock.getAsLong();
-    }
-
-    int nextClient() {
-        return clients.incrementAndGet();
+        super(clock);
     }
 
     /** An int that no other push of this history carries. */
     int nextValue() {
         return values.incrementAndGet();
-    }
-
-    void record(WorkEvent event) {
-        events.add(event);
     }
 
     /** Nobody can have led between these two moments. */
@@ -49,7 +34,7 @@ public final class WorkRecorder {
 
     /** Queues in which something was put, or looked for. */
     List<Integer> queueIds() {
-        return events.stream()
+        return events().stream()
                 .flatMap(event -> event.operation().steps())
                 .flatMap(step -> step instanceof WorkOperation.Push push
                         ? Stream.of(push.queue())
@@ -60,10 +45,6 @@ public final class WorkRecorder {
     }
 
     public WorkHistory history() {
-        return new WorkHistory(
-                events.stream()
-                        .sorted(Comparator.comparingLong(WorkEvent::invoked))
-                        .toList(),
-                List.copyOf(outages));
+        return new WorkHistory(events(), List.copyOf(outages));
     }
 }

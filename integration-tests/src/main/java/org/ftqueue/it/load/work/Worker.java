@@ -126,11 +126,6 @@ final class Worker implements UserThreads.User {
     }
 
     @Override
-    public void drain() {
-        // Others get what it has not done.
-    }
-
-    @Override
     public void close() {
         closed = true;
         client.close();
