@@ -21,6 +21,7 @@ class MutatedHistoryTest {
             History history = RandomHistory.legal(seed, 4, 300);
 
             assertThat(LinearizabilityCheck.verdict(history)).as("seed " + seed).isEqualTo(new Verdict.Passed());
+            assertThat(PatternCheck.verdict(history)).as("seed " + seed).isEqualTo(new Verdict.Passed());
             assertThat(QueueIdCheck.verdict(history)).as("seed " + seed).isEqualTo(new Verdict.Passed());
         }
     }

@@ -6,120 +6,66 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 
 /** Ways to turn a legal history into one that no correct cluster can show. */
 enum Mutation {
-    SWAPPED_POPS {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(history, random, (a, b) -> sameQueuePops(a, b) && differ(a, b))
-                    .map(pair -> replace(
-                            history,
-                            withResult(pair.first(), pair.second().answer().result()),
-                            withResult(pair.second(), pair.first().answer().result())));
-        }
-    },
-    DROPPED_PUSH {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(history, random, (a, b) -> pops(b, a)).map(pair -> without(history, pair.first()));
-        }
-    },
-    DUPLICATED_POP {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(
-                            history,
-                            random,
-                            (a, b) -> tookSomething(a)
-                                    && b.operation() instanceof Operation.Pop
-                                    && sameQueue(a, b)
-                                    && differ(a, b))
-                    .map(pair -> replace(
-                            history,
-                            withResult(pair.second(), pair.first().answer().result())));
-        }
-    },
-    POP_TURNED_TO_EMPTY {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return one(history, random, Mutation::tookSomething)
-                    .map(pop -> replace(history, withResult(pop, new Result.Rejected(Reason.QUEUE_EMPTY))));
-        }
-    },
-    LOST_POP {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(history, random, (a, b) -> tookSomething(a) && tookSomething(b) && sameQueue(a, b))
-                    .map(pair -> without(history, pair.first()));
-        }
-    },
-    INTERVAL_SHIFTED_BEYOND_A_NEIGHBOUR {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(history, random, (a, b) -> true).map(pair -> {
-                long after = pair.second().answer().returned() + 1;
-                Event late = pair.first();
-                Ending.Answered answer = late.answer();
-                return replace(
-                        history,
-                        new Event(
-                                late.client(),
-                                late.id(),
-                                after,
-                                late.operation(),
-                                new Ending.Answered(after + 1, answer.position(), answer.result())));
-            });
-        }
-    },
-    POSITIONS_SWAPPED {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(history, random, (a, b) -> sameQueuePops(a, b) && differ(a, b))
-                    .map(pair -> replace(
-                            history,
-                            atPositionOf(pair.first(), pair.second()),
-                            atPositionOf(pair.second(), pair.first())));
-        }
-    },
-    POSITION_TWICE {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(history, random, (a, b) -> true)
-                    .map(pair -> replace(history, atPositionOf(pair.first(), pair.second())));
-        }
-    },
-    STALE_READ {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(
-                            history,
-                            random,
-                            (a, b) ->
-                                    !a.operation().isCommand() && a.operation().equals(b.operation()) && differ(a, b))
-                    .map(pair -> replace(
-                            history,
-                            withResult(pair.second(), pair.first().answer().result())));
-        }
-    },
-    REUSED_ID {
-        @Override
-        Optional<History> of(History history, SplittableRandom random) {
-            return pair(
-                            history,
-                            random,
-                            (a, b) -> a.operation() instanceof Operation.Create
-                                    && b.operation() instanceof Operation.Create
-                                    && differ(a, b))
-                    .map(pair -> replace(
-                            history,
-                            withResult(pair.second(), pair.first().answer().result())));
-        }
-    };
+    SWAPPED_POPS,
+    DROPPED_PUSH,
+    DUPLICATED_POP,
+    POP_TURNED_TO_EMPTY,
+    LOST_POP,
+    INTERVAL_SHIFTED_BEYOND_A_NEIGHBOUR,
+    POSITIONS_SWAPPED,
+    POSITION_TWICE,
+    STALE_READ,
+    REUSED_ID;
 
     /** The broken history; empty if the history offers no place for this mutation. */
-    abstract Optional<History> of(History history, SplittableRandom random);
+    Optional<History> of(History history, SplittableRandom random) {
+        return switch (this) {
+            case SWAPPED_POPS ->
+                pair(history, random, Mutation::differingPops)
+                        .map(pair -> replace(
+                                history, withResultOf(pair.first, pair.second), withResultOf(pair.second, pair.first)));
+            case DROPPED_PUSH -> pair(history, random, (a, b) -> pops(b, a)).map(pair -> without(history, pair.first));
+            case DUPLICATED_POP ->
+                answerRepeated(
+                        history,
+                        random,
+                        (a, b) -> tookSomething(a) && b.operation() instanceof Operation.Pop && sameQueue(a, b));
+            case POP_TURNED_TO_EMPTY ->
+                one(history, random, Mutation::tookSomething)
+                        .map(pop -> replace(
+                                history,
+                                answered(pop, pop.answer().position(), new Result.Rejected(Reason.QUEUE_EMPTY))));
+            case LOST_POP ->
+                pair(history, random, (a, b) -> tookSomething(a) && tookSomething(b) && sameQueue(a, b))
+                        .map(pair -> without(history, pair.first));
+            case INTERVAL_SHIFTED_BEYOND_A_NEIGHBOUR ->
+                pair(history, random, (a, b) -> true)
+                        .map(pair -> replace(history, invokedAfter(pair.first, pair.second)));
+            case POSITIONS_SWAPPED ->
+                pair(history, random, Mutation::differingPops)
+                        .map(pair -> replace(
+                                history, atPositionOf(pair.first, pair.second), atPositionOf(pair.second, pair.first)));
+            case POSITION_TWICE ->
+                pair(history, random, (a, b) -> true)
+                        .map(pair -> replace(history, atPositionOf(pair.first, pair.second)));
+            case STALE_READ ->
+                answerRepeated(
+                        history,
+                        random,
+                        (a, b) -> !a.isCommand() && a.operation().equals(b.operation()));
+            case REUSED_ID ->
+                answerRepeated(
+                        history,
+                        random,
+                        (a, b) ->
+                                a.operation() instanceof Operation.Create && b.operation() instanceof Operation.Create);
+        };
+    }
 
     /** Two executed operations in the order of their positions. */
     record Pair(Event first, Event second) {}
@@ -150,6 +96,13 @@ enum Mutation {
         return Optional.empty();
     }
 
+    /** The later of two such operations, which answered differently, gets the answer of the earlier. */
+    private static Optional<History> answerRepeated(
+            History history, SplittableRandom random, BiPredicate<Event, Event> wanted) {
+        return pair(history, random, wanted.and(Mutation::differ))
+                .map(pair -> replace(history, withResultOf(pair.second, pair.first)));
+    }
+
     private static boolean tookSomething(Event event) {
         return event.operation() instanceof Operation.Pop && event.answer().result() instanceof Result.Items;
     }
@@ -158,11 +111,8 @@ enum Mutation {
         return a.operation().queueId().equals(b.operation().queueId());
     }
 
-    private static boolean sameQueuePops(Event a, Event b) {
-        return tookSomething(a)
-                && tookSomething(b)
-                && sameQueue(a, b)
-                && a.operation().equals(b.operation());
+    private static boolean differingPops(Event a, Event b) {
+        return tookSomething(a) && tookSomething(b) && a.operation().equals(b.operation()) && differ(a, b);
     }
 
     private static boolean differ(Event a, Event b) {
@@ -176,24 +126,24 @@ enum Mutation {
                 && items.values().contains(pushed.values().get(0));
     }
 
-    private static Event withResult(Event event, Result result) {
-        Ending.Answered answer = event.answer();
-        return new Event(
-                event.client(),
-                event.id(),
-                event.invoked(),
-                event.operation(),
-                new Ending.Answered(answer.returned(), answer.position(), result));
+    private static Event withResultOf(Event event, Event other) {
+        return answered(event, event.answer().position(), other.answer().result());
     }
 
     private static Event atPositionOf(Event event, Event other) {
-        Ending.Answered answer = event.answer();
-        return new Event(
-                event.client(),
-                event.id(),
-                event.invoked(),
-                event.operation(),
-                new Ending.Answered(answer.returned(), other.answer().position(), answer.result()));
+        return answered(event, other.answer().position(), event.answer().result());
+    }
+
+    private static Event answered(Event event, Position position, Result result) {
+        Ending ending = new Ending.Answered(event.answer().returned(), position, result);
+        return new Event(event.client(), event.id(), event.invoked(), event.operation(), ending);
+    }
+
+    private static Event invokedAfter(Event event, Event other) {
+        long after = other.answer().returned() + 1;
+        Ending ending = new Ending.Answered(
+                after + 1, event.answer().position(), event.answer().result());
+        return new Event(event.client(), event.id(), after, event.operation(), ending);
     }
 
     private static History replace(History history, Event... changed) {

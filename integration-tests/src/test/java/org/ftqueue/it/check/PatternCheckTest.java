@@ -11,7 +11,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.junit.jupiter.api.Test;
 
-/** The patterns against a search that tries everything, and against histories that are far too long for one. */
+/** The patterns against a search that tries everything; {@link MutatedHistoryTest} has histories that are too long for one. */
 class PatternCheckTest {
     private static final long FIRST_SEED = Long.getLong("ftq.it.seed", 1);
     private static final int SMALL_HISTORIES =
@@ -32,15 +32,6 @@ class PatternCheckTest {
             wrong += linearizable ? 0 : 1;
         }
         assertThat(wrong).as("wrong ones among them").isBetween(SMALL_HISTORIES / 10, SMALL_HISTORIES * 9 / 10);
-    }
-
-    @Test
-    void legalHistoriesOfAllOperationsPass() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 200; seed++) {
-            assertThat(PatternCheck.verdict(RandomHistory.legal(seed, 4, 300)))
-                    .as("seed " + seed)
-                    .isEqualTo(new Verdict.Passed());
-        }
     }
 
     /** It needs no positions to see what a cluster with made-up positions could hide. */

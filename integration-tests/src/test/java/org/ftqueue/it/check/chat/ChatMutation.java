@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.ftqueue.api.Position;
@@ -15,190 +16,20 @@ import org.ftqueue.it.check.chat.ChatOperation.Login;
 
 /** Ways to turn a legal chat history into one that no correct cluster and client can show. */
 enum ChatMutation {
-    MESSAGE_LOST("lost: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return one(shownOfKnown(history), random)
-                    .map(lost -> new ChatHistory(
-                            history.events(),
-                            history.shown().stream()
-                                    .filter(shown -> !shown.text().equals(lost.text()))
-                                    .toList()));
-        }
-    },
-    MESSAGE_NOT_SHOWN_TO_THE_LAST_LOGIN("lost: .* which lived to the end") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            List<Shown> again = shownOfKnown(history).stream()
-                    .filter(shown -> history.shown().stream()
-                            .anyMatch(earlier -> earlier.text().equals(shown.text()) && earlier.at() < shown.at()))
-                    .filter(shown -> isOfLastLogin(history, shown))
-                    .toList();
-            return one(again, random)
-                    .map(missing -> new ChatHistory(
-                            history.events(),
-                            history.shown().stream()
-                                    .filter(shown -> !shown.equals(missing))
-                                    .toList()));
-        }
-    },
-    SHOWN_TWICE("shown twice: |order: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return one(history.shown(), random).map(shown -> withShown(history, shown));
-        }
-    },
-    TWO_SHOWN_IN_THE_WRONG_ORDER("order: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            List<Shown> all = new ArrayList<>(history.shown());
-            int first = random.nextInt(all.size());
-            for (int second = first + 1; second < all.size(); second++) {
-                if (all.get(second).client() == all.get(first).client()) {
-                    Collections.swap(all, first, second);
-                    return Optional.of(new ChatHistory(history.events(), all));
-                }
-            }
-            return Optional.empty();
-        }
-    },
-    INVENTED("invented: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return changed(history, random, old -> shown(old, old.login(), old.messageId(), old.sender(), "nobody"));
-        }
-    },
-    WRONG_SENDER("wrong sender: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return changed(
-                    history, random, old -> shown(old, old.login(), old.messageId(), old.sender() + 1, old.text()));
-        }
-    },
-    WRONG_INBOX("wrong inbox: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return changed(
-                    history,
-                    random,
-                    old -> shown(
-                            old,
-                            new Login(
-                                    old.login().account() % RandomChatHistory.ACCOUNTS + 1,
-                                    old.login().at()),
-                            old.messageId(),
-                            old.sender(),
-                            old.text()));
-        }
-    },
-    ANOTHER_ID("one message under two ids: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return one(shownOfKnown(history), random)
-                    .map(old -> replaced(
-                            history, old, shown(old, old.login(), old.messageId() + 500, old.sender(), old.text())));
-        }
-    },
-    ONE_ID_FOR_TWO_MESSAGES("one id for two messages: |one message under two ids: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return one(appliedSends(history), random)
-                    .flatMap(first -> one(
-                                    appliedSends(history).stream()
-                                            .filter(other ->
-                                                    !other.equals(first) && recipient(other) == recipient(first))
-                                            .toList(),
-                                    random)
-                            .map(second -> replaced(
-                                    history,
-                                    second,
-                                    second.answer().position(),
-                                    new Result.Number(first.number().orElseThrow()))));
-        }
-    },
-    REJECTED_AND_DELIVERED("rejected and delivered: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return one(shownOfKnown(history), random).map(shown -> {
-                ChatEvent send = sendOf(history, shown);
-                Result rejected = new Result.Rejected(Reason.MAILBOX_FULL);
-                return replaced(history, send, send.answer().position(), rejected);
-            });
-        }
-    },
-    ACKNOWLEDGED_AND_SHOWN_AGAIN("came again: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            List<Shown> kept = history.shown().stream()
-                    .filter(shown -> laterLogin(history, shown).isPresent())
-                    .toList();
-            return one(kept, random)
-                    .map(old -> withShown(
-                            history,
-                            new Shown(
-                                    1_000_000,
-                                    old.at(),
-                                    laterLogin(history, old).orElseThrow(),
-                                    old.messageId(),
-                                    old.sender(),
-                                    old.text())));
-        }
-    },
-    FENCED_AND_APPLIED("fenced: ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            List<ChatEvent> fenced = appliedSends(history).stream()
-                    .filter(send -> earlierLogin(history, send).isPresent())
-                    .toList();
-            return one(fenced, random).map(send -> {
-                ChatOperation.Send operation = (ChatOperation.Send) send.operation();
-                return replaced(
-                        history,
-                        send,
-                        new ChatEvent(
-                                send.client(),
-                                send.id(),
-                                send.invoked(),
-                                new ChatOperation.Send(
-                                        earlierLogin(history, send).orElseThrow(),
-                                        operation.recipient(),
-                                        operation.text()),
-                                send.ending()));
-            });
-        }
-    },
-    IDS_AGAINST_THE_LOG("(order of ids|real time|client order): ") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            return one(appliedSends(history), random)
-                    .flatMap(first -> one(
-                                    appliedSends(history).stream()
-                                            .filter(other ->
-                                                    !other.equals(first) && recipient(other) == recipient(first))
-                                            .toList(),
-                                    random)
-                            .map(second -> {
-                                ChatHistory once = replaced(
-                                        history,
-                                        first,
-                                        second.answer().position(),
-                                        first.answer().result());
-                                return replaced(
-                                        once,
-                                        second,
-                                        first.answer().position(),
-                                        second.answer().result());
-                            }));
-        }
-    },
-    NOT_DRAINED("was not empty at the end") {
-        @Override
-        Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
-            List<ChatEvent> counts = history.of(ChatOperation.Count.class).toList();
-            return one(counts, random)
-                    .map(count -> replaced(history, count, count.answer().position(), new Result.Number(1)));
-        }
-    };
+    MESSAGE_LOST("lost: "),
+    MESSAGE_NOT_SHOWN_TO_THE_LAST_LOGIN("lost: .* which lived to the end"),
+    SHOWN_TWICE("shown twice: |order: "),
+    TWO_SHOWN_IN_THE_WRONG_ORDER("order: "),
+    INVENTED("invented: "),
+    WRONG_SENDER("wrong sender: "),
+    WRONG_INBOX("wrong inbox: "),
+    ANOTHER_ID("one message under two ids: "),
+    ONE_ID_FOR_TWO_MESSAGES("one id for two messages: |one message under two ids: "),
+    REJECTED_AND_DELIVERED("rejected and delivered: "),
+    ACKNOWLEDGED_AND_SHOWN_AGAIN("came again: "),
+    FENCED_AND_APPLIED("fenced: "),
+    IDS_AGAINST_THE_LOG("(order of ids|real time|client order): "),
+    NOT_DRAINED("was not empty at the end");
 
     private final String reason;
 
@@ -207,7 +38,54 @@ enum ChatMutation {
     }
 
     /** The broken history; empty if the history offers no place for this mutation. */
-    abstract Optional<ChatHistory> of(ChatHistory history, SplittableRandom random);
+    Optional<ChatHistory> of(ChatHistory history, SplittableRandom random) {
+        return switch (this) {
+            case MESSAGE_LOST ->
+                one(shownOfKnown(history), random)
+                        .map(lost -> without(history, shown -> shown.text().equals(lost.text())));
+            case MESSAGE_NOT_SHOWN_TO_THE_LAST_LOGIN ->
+                one(shownAgainToLastLogin(history), random).map(missing -> without(history, missing::equals));
+            case SHOWN_TWICE -> one(history.shown(), random).map(shown -> withShown(history, shown));
+            case TWO_SHOWN_IN_THE_WRONG_ORDER -> twoShownSwapped(history, random);
+            case INVENTED ->
+                changed(history, random, old -> shown(old, old.login(), old.messageId(), old.sender(), "nobody"));
+            case WRONG_SENDER ->
+                changed(history, random, old -> shown(old, old.login(), old.messageId(), old.sender() + 1, old.text()));
+            case WRONG_INBOX ->
+                changed(
+                        history,
+                        random,
+                        old -> shown(old, ofNextAccount(old.login()), old.messageId(), old.sender(), old.text()));
+            case ANOTHER_ID ->
+                one(shownOfKnown(history), random)
+                        .map(old -> replaced(
+                                history,
+                                old,
+                                shown(old, old.login(), old.messageId() + 500, old.sender(), old.text())));
+            case ONE_ID_FOR_TWO_MESSAGES ->
+                twoSendsToOneAccount(
+                        history,
+                        random,
+                        (first, second) ->
+                                withResult(history, second, first.answer().result()));
+            case REJECTED_AND_DELIVERED ->
+                one(shownOfKnown(history), random)
+                        .map(shown ->
+                                withResult(history, sendOf(history, shown), new Result.Rejected(Reason.MAILBOX_FULL)));
+            case ACKNOWLEDGED_AND_SHOWN_AGAIN ->
+                one(shownAfterAcknowledgement(history), random).map(again -> withShown(history, again));
+            case FENCED_AND_APPLIED ->
+                one(sendsOfEarlierLogins(history), random).map(send -> replaced(history, send));
+            case IDS_AGAINST_THE_LOG ->
+                twoSendsToOneAccount(
+                        history,
+                        random,
+                        (first, second) -> atPositionOf(atPositionOf(history, first, second), second, first));
+            case NOT_DRAINED ->
+                one(history.of(ChatOperation.Count.class).toList(), random)
+                        .map(count -> withResult(history, count, new Result.Number(1)));
+        };
+    }
 
     /** What one line of the verdict must contain, a regular expression. */
     String reason() {
@@ -237,6 +115,63 @@ enum ChatMutation {
 
     private static long recipient(ChatEvent send) {
         return ((ChatOperation.Send) send.operation()).recipient();
+    }
+
+    private static Optional<ChatHistory> twoSendsToOneAccount(
+            ChatHistory history, SplittableRandom random, BiFunction<ChatEvent, ChatEvent, ChatHistory> change) {
+        return one(appliedSends(history), random).flatMap(first -> {
+            List<ChatEvent> others = appliedSends(history).stream()
+                    .filter(other -> !other.equals(first) && recipient(other) == recipient(first))
+                    .toList();
+            return one(others, random).map(second -> change.apply(first, second));
+        });
+    }
+
+    private static Optional<ChatHistory> twoShownSwapped(ChatHistory history, SplittableRandom random) {
+        List<Shown> all = new ArrayList<>(history.shown());
+        int first = random.nextInt(all.size());
+        for (int second = first + 1; second < all.size(); second++) {
+            if (all.get(second).client() == all.get(first).client()) {
+                Collections.swap(all, first, second);
+                return Optional.of(new ChatHistory(history.events(), all));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<Shown> shownAgainToLastLogin(ChatHistory history) {
+        return shownOfKnown(history).stream()
+                .filter(shown -> history.shown().stream()
+                        .anyMatch(earlier -> earlier.text().equals(shown.text()) && earlier.at() < shown.at()))
+                .filter(shown -> isOfLastLogin(history, shown))
+                .toList();
+    }
+
+    /** Not of the history: messages as another client would show them to a {@link #laterLogin}. */
+    private static List<Shown> shownAfterAcknowledgement(ChatHistory history) {
+        return history.shown().stream()
+                .flatMap(old -> laterLogin(history, old).stream()
+                        .map(login -> new Shown(1_000_000, old.at(), login, old.messageId(), old.sender(), old.text())))
+                .toList();
+    }
+
+    /** Not of the history: its applied sends, each in the name of the first login of its account, if that had ended. */
+    private static List<ChatEvent> sendsOfEarlierLogins(ChatHistory history) {
+        List<ChatEvent> fenced = new ArrayList<>();
+        for (ChatEvent event : appliedSends(history)) {
+            ChatOperation.Send send = (ChatOperation.Send) event.operation();
+            Login first =
+                    new Login(send.account(), logins(history, send.account()).get(0));
+            if (!first.equals(send.login())) {
+                ChatOperation late = new ChatOperation.Send(first, send.recipient(), send.text());
+                fenced.add(new ChatEvent(event.client(), event.id(), event.invoked(), late, event.ending()));
+            }
+        }
+        return fenced;
+    }
+
+    private static Login ofNextAccount(Login login) {
+        return new Login(login.account() % RandomChatHistory.ACCOUNTS + 1, login.at());
     }
 
     private static boolean isOfLastLogin(ChatHistory history, Shown shown) {
@@ -272,15 +207,6 @@ enum ChatMutation {
                 .map(at -> new Login(account, at));
     }
 
-    /** The login before the one in whose name the operation was applied. */
-    private static Optional<Login> earlierLogin(ChatHistory history, ChatEvent event) {
-        Login login = ((ChatOperation.Send) event.operation()).login();
-        return logins(history, login.account()).stream()
-                .filter(at -> at.compareTo(login.at()) < 0)
-                .findFirst()
-                .map(at -> new Login(login.account(), at));
-    }
-
     private static Shown shown(Shown old, Login login, long messageId, long sender, String text) {
         return new Shown(old.client(), old.at(), login, messageId, sender, text);
     }
@@ -304,13 +230,26 @@ enum ChatMutation {
         return new ChatHistory(history.events(), shown);
     }
 
-    private static ChatHistory replaced(ChatHistory history, ChatEvent old, Position position, Result result) {
-        Ending ending = new Ending.Answered(old.answer().returned(), position, result);
-        return replaced(history, old, new ChatEvent(old.client(), old.id(), old.invoked(), old.operation(), ending));
+    private static ChatHistory without(ChatHistory history, Predicate<Shown> lost) {
+        return new ChatHistory(
+                history.events(), history.shown().stream().filter(lost.negate()).toList());
     }
 
-    private static ChatHistory replaced(ChatHistory history, ChatEvent old, ChatEvent changed) {
-        Predicate<ChatEvent> same = event -> event.client() == old.client() && event.id() == old.id();
+    private static ChatHistory withResult(ChatHistory history, ChatEvent old, Result result) {
+        return answered(history, old, old.answer().position(), result);
+    }
+
+    private static ChatHistory atPositionOf(ChatHistory history, ChatEvent old, ChatEvent other) {
+        return answered(history, old, other.answer().position(), old.answer().result());
+    }
+
+    private static ChatHistory answered(ChatHistory history, ChatEvent old, Position position, Result result) {
+        Ending ending = new Ending.Answered(old.answer().returned(), position, result);
+        return replaced(history, new ChatEvent(old.client(), old.id(), old.invoked(), old.operation(), ending));
+    }
+
+    private static ChatHistory replaced(ChatHistory history, ChatEvent changed) {
+        Predicate<ChatEvent> same = event -> event.client() == changed.client() && event.id() == changed.id();
         return new ChatHistory(
                 history.events().stream()
                         .map(event -> same.test(event) ? changed : event)
