@@ -60,11 +60,6 @@ public class ClientContext {
         }
     }
 
-    /** Its home has shown it all values. */
-    public void read(Answer.Board answer) {
-        answer.values().forEach(this::read);
-    }
-
     /** Its home has shown its own write, which depends on all that was known before. */
     public void wrote(Write write) {
         time = Math.max(time, write.version().time());

@@ -1,12 +1,9 @@
 package org.ftqueue.lab.spacetime;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * A recorded run. Every event is listed after all that it depends on, that it received, and that its process did before: the
@@ -48,46 +45,5 @@ public record SpaceTime(
             }
         }
         return end;
-    }
-
-    /** The run as it was then: what arrived later is under way, what lasted longer ends then. */
-    public SpaceTime until(long nanos) {
-        List<Event> early =
-                events.stream().filter(event -> event.atNanos() <= nanos).toList();
-        Set<String> ids = new HashSet<>();
-        early.forEach(event -> ids.add(event.id()));
-        List<Message> sent = messages.stream()
-                .filter(message -> ids.contains(message.from()))
-                .map(message -> asOf(nanos, message, ids))
-                .toList();
-        List<Span> begun = spans.stream()
-                .filter(span -> span.fromNanos() <= nanos)
-                .map(span -> new Span(
-                        span.process(),
-                        span.fromNanos(),
-                        Math.min(nanos, span.toNanos()),
-                        span.kind(),
-                        span.label(),
-                        span.details()))
-                .toList();
-        return new SpaceTime(title, subtitle, processes, early, sent, begun);
-    }
-
-    private Message asOf(long nanos, Message message, Collection<String> ids) {
-        if (message instanceof Message.Delivered delivered && !ids.contains(delivered.to())) {
-            return new Message.UnderWay(delivered.from(), processOf(delivered.to()), delivered.label());
-        }
-        if (message instanceof Message.Lost lost && lost.lostAtNanos() > nanos) {
-            return new Message.UnderWay(lost.from(), lost.toProcess(), lost.label());
-        }
-        return message;
-    }
-
-    private String processOf(String id) {
-        return events.stream()
-                .filter(event -> event.id().equals(id))
-                .findFirst()
-                .orElseThrow()
-                .process();
     }
 }

@@ -46,16 +46,4 @@ public final class VectorClocks {
         }
         return Arrays.stream(vector).boxed().toList();
     }
-
-    /** Whether the first may have influenced the second: it is in its causal past. */
-    public boolean happenedBefore(String first, String second) {
-        List<Long> earlier = after(first);
-        List<Long> later = after(second);
-        for (int place = 0; place < processes.size(); place++) {
-            if (earlier.get(place) > later.get(place)) {
-                return false;
-            }
-        }
-        return !first.equals(second);
-    }
 }

@@ -65,14 +65,4 @@ class SpaceTimeTest {
         assertThatIllegalArgumentException().isThrownBy(() -> Span.of("A", 5, 4, Span.Kind.WAIT, ""));
         assertThatIllegalArgumentException().isThrownBy(() -> Event.of("x", "A", -1, Event.Kind.SEND, ""));
     }
-
-    @Test
-    void itsBeginningHasMessagesUnderWayAndSpansCutShort() {
-        SpaceTime early = Ring.run().until(8_000_000_000L);
-        assertThat(early.events()).extracting(Event::id).contains("3b").doesNotContain("3c", "3d");
-        assertThat(early.messages()).contains(new Message.UnderWay("1b", "dc 3", "found"));
-        assertThat(early.messages()).contains(new Message.Delivered("2c", "3b", "glad"));
-        assertThat(early.spans()).extracting(Span::toNanos).containsExactly(5_000_000_000L, 8_000_000_000L);
-        assertThat(early.endNanos()).isEqualTo(8_000_000_000L);
-    }
 }

@@ -39,13 +39,9 @@ public final class WriteLog implements Closeable {
     /**
      * Opens the log, made if it is not there. What a crash left half written is cut off, and said.
      *
+     * @param disk what stands before each file; nothing but for tests
      * @throws LogException if it is another's, in use, damaged or out of reach
      */
-    public static WriteLog open(Path directory, LogOwner owner, Consumer<String> lines) throws LogException {
-        return open(directory, owner, lines, UnaryOperator.identity());
-    }
-
-    /** As {@link #open(Path, LogOwner, Consumer)}, for a disk that is not always a good one. */
     public static WriteLog open(Path directory, LogOwner owner, Consumer<String> lines, UnaryOperator<LogFile> disk)
             throws LogException {
         FileChannel lock = null;

@@ -7,8 +7,4 @@ public final class DataCentreException extends RuntimeException {
     public DataCentreException(String message, Throwable cause) {
         super(message, cause);
     }
-
-    public DataCentreException(String message) {
-        super(message);
-    }
 }

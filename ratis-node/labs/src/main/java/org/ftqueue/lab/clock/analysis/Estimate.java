@@ -57,9 +57,4 @@ public record Estimate(
                 ? STUDENT[degrees - 1]
                 : NORMAL + (NORMAL * NORMAL * NORMAL + NORMAL) / (4.0 * degrees);
     }
-
-    /** Whether a value could well be the true mean. */
-    public boolean covers(double value) {
-        return low <= value && value <= high;
-    }
 }

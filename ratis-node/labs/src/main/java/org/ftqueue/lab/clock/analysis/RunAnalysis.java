@@ -12,7 +12,6 @@ import org.ftqueue.lab.clock.VirtualRun;
  * Reads the events of a run, whether virtual or read from logs, in the order of time. Not safe for use by two threads.
  */
 public final class RunAnalysis implements Consumer<Event> {
-    private final long beginNanos;
     private final long sampleNanos;
     private final List<MachineRecords> machines = new ArrayList<>();
     private final long[] queued;
@@ -22,24 +21,20 @@ public final class RunAnalysis implements Consumer<Event> {
 
     /**
      * @param rates       nominal, of each machine
-     * @param beginNanos  what the events' time was when the run began
      * @param sampleNanos between two moments
      */
-    public RunAnalysis(List<Integer> rates, long beginNanos, long sampleNanos) {
+    public RunAnalysis(List<Integer> rates, long sampleNanos) {
         if (sampleNanos < 1) {
             throw new IllegalArgumentException("no time between two moments");
         }
-        this.beginNanos = beginNanos;
         this.sampleNanos = sampleNanos;
-        this.lastNanos = beginNanos;
-        this.nextSampleNanos = beginNanos;
         this.queued = new long[rates.size()];
         rates.forEach(rate -> machines.add(new MachineRecords(rate)));
     }
 
     /** What a virtual run says, looked at once a second. */
     public static RunFigures ofVirtual(RunSettings settings, long seed) {
-        RunAnalysis analysis = new RunAnalysis(settings.rates(), 0, RunSettings.SECOND);
+        RunAnalysis analysis = new RunAnalysis(settings.rates(), RunSettings.SECOND);
         VirtualRun.run(settings, seed, analysis);
         return analysis.finish(settings.durationNanos());
     }
@@ -69,7 +64,7 @@ public final class RunAnalysis implements Consumer<Event> {
 
     private void sample(long timeNanos) {
         moments.add(new Moment(
-                timeNanos - beginNanos,
+                timeNanos,
                 machines.stream().map(MachineRecords::clock).toList(),
                 Arrays.stream(queued).boxed().toList()));
     }
@@ -80,9 +75,8 @@ public final class RunAnalysis implements Consumer<Event> {
      * @param durationNanos of the run, after its last event
      */
     public RunFigures finish(long durationNanos) {
-        long endNanos = beginNanos + durationNanos;
-        sampleUntil(endNanos - sampleNanos / 2);
-        sample(endNanos);
+        sampleUntil(durationNanos - sampleNanos / 2);
+        sample(durationNanos);
         return new RunFigures(
                 durationNanos, machines.stream().map(MachineRecords::figures).toList(), moments);
     }

@@ -37,12 +37,8 @@ public record Sweep(
         }
     }
 
-    /**
-     * One point of the grid. The slow machine is the first.
-     *
-     * @param expected of the same settings, by theory
-     */
-    public record Cell(int machines, int die, int fastRate, int slowRate, OverRuns measured, Expectation expected) {
+    /** One point of the grid. The slow machine is the first. */
+    public record Cell(int machines, int die, int fastRate, int slowRate, OverRuns measured) {
         /**
          * Of what the slow machine can take. A queue that only goes up and down by a message ends half of its runs above
          * where it was in the middle, and in a grid of hundreds of cells some of them do so in nearly all runs: an interval
@@ -113,10 +109,13 @@ public record Sweep(
     }
 
     private Cell cell(int count, int sides, int fast, int slow) {
-        List<Integer> rates = new ArrayList<>(Collections.nCopies(count, fast));
-        rates.set(0, slow);
-        RunSettings settings = RunSettings.of(rates, seconds).withDie(sides);
-        return new Cell(
-                count, sides, fast, slow, OverRuns.virtual(settings, firstSeed, runs), Expectation.of(settings));
+        RunSettings settings = settings(count, sides, fast, slow, seconds);
+        return new Cell(count, sides, fast, slow, OverRuns.virtual(settings, firstSeed, runs));
+    }
+
+    static RunSettings settings(int machines, int die, int fastRate, int slowRate, long seconds) {
+        List<Integer> rates = new ArrayList<>(Collections.nCopies(machines, fastRate));
+        rates.set(0, slowRate);
+        return RunSettings.of(rates, seconds).withDie(die);
     }
 }

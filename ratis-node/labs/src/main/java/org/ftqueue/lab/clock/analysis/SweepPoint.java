@@ -1,8 +1,5 @@
 package org.ftqueue.lab.clock.analysis;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.OptionalDouble;
 import org.ftqueue.lab.clock.RunSettings;
 
@@ -67,9 +64,7 @@ public record SweepPoint(
     }
 
     private RunSettings settings() {
-        List<Integer> rates = new ArrayList<>(Collections.nCopies(machines, fastRate));
-        rates.set(0, slowRate);
-        return RunSettings.of(rates, 1).withDie(die);
+        return Sweep.settings(machines, die, fastRate, slowRate, 1);
     }
 
     /**
@@ -78,12 +73,7 @@ public record SweepPoint(
      * a machine of 1. For three machines it comes to {@code 4 r / (D + 2)}.
      */
     public static double neededRate(int machines, int die, int fastRate) {
-        List<Integer> rates = new ArrayList<>(Collections.nCopies(machines, LARGE * fastRate));
-        rates.set(0, 1);
-        return Expectation.of(RunSettings.of(rates, 1).withDie(die))
-                        .machines()
-                        .get(0)
-                        .arrivals()
-                / LARGE;
+        RunSettings settings = Sweep.settings(machines, die, LARGE * fastRate, 1, 1);
+        return Expectation.of(settings).machines().get(0).arrivals() / LARGE;
     }
 }

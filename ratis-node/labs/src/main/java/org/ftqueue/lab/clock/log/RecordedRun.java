@@ -44,7 +44,7 @@ public record RecordedRun(
 
     /** @param sampleNanos between two moments */
     public RunFigures figures(long sampleNanos) {
-        RunAnalysis analysis = new RunAnalysis(settings().rates(), 0, sampleNanos);
+        RunAnalysis analysis = new RunAnalysis(settings().rates(), sampleNanos);
         events.forEach(analysis);
         return analysis.finish(durationNanos);
     }

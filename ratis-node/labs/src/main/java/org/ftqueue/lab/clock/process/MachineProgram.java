@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import org.ftqueue.env.Clock;
 import org.ftqueue.lab.clock.Message;
@@ -68,7 +69,7 @@ public final class MachineProgram implements AutoCloseable {
     public void run(int port) throws IOException, InterruptedException {
         RunPlan plan = directory.plan();
         int machines = plan.settings().machines();
-        Queue<Message> arrived = RealMachine.unboundedQueue();
+        Queue<Message> arrived = new ConcurrentLinkedQueue<>();
         try (Links links = Links.listen(self, machines, port, arrived::add)) {
             say(LISTENING + links.port());
             String ports = heard(PORTS);

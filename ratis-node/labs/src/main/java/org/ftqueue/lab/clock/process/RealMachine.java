@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.ftqueue.env.Clock;
@@ -52,10 +51,6 @@ final class RealMachine {
         this.network = network;
         this.arrived = arrived;
         this.clock = clock;
-    }
-
-    static Queue<Message> unboundedQueue() {
-        return new ConcurrentLinkedQueue<>();
     }
 
     /** Ends {@link #run} soon. Callable from any thread. */

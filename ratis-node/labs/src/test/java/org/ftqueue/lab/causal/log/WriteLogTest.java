@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
@@ -40,7 +41,11 @@ class WriteLogTest {
     }
 
     private WriteLog open() throws LogException {
-        return WriteLog.open(directory, OWNER, lines::add);
+        return open(directory, OWNER);
+    }
+
+    private WriteLog open(Path where, LogOwner owner) throws LogException {
+        return WriteLog.open(where, owner, lines::add, UnaryOperator.identity());
     }
 
     private List<Write> kept() throws Exception {
@@ -170,7 +175,7 @@ class WriteLogTest {
         keep(FIRST);
         for (LogOwner other :
                 List.of(new LogOwner("other", 1, 3), new LogOwner("demo", 2, 3), new LogOwner("demo", 1, 4))) {
-            assertThatThrownBy(() -> WriteLog.open(directory, other, lines::add))
+            assertThatThrownBy(() -> open(directory, other))
                     .hasMessage(file() + " belongs to data centre 1 of the 3 of run demo, not to " + other
                             + "; give each data centre of each run a directory of its own");
         }
@@ -189,7 +194,7 @@ class WriteLogTest {
     @Test
     void aDirectoryThatCannotBeMadeIsRefused() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "");
-        assertThatThrownBy(() -> WriteLog.open(file, OWNER, lines::add))
+        assertThatThrownBy(() -> open(file, OWNER))
                 .isInstanceOf(LogException.class)
                 .hasMessageContaining("the directory " + file + " cannot be used");
     }

@@ -115,11 +115,9 @@ final class Client {
         if (answer instanceof Answer.Written written) {
             context.wrote(written.write());
         } else if (answer instanceof Answer.Value value) {
-            context.read(value);
-            hasRead(value);
+            read(value);
         } else if (answer instanceof Answer.Board board) {
-            context.read(board);
-            board.values().forEach(this::hasRead);
+            board.values().forEach(this::read);
         } else if (answer instanceof Answer.Absent absent) {
             simulation.history().add(Operation.read(name(), absent.key(), null));
         } else {
@@ -127,7 +125,8 @@ final class Client {
         }
     }
 
-    private void hasRead(Answer.Value value) {
+    private void read(Answer.Value value) {
+        context.read(value);
         Write write = value.write();
         simulation.history().add(Operation.read(name(), write.key(), write.version()));
         sinceLastWrite.add(write.version());

@@ -50,13 +50,12 @@ class DistributionTest {
         assertThat(estimate.median()).isEqualTo(3);
         assertThat(estimate.p90()).isEqualTo(5);
         assertThat(estimate.max()).isEqualTo(5);
-        assertThat(estimate.covers(3.1)).isTrue();
-        assertThat(estimate.covers(9)).isFalse();
     }
 
     @Test
     void oneRunSaysNothingOfTheOthers() {
-        assertThat(Estimate.of(4).covers(1e9)).isTrue();
+        assertThat(Estimate.of(4).low()).isEqualTo(Double.NEGATIVE_INFINITY);
+        assertThat(Estimate.of(4).high()).isEqualTo(Double.POSITIVE_INFINITY);
         assertThatIllegalArgumentException().isThrownBy(Estimate::of);
     }
 

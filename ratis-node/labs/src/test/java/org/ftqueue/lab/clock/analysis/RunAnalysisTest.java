@@ -25,7 +25,7 @@ class RunAnalysisTest {
             """;
 
     private static RunFigures figures() {
-        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), 0, RunSettings.SECOND);
+        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), RunSettings.SECOND);
         LOG.lines().map(EventCsv::parse).forEach(analysis);
         return analysis.finish(4 * RunSettings.SECOND);
     }
@@ -67,7 +67,7 @@ class RunAnalysisTest {
     /** So that what is queued at the end is all that was sent and not received, however long the run was. */
     @Test
     void theLastMomentIsTheEnd() {
-        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), 0, 2 * RunSettings.SECOND);
+        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), 2 * RunSettings.SECOND);
         LOG.lines().map(EventCsv::parse).forEach(analysis);
         assertThat(analysis.finish(3 * RunSettings.SECOND + 1).end())
                 .isEqualTo(new Moment(3 * RunSettings.SECOND + 1, List.of(4L, 5L), List.of(1L, 0L)));
@@ -81,31 +81,6 @@ class RunAnalysisTest {
         assertThat(figures.clockSpeed(0)).isEqualTo(2);
         assertThat(figures.driftSpeed(0)).isEqualTo(-1);
         assertThat(figures.queueGrowth(0)).isZero();
-    }
-
-    /** System time of a real run does not begin at 0. */
-    @Test
-    void timeIsCountedFromTheBeginning() {
-        long beginNanos = 1_700_000_000 * RunSettings.SECOND;
-        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), beginNanos, RunSettings.SECOND);
-        LOG.lines().map(EventCsv::parse).map(event -> later(event, beginNanos)).forEach(analysis);
-        assertThat(analysis.finish(4 * RunSettings.SECOND).moments())
-                .isEqualTo(figures().moments());
-    }
-
-    private static Event later(Event event, long nanos) {
-        return new Event(
-                event.machine(),
-                event.number(),
-                event.timeNanos() + nanos,
-                event.kind(),
-                event.face(),
-                event.clock(),
-                event.jump(),
-                event.queueLength(),
-                event.peers(),
-                event.message(),
-                event.stamp());
     }
 
     @Test
@@ -128,7 +103,7 @@ class RunAnalysisTest {
 
     @Test
     void recordsOutOfOrderAreRefused() {
-        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), 0, RunSettings.SECOND);
+        RunAnalysis analysis = new RunAnalysis(List.of(1, 2), RunSettings.SECOND);
         List<Event> events = LOG.lines().map(EventCsv::parse).toList();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Stream.of(events.get(1), events.get(0)).forEach(analysis))

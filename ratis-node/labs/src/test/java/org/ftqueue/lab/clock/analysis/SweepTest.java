@@ -9,10 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class SweepTest {
     private static final Sweep SWEEP = new Sweep(List.of(3, 1), List.of(2, 6), List.of(10), List.of(3), 8, 1, 600);
+    private static final Sweep.Grid GRID = SWEEP.run(cell -> {});
 
     @Test
     void theGridHasEveryCellWhoseSlowMachineIsSlow() {
-        assertThat(SWEEP.run(cell -> {}).cells())
+        assertThat(GRID.cells())
                 .hasSize(SWEEP.size())
                 .extracting(cell -> "%d machines, die %d, fast %d, slow %d"
                         .formatted(cell.machines(), cell.die(), cell.fastRate(), cell.slowRate()))
@@ -25,19 +26,18 @@ class SweepTest {
     /** By the equations two machines of 6 send a machine of 1 two messages a second, and two machines of 2 send it 0.64. */
     @Test
     void theSlowMachineKeepsUpFromWhereItShould() {
-        Sweep.Grid grid = SWEEP.run(cell -> {});
-        assertThat(grid.keepsUpFrom(3, 10, 2)).isEqualTo(OptionalInt.of(1));
-        assertThat(grid.keepsUpFrom(3, 10, 6)).isEqualTo(OptionalInt.of(3));
-        assertThat(grid.keepsUpFrom(4, 10, 6)).isEmpty();
-        Sweep.Cell lost = grid.cells().get(1);
+        assertThat(GRID.keepsUpFrom(3, 10, 2)).isEqualTo(OptionalInt.of(1));
+        assertThat(GRID.keepsUpFrom(3, 10, 6)).isEqualTo(OptionalInt.of(3));
+        assertThat(GRID.keepsUpFrom(4, 10, 6)).isEmpty();
+        Sweep.Cell lost = GRID.cells().get(1);
         assertThat(lost.fallsBehind()).isTrue();
-        assertThat(lost.expected().machines().get(0).keepsUp()).isFalse();
-        assertThat(grid.cells().get(2).fallsBehind()).isFalse();
+        assertThat(SweepPoint.of(SWEEP, lost).expected().keepsUp()).isFalse();
+        assertThat(GRID.cells().get(2).fallsBehind()).isFalse();
     }
 
     @Test
     void theSameSweepGivesTheSameGrid() {
-        assertThat(SWEEP.run(cell -> {})).isEqualTo(SWEEP.run(cell -> {}));
+        assertThat(SWEEP.run(cell -> {})).isEqualTo(GRID);
     }
 
     @Test
