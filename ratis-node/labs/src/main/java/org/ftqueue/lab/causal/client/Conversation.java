@@ -239,9 +239,7 @@ final class Conversation implements HomeLink.Listener {
             if (part.last()) {
                 List<Write> all = List.copyOf(board);
                 board.clear();
-                done();
-                asked.result().complete(all);
-                next();
+                done(() -> asked.result().complete(all));
             }
         } else {
             throw unexpected(frame);
@@ -268,18 +266,12 @@ final class Conversation implements HomeLink.Listener {
             put.waiting().accept(told);
         } else if (operation instanceof ClientOperation.Put put && answer instanceof Answer.Written written) {
             context.wrote(written.write());
-            done();
-            put.result().complete(written.write());
-            next();
+            done(() -> put.result().complete(written.write()));
         } else if (operation instanceof ClientOperation.Get get && answer instanceof Answer.Value value) {
             context.read(value);
-            done();
-            get.result().complete(Optional.of(value.write()));
-            next();
+            done(() -> get.result().complete(Optional.of(value.write())));
         } else if (operation instanceof ClientOperation.Get get && answer instanceof Answer.Absent) {
-            done();
-            get.result().complete(Optional.empty());
-            next();
+            done(() -> get.result().complete(Optional.empty()));
         } else {
             throw unexpected(answer);
         }
@@ -292,17 +284,18 @@ final class Conversation implements HomeLink.Listener {
 
     private void refused(String why) {
         ClientOperation operation = operations.element();
-        done();
-        operation.result().completeExceptionally(new RefusedException(why));
-        next();
+        done(() -> operation.result().completeExceptionally(new RefusedException(why)));
     }
 
-    private void done() {
+    /** Ends the first operation, tells its caller, and goes on with the next. */
+    private void done(Runnable completion) {
         operations.remove();
         sent = false;
         waiting = false;
         open = Optional.empty();
         learnt();
+        completion.run();
+        next();
     }
 
     private void learnt() {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.wire.WriteCodec;
@@ -80,7 +81,7 @@ final class LogReader {
         WireReader fields = new WireReader(header);
         int length = fields.i32("length");
         if (~length != fields.i32("length inverted")) {
-            if (isZero(header) && restIsZero(in)) {
+            if (Arrays.equals(header, new byte[RECORD_HEADER_BYTES]) && restIsZero(in)) {
                 // The file had grown, and the crash came before its bytes.
                 return false;
             }
@@ -108,24 +109,11 @@ final class LogReader {
     }
 
     private static boolean restIsZero(InputStream in) throws IOException {
-        byte[] chunk = new byte[1 << 16];
-        for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
-            for (int i = 0; i < count; i++) {
-                if (chunk[i] != 0) {
-                    return false;
-                }
-            }
+        int next = in.read();
+        while (next == 0) {
+            next = in.read();
         }
-        return true;
-    }
-
-    private static boolean isZero(byte[] bytes) {
-        for (byte b : bytes) {
-            if (b != 0) {
-                return false;
-            }
-        }
-        return true;
+        return next < 0;
     }
 
     private LogException damaged(String what) {

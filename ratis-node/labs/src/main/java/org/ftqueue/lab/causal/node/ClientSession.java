@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.lab.causal.Answer;
-import org.ftqueue.lab.causal.record.RunRecord;
+import org.ftqueue.lab.causal.record.Recorded;
 import org.ftqueue.lab.causal.wire.AnswerCodec;
 import org.ftqueue.lab.causal.wire.FromDataCentre;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
@@ -25,7 +25,7 @@ final class ClientSession implements Visitor {
 
     private final DataCentre self;
     private final IncomingConnection connection;
-    private final RunRecord.Session session;
+    private final Recorded.Session session;
     private final Deque<ToDataCentre> requests = new ArrayDeque<>();
     private final Deque<Answer.Value> board = new ArrayDeque<>();
     private boolean busy;
@@ -34,10 +34,10 @@ final class ClientSession implements Visitor {
     ClientSession(DataCentre self, IncomingConnection connection, String name, SessionId id) {
         this.self = self;
         this.connection = connection;
-        this.session = new RunRecord.Session(name, id.toString());
+        this.session = new Recorded.Session(name, id.toString());
     }
 
-    RunRecord.Session session() {
+    Recorded.Session session() {
         return session;
     }
 

@@ -52,7 +52,7 @@ final class ConnectionRegistry {
         } else if (frame instanceof ToDataCentre.ClientHello hello) {
             return client(connection, hello);
         } else if (frame instanceof ToDataCentre.OperatorHello hello) {
-            return understands(connection, hello.version()) ? Optional.of(operator(connection)) : Optional.empty();
+            return operator(connection, hello);
         }
         throw new WireException(
                 "a connection begins with a hello, not with " + frame.getClass().getSimpleName());
@@ -60,9 +60,6 @@ final class ConnectionRegistry {
 
     private Optional<Visitor> link(IncomingConnection connection, ToDataCentre.LinkHello hello) {
         String objection = objection(hello);
-        if (!understands(connection, hello.version())) {
-            return Optional.empty();
-        }
         if (!objection.isEmpty()) {
             connection.turnAway(objection);
             return Optional.empty();
@@ -102,9 +99,6 @@ final class ConnectionRegistry {
 
     private Optional<Visitor> client(IncomingConnection connection, ToDataCentre.ClientHello hello) {
         String name = hello.name();
-        if (!understands(connection, hello.version())) {
-            return Optional.empty();
-        }
         if (name.isBlank() || name.length() > MAX_NAME_CHARACTERS || !name.equals(quoted(name))) {
             connection.turnAway("a client's name has 1 to " + MAX_NAME_CHARACTERS + " characters that can be shown");
             return Optional.empty();
@@ -116,22 +110,20 @@ final class ConnectionRegistry {
         return Optional.of(client);
     }
 
-    private Visitor operator(IncomingConnection connection) {
+    /** {@link CausalCodec} makes an operator's hello of any hello of another version. */
+    private Optional<Visitor> operator(IncomingConnection connection, ToDataCentre.OperatorHello hello) {
+        if (hello.version() != CausalCodec.VERSION) {
+            connection.turnAway("it speaks version " + hello.version() + " of the protocol, this data centre version "
+                    + CausalCodec.VERSION);
+            return Optional.empty();
+        }
         welcome(connection);
-        return new OperatorSession(self, connection);
+        return Optional.of(new OperatorSession(self, connection));
     }
 
     private void welcome(IncomingConnection connection) {
         connection.send(new FromDataCentre.Welcome(
                 config.name(), id, config.dataCentres().size()));
-    }
-
-    private static boolean understands(IncomingConnection connection, int version) {
-        if (version != CausalCodec.VERSION) {
-            connection.turnAway("it speaks version " + version + " of the protocol, this data centre version "
-                    + CausalCodec.VERSION);
-        }
-        return version == CausalCodec.VERSION;
     }
 
     /** What strangers say is shown without what could move a terminal's cursor. */

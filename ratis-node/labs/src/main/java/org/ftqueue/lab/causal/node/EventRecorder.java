@@ -3,6 +3,7 @@ package org.ftqueue.lab.causal.node;
 import org.ftqueue.lab.causal.Answer;
 import org.ftqueue.lab.causal.ReplicaEvent;
 import org.ftqueue.lab.causal.Write;
+import org.ftqueue.lab.causal.record.Recorded;
 import org.ftqueue.lab.causal.record.RunRecord;
 import org.ftqueue.lab.causal.wire.ToDataCentre;
 import org.ftqueue.observe.CausalLog;
@@ -36,10 +37,10 @@ final class EventRecorder {
 
     private void received(long time, String client, Write write) {
         String session = write.request().session().toString();
-        record.receivedFromClient(time, new RunRecord.Session(client, session), write);
+        record.receivedFromClient(time, new Recorded.Session(client, session), write);
     }
 
-    void answered(long time, RunRecord.Session session, ToDataCentre asked, Answer answer) {
+    void answered(long time, Recorded.Session session, ToDataCentre asked, Answer answer) {
         if (answer instanceof Answer.Written written && asked instanceof ToDataCentre.Put put) {
             record.put(time, session, put.id().number(), written.write());
         } else if (answer instanceof Answer.Value value) {

@@ -24,6 +24,7 @@ import org.ftqueue.lab.causal.Dependency;
 import org.ftqueue.lab.causal.Need;
 import org.ftqueue.lab.causal.Prerequisite;
 import org.ftqueue.lab.causal.Write;
+import org.ftqueue.lab.causal.record.Recorded.Session;
 
 /**
  * Writes {@code record.jsonl}, in the form of {@link RecordForm}. A record that cannot be written ends, with a line that
@@ -42,9 +43,6 @@ public final class RunRecord implements Closeable {
     private int received;
 
     private int applied;
-
-    /** Who speaks to the data centre. */
-    public record Session(String client, String id) {}
 
     private interface Fields {
         void write(JsonGenerator json) throws IOException;
@@ -175,7 +173,7 @@ public final class RunRecord implements Closeable {
 
     public void stalled(long time, Write write, List<Need> needs) {
         line("stall", time, fields -> {
-            reference(fields, "write", write.asDependency());
+            reference(fields, write);
             fields.writeArrayFieldStart("waitsFor");
             for (Need need : needs) {
                 fields.writeStartObject();
@@ -192,21 +190,21 @@ public final class RunRecord implements Closeable {
 
     public void released(long time, Write write, long stalledNanos) {
         line("release", time, fields -> {
-            reference(fields, "write", write.asDependency());
+            reference(fields, write);
             fields.writeNumberField("stalledNanos", stalledNanos);
         });
     }
 
     public void applied(long time, Write write, boolean wins) {
         line("apply", time, fields -> {
-            reference(fields, "write", write.asDependency());
+            reference(fields, write);
             fields.writeBooleanField("wins", wins);
         });
     }
 
     public void sent(long time, Write write, int to) {
         line("send", time, fields -> {
-            reference(fields, "write", write.asDependency());
+            reference(fields, write);
             fields.writeNumberField("to", to);
         });
     }
@@ -216,7 +214,7 @@ public final class RunRecord implements Closeable {
         line("put", time, fields -> {
             session(fields, session);
             fields.writeNumberField("number", number);
-            reference(fields, "write", write.asDependency());
+            reference(fields, write);
         });
     }
 
@@ -226,7 +224,7 @@ public final class RunRecord implements Closeable {
             session(fields, session);
             fields.writeStringField("key", key);
             if (write != null) {
-                reference(fields, "write", write.asDependency());
+                reference(fields, write);
             }
         });
     }
@@ -299,9 +297,9 @@ public final class RunRecord implements Closeable {
         json.writeEndArray();
     }
 
-    private static void reference(JsonGenerator json, String name, Dependency write) throws IOException {
-        json.writeObjectFieldStart(name);
-        identity(json, write);
+    private static void reference(JsonGenerator json, Write write) throws IOException {
+        json.writeObjectFieldStart("write");
+        identity(json, write.asDependency());
         json.writeEndObject();
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunRecordTest {
-    private static final RunRecord.Session ALICE = new RunRecord.Session("alice", "1-0");
+    private static final Recorded.Session ALICE = new Recorded.Session("alice", "1-0");
 
     @TempDir
     private Path directory;
