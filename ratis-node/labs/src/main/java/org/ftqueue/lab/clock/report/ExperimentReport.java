@@ -136,9 +136,9 @@ final class ExperimentReport {
         long events = 0;
         for (Group group : groups) {
             for (Measured run : group.runs()) {
-                events += run.run().events().size();
-                if (!run.run().keepsClockCondition()) {
-                    broken.add(group.name() + "/" + run.run().name());
+                events += run.events().size();
+                if (!run.keepsClockCondition()) {
+                    broken.add(group.name() + "/" + run.name());
                 }
             }
         }

@@ -15,7 +15,7 @@ final class FirstSeconds {
     private FirstSeconds() {}
 
     /** Nothing for a run without events. */
-    static List<Block> of(Recording run) {
+    static List<Block> of(Measured run) {
         List<Event> events = run.events().stream().limit(MOST_EVENTS).toList();
         if (events.isEmpty()) {
             return List.of();
@@ -28,7 +28,7 @@ final class FirstSeconds {
                         "The first events",
                         Words.rates(run.settings()),
                         run.settings().machines(),
-                        run.run().beganAt(),
+                        run.recorded().beganAt(),
                         events))));
     }
 }

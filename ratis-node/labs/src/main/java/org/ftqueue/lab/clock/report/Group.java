@@ -18,7 +18,7 @@ record Group(String name, List<Measured> runs) {
         if (runs.isEmpty()) {
             throw new IllegalArgumentException("a group of no runs: " + name);
         }
-        if (runs.stream().map(run -> run.run().settings().machines()).distinct().count() > 1) {
+        if (runs.stream().map(run -> run.settings().machines()).distinct().count() > 1) {
             throw new IllegalArgumentException(
                     "the runs of '" + name + "' are of different numbers of machines: report each run by itself");
         }
@@ -27,7 +27,7 @@ record Group(String name, List<Measured> runs) {
     static Group of(Series series) {
         List<Measured> runs = new ArrayList<>();
         for (RecordedRun run : series.runs()) {
-            runs.add(Measured.of(new Recording("run-" + (runs.size() + 1), run)));
+            runs.add(Measured.of("run-" + (runs.size() + 1), run));
         }
         return new Group(series.name(), runs);
     }
@@ -37,17 +37,17 @@ record Group(String name, List<Measured> runs) {
     }
 
     int machines() {
-        return first().run().settings().machines();
+        return first().settings().machines();
     }
 
     boolean hasOneSetOfRates() {
-        return runs.stream().map(run -> run.run().settings().rates()).distinct().count() == 1;
+        return runs.stream().map(run -> run.settings().rates()).distinct().count() == 1;
     }
 
     /** The machine at a place, or what it is among the machines of its run if rates differ from run to run. */
     String placeName(int place) {
         if (hasOneSetOfRates()) {
-            return Words.machine(first().run().settings(), first().machineAt(place));
+            return Words.machine(first().settings(), first().machineAt(place));
         }
         if (place == 0) {
             return "slowest";
@@ -60,11 +60,11 @@ record Group(String name, List<Measured> runs) {
 
     /** {@code 5 runs of 60 s, die of 10 sides, 7 of them internal events, rates 1, 3 and 6}. */
     String describe() {
-        int sides = first().run().settings().die().sides();
+        int sides = first().settings().die().sides();
         return "%s of %s, die of %d sides, %d of them internal events, rates %s%s"
                 .formatted(
                         runs.size() == 1 ? "1 run" : runs.size() + " runs",
-                        Words.seconds(first().run().settings()),
+                        Words.seconds(first().settings()),
                         sides,
                         sides - Die.TO_ALL,
                         rates(),
@@ -74,22 +74,22 @@ record Group(String name, List<Measured> runs) {
     /** {@code 1, 3 and 6}, or {@code 1 to 6} if they differ from run to run. */
     private String rates() {
         if (hasOneSetOfRates()) {
-            return Figure.list(first().run().settings().rates());
+            return Figure.list(first().settings().rates());
         }
         IntSummaryStatistics rates = runs.stream()
-                .flatMap(run -> run.run().settings().rates().stream())
+                .flatMap(run -> run.settings().rates().stream())
                 .mapToInt(Integer::intValue)
                 .summaryStatistics();
         return rates.getMin() + " to " + rates.getMax();
     }
 
     Choices choices() {
-        return first().run().settings().choices();
+        return first().settings().choices();
     }
 
     /** What its runs have in common and another group may have otherwise, to be said after "with". */
     List<String> conditions() {
-        RunSettings settings = first().run().settings();
+        RunSettings settings = first().settings();
         return List.of(
                 settings.machines() + " machines",
                 "ticks of " + rates() + " a second",

@@ -2,7 +2,7 @@ package org.ftqueue.lab.clock.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.function.ToLongBiFunction;
 import org.ftqueue.lab.clock.RunSettings;
 import org.ftqueue.lab.clock.analysis.Estimate;
 import org.ftqueue.lab.clock.analysis.Expectation;
@@ -29,28 +29,19 @@ final class GroupReport {
         List<Block> blocks = new ArrayList<>();
         blocks.add(new Block.Paragraph(group.describe() + "."));
         for (Measured run : group.runs()) {
-            for (Block block : RunReport.notices(run)) {
-                if (block instanceof Block.Notice notice) {
-                    blocks.add(new Block.Notice(run.run().name() + ": " + notice.text()));
-                }
-            }
+            RunReport.notices(run).forEach(notice -> blocks.add(new Block.Notice(run.name() + ": " + notice)));
         }
         blocks.add(slowest(
                 "Drift of the slowest machine in " + shownRuns(),
                 "behind the leading clock",
-                run -> moment -> moment.drift(run.machineAt(SLOWEST))));
+                (run, moment) -> moment.drift(run.machineAt(SLOWEST))));
         blocks.add(slowest(
                 "Queue of the slowest machine in " + shownRuns(),
                 "messages",
-                run -> moment -> moment.queued().get(run.machineAt(SLOWEST))));
+                (run, moment) -> moment.queued().get(run.machineAt(SLOWEST))));
         blocks.add(runs());
         blocks.add(overRuns());
         return new Report.Section(group.name(), blocks);
-    }
-
-    /** A value of a moment, of one run. */
-    private interface OfRun {
-        ToLongFunction<Moment> of(Measured run);
     }
 
     private List<Measured> shown() {
@@ -62,17 +53,16 @@ final class GroupReport {
         return all <= MOST_RUNS_SHOWN ? "each run" : "the first %d of %d runs".formatted(MOST_RUNS_SHOWN, all);
     }
 
-    private Block.Chart slowest(String caption, String y, OfRun value) {
+    private Block.Chart slowest(String caption, String y, ToLongBiFunction<Measured, Moment> value) {
         List<Block.Series> series = new ArrayList<>();
         for (Measured run : shown()) {
-            ToLongFunction<Moment> ofMoment = value.of(run);
             series.add(new Block.Series(
-                    run.run().name(),
+                    run.name(),
                     series.size(),
                     false,
                     run.figures().moments().stream()
                             .map(moment -> new Block.Point(
-                                    moment.timeNanos() / (double) RunSettings.SECOND, ofMoment.applyAsLong(moment)))
+                                    moment.timeNanos() / (double) RunSettings.SECOND, value.applyAsLong(run, moment)))
                             .toList()));
         }
         return new Block.Chart(caption, Block.Shape.STEPS, Block.Scale.LINEAR, "system time, s", y, series);
@@ -105,9 +95,9 @@ final class GroupReport {
     private static List<String> row(Measured run, int machine) {
         MachineFigures figures = run.figures().machines().get(machine);
         Expectation.Machine derived = run.expected().machines().get(machine);
-        double seconds = run.run().seconds();
+        double seconds = run.seconds();
         return List.of(
-                run.run().name() + ", " + Words.machine(run.run().settings(), machine),
+                run.name() + ", " + Words.machine(run.settings(), machine),
                 Figure.percent(figures.achieved(run.figures().durationNanos())),
                 Figure.of(figures.jumps().mean()),
                 Figure.of(figures.jumps().max()),

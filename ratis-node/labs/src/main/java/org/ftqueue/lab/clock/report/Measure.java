@@ -34,13 +34,12 @@ record Measure(
             "messages got per second",
             (run, machine) -> (run.figures().machines().get(machine).received()
                             + run.figures().end().queued().get(machine))
-                    / run.run().seconds(),
+                    / run.seconds(),
             (run, machine) -> run.expected().machines().get(machine).arrivals());
     static final Measure QUEUED = both(
             "queued at the end",
             (run, machine) -> run.figures().end().queued().get(machine),
-            (run, machine) ->
-                    run.expected().machines().get(machine).growth() * run.run().seconds());
+            (run, machine) -> run.expected().machines().get(machine).growth() * run.seconds());
     static final Measure GROWTH = both(
             "growth of the queue per second",
             (run, machine) -> run.figures().queueGrowth(machine),
@@ -52,8 +51,7 @@ record Measure(
     static final Measure BEHIND = both(
             "behind the leading clock at the end",
             (run, machine) -> run.figures().end().drift(machine),
-            (run, machine) -> run.expected().machines().get(machine).driftSpeed()
-                    * run.run().seconds());
+            (run, machine) -> run.expected().machines().get(machine).driftSpeed() * run.seconds());
     static final Measure MEAN_BEHIND = both(
             "behind the leading clock on average",
             (run, machine) -> run.figures().meanDrift(machine),
@@ -68,9 +66,8 @@ record Measure(
 
     /** Of the second half: one that drifts is as far behind as at three quarters of the run. */
     private static double derivedMeanDrift(Measured run, int machine) {
-        double drifting =
-                run.expected().machines().get(machine).driftSpeed() * run.run().seconds() * 0.75;
-        return AgeOfInformation.behind(run.run().settings(), run.expected(), machine)
+        double drifting = run.expected().machines().get(machine).driftSpeed() * run.seconds() * 0.75;
+        return AgeOfInformation.behind(run.settings(), run.expected(), machine)
                 .orElse(drifting > 0 ? drifting : Double.NaN);
     }
 

@@ -55,7 +55,7 @@ public final class Reports {
             return SweepReport.of(points);
         }
         if (RunDirectory.holdsRun(directory)) {
-            return RunReport.of(new Recording(
+            return RunReport.of(Measured.of(
                     directory.toAbsolutePath().normalize().getFileName().toString(),
                     new RunDirectory(directory).read()));
         }

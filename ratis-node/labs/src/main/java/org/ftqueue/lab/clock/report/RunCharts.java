@@ -17,14 +17,14 @@ import org.ftqueue.lab.page.Figure;
 final class RunCharts {
     private static final String TIME = "system time, s";
 
-    private final Recording run;
+    private final Measured run;
     private final RunFigures figures;
     private final Expectation expected;
 
-    RunCharts(Measured measured) {
-        run = measured.run();
-        figures = measured.figures();
-        expected = measured.expected();
+    RunCharts(Measured run) {
+        this.run = run;
+        figures = run.figures();
+        expected = run.expected();
     }
 
     Block.Chart clocks() {

@@ -16,31 +16,29 @@ final class RunReport {
 
     private static final int MOST_VIOLATIONS_SHOWN = 5;
 
-    private final Measured measured;
-    private final Recording run;
+    private final Measured run;
 
-    private RunReport(Recording run) {
-        this.measured = Measured.of(run);
+    private RunReport(Measured run) {
         this.run = run;
     }
 
-    static Report of(Recording run) {
+    static Report of(Measured run) {
         return new RunReport(run).report();
     }
 
     private Report report() {
-        RunTables tables = new RunTables(measured);
-        RunCharts charts = new RunCharts(measured);
+        RunTables tables = new RunTables(run);
+        RunCharts charts = new RunCharts(run);
         List<Report.Section> sections = new ArrayList<>();
-        sections.add(section("What happened", happened(tables)));
-        sections.add(section("Clocks and drift", List.of(charts.clocks(), charts.drift())));
-        sections.add(section("Queues", List.of(charts.queues(), tables.queueLengths())));
-        sections.add(section("Jumps and gaps", List.of(charts.jumps(), charts.gaps(), tables.jumps())));
+        sections.add(new Report.Section("What happened", happened(tables)));
+        sections.add(new Report.Section("Clocks and drift", List.of(charts.clocks(), charts.drift())));
+        sections.add(new Report.Section("Queues", List.of(charts.queues(), tables.queueLengths())));
+        sections.add(new Report.Section("Jumps and gaps", List.of(charts.jumps(), charts.gaps(), tables.jumps())));
         List<Block> first = FirstSeconds.of(run);
         if (!first.isEmpty()) {
-            sections.add(section("The beginning", first));
+            sections.add(new Report.Section("The beginning", first));
         }
-        sections.add(section(
+        sections.add(new Report.Section(
                 "Settings", List.of(new Block.Table("", List.of("setting", "value"), Words.settings(run.settings())))));
         return new Report(
                 "Lamport clocks: " + Words.rates(run.settings()),
@@ -52,12 +50,9 @@ final class RunReport {
                 sections);
     }
 
-    private static Report.Section section(String heading, List<Block> blocks) {
-        return new Report.Section(heading, blocks);
-    }
-
     private List<Block> happened(RunTables tables) {
-        List<Block> blocks = new ArrayList<>(notices(measured));
+        List<Block> blocks = new ArrayList<>();
+        notices(run).forEach(notice -> blocks.add(new Block.Notice(notice)));
         for (int machine = 0; machine < run.settings().machines(); machine++) {
             blocks.add(new Block.Paragraph(story(machine)));
         }
@@ -68,27 +63,26 @@ final class RunReport {
     }
 
     /** What makes the figures of a run less than they seem. */
-    static List<Block> notices(Measured measured) {
-        List<Block> notices = new ArrayList<>();
-        for (String missing : measured.run().run().missing()) {
-            notices.add(new Block.Notice(Character.toUpperCase(missing.charAt(0)) + missing.substring(1) + "."));
+    static List<String> notices(Measured run) {
+        List<String> notices = new ArrayList<>();
+        for (String missing : run.recorded().missing()) {
+            notices.add(Character.toUpperCase(missing.charAt(0)) + missing.substring(1) + ".");
         }
-        for (int machine = 0; machine < measured.run().settings().machines(); machine++) {
-            double share = Measure.ACHIEVED.value().applyAsDouble(measured, machine);
+        for (int machine = 0; machine < run.settings().machines(); machine++) {
+            double share = Measure.ACHIEVED.value().applyAsDouble(run, machine);
             if (share < STARVED) {
-                notices.add(new Block.Notice(
-                        "%s made %s of its ticks: its figures are of a slower machine than it should be."
-                                .formatted(MachineNames.name(machine), Figure.percent(share))));
+                notices.add("%s made %s of its ticks: its figures are of a slower machine than it should be."
+                        .formatted(MachineNames.name(machine), Figure.percent(share)));
             }
         }
         return notices;
     }
 
     private String story(int machine) {
-        Expectation.Machine derived = measured.expected().machines().get(machine);
+        Expectation.Machine derived = run.expected().machines().get(machine);
         int rate = run.settings().rates().get(machine);
-        long queued = measured.figures().end().queued().get(machine);
-        long behind = measured.figures().end().drift(machine);
+        long queued = run.figures().end().queued().get(machine);
+        long behind = run.figures().end().drift(machine);
         return "%s ticks %s a second and should get %s messages, %s. At the end %s queued, and its clock %s."
                 .formatted(
                         MachineNames.name(machine),
@@ -101,7 +95,7 @@ final class RunReport {
                         behind == 0 ? "led" : "was " + behind + " behind the leading one");
     }
 
-    static String condition(Recording run) {
+    static String condition(Measured run) {
         List<String> violations = ClockCondition.violations(run.events());
         if (violations.isEmpty()) {
             return "Lamport's clock condition holds: each of the %d events is later than the one before it at its machine, and each receive than its send."

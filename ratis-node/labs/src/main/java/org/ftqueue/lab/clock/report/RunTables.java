@@ -3,9 +3,9 @@ package org.ftqueue.lab.clock.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.analysis.Distribution;
-import org.ftqueue.lab.clock.analysis.Expectation;
 import org.ftqueue.lab.clock.analysis.MachineFigures;
 import org.ftqueue.lab.clock.analysis.RunFigures;
 import org.ftqueue.lab.page.Block;
@@ -13,16 +13,12 @@ import org.ftqueue.lab.page.Figure;
 
 /** The tables of one run, a row for each machine. */
 final class RunTables {
-    private final Measured measured;
-    private final Recording run;
+    private final Measured run;
     private final RunFigures figures;
-    private final Expectation expected;
 
-    RunTables(Measured measured) {
-        this.measured = measured;
-        run = measured.run();
-        figures = measured.figures();
-        expected = measured.expected();
+    RunTables(Measured run) {
+        this.run = run;
+        figures = run.figures();
     }
 
     Block.Table ticks() {
@@ -64,21 +60,16 @@ final class RunTables {
                         "derived",
                         "behind on average",
                         "derived"),
-                machine -> {
-                    Expectation.Machine derived = expected.machines().get(machine);
-                    return List.of(
-                            Figure.of(arrivals(machine)),
-                            Figure.of(derived.arrivals()),
-                            Figure.of(figures.queueGrowth(machine)),
-                            Figure.of(derived.growth()),
-                            Figure.of(figures.clockSpeed(machine)),
-                            Figure.of(derived.clockSpeed()),
-                            Figure.of(figures.driftSpeed(machine)),
-                            Figure.of(derived.driftSpeed()),
-                            Figure.of(figures.meanDrift(machine)),
-                            Figure.of(
-                                    Measure.MEAN_BEHIND.derived().orElseThrow().applyAsDouble(measured, machine)));
-                });
+                machine -> Stream.of(
+                                Measure.ARRIVALS,
+                                Measure.GROWTH,
+                                Measure.CLOCK_SPEED,
+                                Measure.DRIFT,
+                                Measure.MEAN_BEHIND)
+                        .flatMap(measure ->
+                                Stream.of(measure.value(), measure.derived().orElseThrow()))
+                        .map(figure -> Figure.of(figure.applyAsDouble(run, machine)))
+                        .toList());
         List<List<String>> rows = new ArrayList<>(table.rows());
         String none = Figure.NONE;
         rows.add(List.of(
@@ -88,17 +79,12 @@ final class RunTables {
                 none,
                 none,
                 Figure.of(figures.leadingSpeed()),
-                Figure.of(expected.leadingSpeed()),
+                Figure.of(run.expected().leadingSpeed()),
                 none,
                 none,
                 none,
                 none));
         return new Block.Table(table.caption(), table.header(), rows);
-    }
-
-    private double arrivals(int machine) {
-        long received = figures.machines().get(machine).received();
-        return (received + figures.end().queued().get(machine)) / run.seconds();
     }
 
     Block.Table jumps() {

@@ -19,7 +19,7 @@ class RunReportTest {
     private static final RunSettings TWO = RunSettings.of(List.of(1, 2), 4);
 
     private static String markdown(RecordedRun run) {
-        return MarkdownPage.of(RunReport.of(new Recording("run-1", run)));
+        return MarkdownPage.of(RunReport.of(Measured.of("run-1", run)));
     }
 
     private static Event internal(int machine, long number, long millis) {
