@@ -16,7 +16,7 @@ public final class Seeds {
             return new Simulation(Conditions.of(seed), seed, build).run();
         } catch (AssertionError | RuntimeException broken) {
             throw new AssertionError(
-                    "seed %d: %s%nunder %s%nRepeat it: mvn -q test -pl ratis-node -Dtest=CausalSimulationTest -Dftq.seed=%d"
+                    "seed %d: %s%nunder %s%nRepeat it: mvn -q test -pl ratis-node/labs -am -Dtest=CausalSimulationTest -Dftq.seed=%d"
                             .formatted(seed, broken, Conditions.of(seed), seed),
                     broken);
         }
