@@ -3,15 +3,12 @@ package org.ftqueue.lab.causal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.ftqueue.api.Position;
-import org.ftqueue.api.RequestId;
-import org.ftqueue.api.SessionId;
 import org.junit.jupiter.api.Test;
 
 class ReplicaEventTest {
     private static String said(String value) {
-        RequestId request = new RequestId(new SessionId(new Position(7, 0)), 1);
-        return new ReplicaEvent.ReceivedFromServer(new Write("k", value, new Version(3, 2), 1, List.of(), request))
+        return new ReplicaEvent.ReceivedFromServer(
+                        new Write("k", value, new Version(3, 2), 1, List.of(), Replicas.request(7, 1)))
                 .text();
     }
 

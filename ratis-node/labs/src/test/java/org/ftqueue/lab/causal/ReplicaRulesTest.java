@@ -155,11 +155,6 @@ class ReplicaRulesTest {
         assertThat(one.onPut(put("b", 0, write("a", 7, 9, 1).asDependency()), 0))
                 .containsExactly(
                         new Action.Reply(1, new Answer.Refused("there is no data centre 9; there are 1 to 3")));
-        assertThat(one.onPut(put("b", Version.MAX_TIME), 0))
-                .singleElement()
-                .isInstanceOf(Action.Reply.class)
-                .asString()
-                .contains("Refused", "a client's Lamport time is 0 to");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.ftqueue.lab.causal;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
@@ -47,23 +48,16 @@ final class Replicas {
 
     /** What becomes visible, in this order. */
     static List<String> shown(List<Action> actions) {
-        return actions.stream()
-                .filter(Action.Show.class::isInstance)
-                .map(action -> ((Action.Show) action).write().key())
-                .toList();
+        return all(actions, Action.Show.class).map(show -> show.write().key()).toList();
     }
 
     static List<Write> kept(List<Action> actions) {
-        return actions.stream()
-                .filter(Action.Keep.class::isInstance)
-                .map(action -> ((Action.Keep) action).write())
-                .toList();
+        return all(actions, Action.Keep.class).map(Action.Keep::write).toList();
     }
 
     static Write waiting(List<Action> actions) {
-        return actions.stream()
-                .filter(Action.KeepWaiting.class::isInstance)
-                .map(action -> ((Action.KeepWaiting) action).asked())
+        return all(actions, Action.KeepWaiting.class)
+                .map(Action.KeepWaiting::asked)
                 .findAny()
                 .orElseThrow();
     }
@@ -74,26 +68,22 @@ final class Replicas {
     }
 
     static List<Answer> answers(List<Action> actions) {
-        return actions.stream()
-                .filter(Action.Reply.class::isInstance)
-                .map(action -> ((Action.Reply) action).answer())
-                .toList();
+        return all(actions, Action.Reply.class).map(Action.Reply::answer).toList();
     }
 
     static List<String> lines(List<Action> actions) {
-        return actions.stream()
-                .filter(Action.Note.class::isInstance)
-                .map(action -> ((Action.Note) action).event().text())
-                .toList();
+        return all(actions, Action.Note.class).map(note -> note.event().text()).toList();
     }
 
     /** Numbers of the writes sent to a peer. */
     static List<Long> sent(List<Action> actions, int peer) {
-        return actions.stream()
-                .filter(Action.Send.class::isInstance)
-                .map(Action.Send.class::cast)
+        return all(actions, Action.Send.class)
                 .filter(send -> send.peer() == peer && send.message() instanceof PeerMessage.Replicate)
                 .map(send -> ((PeerMessage.Replicate) send.message()).write().number())
                 .toList();
+    }
+
+    private static <T> Stream<T> all(List<Action> actions, Class<T> kind) {
+        return actions.stream().filter(kind::isInstance).map(kind::cast);
     }
 }

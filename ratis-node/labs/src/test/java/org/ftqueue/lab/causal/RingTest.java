@@ -40,14 +40,9 @@ class RingTest {
     @ParameterizedTest
     @MethodSource("arrivals")
     void nobodyNeedsToHaveReadForPrerequisitesToHold(List<Write> arrivals) {
-        CausalReplica three = Replicas.of(3);
-        List<String> shown = new ArrayList<>();
-        for (Write write : arrivals) {
-            Write blind =
-                    new Write(write.key(), write.value(), write.version(), write.number(), List.of(), write.request());
-            shown.addAll(Replicas.shown(three.onReplicate(write.origin(), blind, 0)));
-        }
-        assertThat(shown).containsExactly("lost", "found", "glad");
+        everyOrderOfArrivalShowsTheSame(arrivals.stream()
+                .map(write -> Replicas.write(write.key(), write.version().time(), write.origin(), write.number()))
+                .toList());
     }
 
     @Test

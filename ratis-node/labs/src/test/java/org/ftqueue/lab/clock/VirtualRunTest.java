@@ -2,30 +2,23 @@ package org.ftqueue.lab.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.ftqueue.env.Randomness;
-import org.ftqueue.lab.clock.log.EventCsv;
 import org.junit.jupiter.api.Test;
 
 class VirtualRunTest {
     private static final RunSettings SETTINGS = RunSettings.of(List.of(1, 3, 6, 7), 60);
 
-    private static String log(RunSettings settings, long seed) throws IOException {
+    private static List<Event> events(RunSettings settings, long seed) {
         List<Event> events = new ArrayList<>();
         VirtualRun.run(settings, seed, events::add);
-        StringBuilder text = new StringBuilder();
-        for (Event event : events) {
-            EventCsv.write(event, Optional.empty(), text);
-        }
-        return text.toString();
+        return events;
     }
 
     @Test
-    void theSameSeedGivesTheSameBytes() throws IOException {
-        assertThat(log(SETTINGS, 7)).isEqualTo(log(SETTINGS, 7)).isNotEqualTo(log(SETTINGS, 8));
+    void theSameSeedGivesTheSameEvents() {
+        assertThat(events(SETTINGS, 7)).isEqualTo(events(SETTINGS, 7)).isNotEqualTo(events(SETTINGS, 8));
     }
 
     @Test
@@ -62,8 +55,7 @@ class VirtualRunTest {
     void aMessageIsNotReceivedBeforeTheNetworkHasBroughtIt() {
         RunSettings slow = new RunSettings(
                 List.of(5, 6), Die.CLASSIC, Choices.SHIPPED, 20 * RunSettings.SECOND, RunSettings.SECOND);
-        List<Event> events = new ArrayList<>();
-        VirtualRun.run(slow, 1, events::add);
+        List<Event> events = events(slow, 1);
         assertThat(events).anyMatch(event -> event.kind() == Event.Kind.RECEIVE);
         for (Event receive : events) {
             if (receive.kind() == Event.Kind.RECEIVE) {

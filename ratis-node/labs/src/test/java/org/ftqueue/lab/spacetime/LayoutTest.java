@@ -30,11 +30,9 @@ class LayoutTest {
             assertThat(boxes.get(i).right())
                     .as(what)
                     .isLessThanOrEqualTo(layout.sheet().width());
-            for (int j = 0; j < i; j++) {
-                assertThat(boxes.get(i).overlaps(boxes.get(j)))
-                        .as("%s: %s over %s", what, boxes.get(i), boxes.get(j))
-                        .isFalse();
-            }
+            assertThat(boxes.subList(0, i))
+                    .as("%s: under %s", what, boxes.get(i))
+                    .noneMatch(boxes.get(i)::overlaps);
         }
     }
 

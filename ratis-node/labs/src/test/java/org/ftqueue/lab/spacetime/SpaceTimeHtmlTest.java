@@ -2,9 +2,6 @@ package org.ftqueue.lab.spacetime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -14,9 +11,8 @@ class SpaceTimeHtmlTest {
     private static final int MOST_CHARACTERS_PER_EVENT = 600;
 
     @Test
-    void itNeedsNothingFromElsewhere() throws IOException {
+    void itNeedsNothingFromElsewhere() {
         String page = SpaceTimeHtml.of(Ring.run());
-        Files.writeString(Path.of("target/ring.html"), page);
         assertThat(REFERENCE
                         .matcher(page.replace("http://www.w3.org/2000/svg", ""))
                         .results())
@@ -44,10 +40,8 @@ class SpaceTimeHtmlTest {
     }
 
     @Test
-    void thousandsOfEventsStillOpen() throws IOException {
+    void thousandsOfEventsStillOpen() {
         String page = SpaceTimeHtml.of(Crowd.run(1, 5, MANY));
-        Files.writeString(Path.of("target/crowd5000.html"), page);
-        Files.writeString(Path.of("target/crowd.html"), SpaceTimeHtml.of(Crowd.run(1, 4, 70)));
         assertThat(page.length()).isLessThan(MANY * MOST_CHARACTERS_PER_EVENT);
         assertThat(page).contains("data-n=\"" + (MANY - 1) + "\"").doesNotContain("section class=\"narrow\"");
     }

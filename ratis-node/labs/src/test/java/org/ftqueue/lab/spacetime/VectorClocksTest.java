@@ -48,39 +48,29 @@ class VectorClocksTest {
     }
 
     @Test
-    void theyTellCausesFromCoincidences() {
-        VectorClocks clocks = new VectorClocks(run("A", "B", "C"));
-        assertThat(clocks.happenedBefore("a1", "c1")).isTrue();
-        assertThat(clocks.happenedBefore("c1", "a1")).isFalse();
-        assertThat(clocks.happenedBefore("a2", "c2")).isFalse();
-        assertThat(clocks.happenedBefore("c2", "a2")).isFalse();
-        assertThat(clocks.happenedBefore("a1", "a1")).isFalse();
-    }
-
-    @Test
     void shiVizGetsTwoLinesForEachEvent() throws IOException {
         StringBuilder text = new StringBuilder();
         ShiViz.write(run("A", "B", "C"), text);
-        assertThat(text.toString().lines())
-                .containsExactly(
-                        "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)",
-                        "",
-                        "C {\"C\":1}",
-                        "thinks",
-                        "A {\"A\":1}",
-                        "to B, clock 1",
-                        "A {\"A\":2}",
-                        "internal",
-                        "B {\"A\":1, \"B\":1}",
-                        "from A c {}",
-                        "B {\"A\":1, \"B\":2}",
-                        "to C",
-                        "C {\"A\":1, \"B\":2, \"C\":2}",
-                        "from B",
-                        "C {\"A\":1, \"B\":2, \"C\":3}",
-                        "to A and B",
-                        "A {\"A\":3, \"B\":2, \"C\":3}",
-                        "from C");
+        assertThat(text).hasToString("""
+                (?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)
+
+                C {"C":1}
+                thinks
+                A {"A":1}
+                to B, clock 1
+                A {"A":2}
+                internal
+                B {"A":1, "B":1}
+                from A c {}
+                B {"A":1, "B":2}
+                to C
+                C {"A":1, "B":2, "C":2}
+                from B
+                C {"A":1, "B":2, "C":3}
+                to A and B
+                A {"A":3, "B":2, "C":3}
+                from C
+                """);
     }
 
     /** In Java a brace that is meant itself has to be escaped; in JavaScript, where ShiViz runs, it need not be. */

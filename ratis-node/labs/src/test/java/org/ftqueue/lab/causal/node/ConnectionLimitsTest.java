@@ -31,7 +31,7 @@ class ConnectionLimitsTest {
     @TempDir
     private Path data;
 
-    private DataCentres start(int connections, long helloMillis) throws IOException {
+    private DataCentres start(int connections, long helloMillis) {
         DataCentres run = new DataCentres(data, 1);
         run.start(1, new ConnectionLimits(connections, helloMillis), UnaryOperator.identity());
         return run;

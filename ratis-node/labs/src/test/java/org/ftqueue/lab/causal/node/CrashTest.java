@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
+import org.ftqueue.lab.causal.log.ForwardingLogFile;
 import org.ftqueue.lab.causal.log.LogFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,14 +72,14 @@ class CrashTest {
     @Test
     @Timeout(30)
     void aDiskThatIsFullHaltsTheDataCentreAndNothingIsAcknowledged() throws Exception {
-        FullDisk disk = new FullDisk();
+        AtomicBoolean full = new AtomicBoolean();
         try (DataCentres run = new DataCentres(data, 2)) {
-            DataCentreNode node = run.start(1, disk::before);
+            DataCentreNode node = run.start(1, file -> filling(file, full));
             run.start(2);
             run.lines(1).await("link to server 2 is up");
             CausalClient alice = run.client("alice", 1);
             run.put(alice, "k", "1");
-            disk.full = true;
+            full.set(true);
             CompletableFuture<Write> put = alice.put("k", "2", told -> {});
             assertThat(node.awaitStopped()).isEqualTo(DataCentreNode.EXIT_HALTED);
             assertThat(run.lines(1).all())
@@ -94,31 +96,17 @@ class CrashTest {
     }
 
     /** Writes half of what it is given, once it is full. */
-    private static final class FullDisk {
-        private volatile boolean full;
-
-        LogFile before(LogFile file) {
-            return new LogFile() {
-                @Override
-                public void write(ByteBuffer bytes) throws IOException {
-                    if (full) {
-                        file.write(bytes.slice(0, bytes.remaining() / 2));
-                        throw new IOException("No space left on device");
-                    }
-                    file.write(bytes);
+    private static LogFile filling(LogFile file, AtomicBoolean full) {
+        return new ForwardingLogFile(file) {
+            @Override
+            public void write(ByteBuffer bytes) throws IOException {
+                if (full.get()) {
+                    file.write(bytes.slice(0, bytes.remaining() / 2));
+                    throw new IOException("No space left on device");
                 }
-
-                @Override
-                public void force() throws IOException {
-                    file.force();
-                }
-
-                @Override
-                public void close() throws IOException {
-                    file.close();
-                }
-            };
-        }
+                file.write(bytes);
+            }
+        };
     }
 
     /** The event loop would swallow it, and the data centre would look well and do nothing. */
@@ -126,10 +114,9 @@ class CrashTest {
     @Timeout(30)
     void whateverGoesWrongInTheEventThreadHaltsTheDataCentre() throws Exception {
         for (Throwable mistake : List.of(new StackOverflowError("deep"), new IllegalArgumentException("odd"))) {
-            BrokenDisk disk = new BrokenDisk(mistake);
             Path directory = data.resolve(mistake.getMessage());
             try (DataCentres run = new DataCentres(directory, 1)) {
-                DataCentreNode node = run.start(1, disk::before);
+                DataCentreNode node = run.start(1, file -> broken(file, mistake));
                 CompletableFuture<Write> put = run.client("alice", 1).put("k", "v", told -> {});
                 assertThat(node.awaitStopped()).isEqualTo(DataCentreNode.EXIT_HALTED);
                 assertThat(run.lines(1).await("halts")).isEqualTo("server 1 halts: " + mistake);
@@ -139,28 +126,16 @@ class CrashTest {
     }
 
     /** Fails in a way that no disk should. */
-    private record BrokenDisk(Throwable mistake) {
-        LogFile before(LogFile file) {
-            return new LogFile() {
-                @Override
-                public void write(ByteBuffer bytes) {
-                    if (mistake instanceof Error error) {
-                        throw error;
-                    }
-                    throw (RuntimeException) mistake;
+    private static LogFile broken(LogFile file, Throwable mistake) {
+        return new ForwardingLogFile(file) {
+            @Override
+            public void write(ByteBuffer bytes) {
+                if (mistake instanceof Error error) {
+                    throw error;
                 }
-
-                @Override
-                public void force() {
-                    // It does not come to that.
-                }
-
-                @Override
-                public void close() throws IOException {
-                    file.close();
-                }
-            };
-        }
+                throw (RuntimeException) mistake;
+            }
+        };
     }
 
     @Test

@@ -1,8 +1,5 @@
 package org.ftqueue.lab.causal.node;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.ftqueue.FreePorts;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.DataCentreConfig;
@@ -38,28 +36,14 @@ final class DataCentres implements AutoCloseable {
     private final Map<Integer, Lines> lines = new TreeMap<>();
     private final List<CausalClient> clients = new ArrayList<>();
 
-    DataCentres(Path data, int count, LinkConfig... links) throws IOException {
+    DataCentres(Path data, int count, LinkConfig... links) {
         this.data = data;
         List<DataCentreConfig> dataCentres = new ArrayList<>();
-        for (int port : freePorts(count)) {
+        for (int port : FreePorts.take(count)) {
             dataCentres.add(new DataCentreConfig(dataCentres.size() + 1, "127.0.0.1", port));
         }
         config = new CausalConfig("test", dataCentres, List.of(links), CausalConfig.RING, 1);
         dataCentres.forEach(dataCentre -> lines.put(dataCentre.id(), new Lines()));
-    }
-
-    private static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return sockets.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        }
     }
 
     static LinkConfig slow(int from, int to, String delay) {

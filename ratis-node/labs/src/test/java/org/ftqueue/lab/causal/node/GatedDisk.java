@@ -3,9 +3,9 @@ package org.ftqueue.lab.causal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.lab.causal.log.ForwardingLogFile;
 import org.ftqueue.lab.causal.log.LogFile;
 
 /** A disk on which each force waits until it is let through, once the gate is shut. */
@@ -37,11 +37,7 @@ final class GatedDisk implements AutoCloseable {
     }
 
     LogFile before(LogFile file) {
-        return new LogFile() {
-            @Override
-            public void write(ByteBuffer bytes) throws IOException {
-                file.write(bytes);
-            }
+        return new ForwardingLogFile(file) {
 
             @Override
             public void force() throws IOException {
@@ -50,11 +46,6 @@ final class GatedDisk implements AutoCloseable {
                     through.acquireUninterruptibly();
                 }
                 file.force();
-            }
-
-            @Override
-            public void close() throws IOException {
-                file.close();
             }
         };
     }

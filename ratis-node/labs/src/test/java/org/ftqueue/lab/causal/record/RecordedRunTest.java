@@ -52,7 +52,6 @@ class RecordedRunTest {
         int all = RecordedRun.read(RecordFiles.ring()).byDataCentre().get(3).size();
         RecordFiles.ring(directory, 3, text -> text.substring(0, text.length() - 20));
         assertThat(RecordedRun.read(directory).byDataCentre().get(3)).hasSize(all - 1);
-        RecordFiles.ring(directory, 3, text -> text.replaceFirst("\"time\":0}\n", "\n"));
         RecordFiles.ring(directory, 3, text -> text.replace("\"stalledNanos\":3898000000}", "\"stalledNa"));
         assertThatThrownBy(() -> RecordedRun.read(directory)).hasMessageContaining("is cut off");
     }

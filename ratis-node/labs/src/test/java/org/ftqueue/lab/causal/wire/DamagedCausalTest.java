@@ -2,6 +2,8 @@ package org.ftqueue.lab.causal.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ftqueue.lab.causal.wire.GoldenCausalTest.body;
+import static org.ftqueue.lab.causal.wire.GoldenCausalTest.decode;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
@@ -31,18 +33,6 @@ class DamagedCausalTest {
         return Golden.causal().stream();
     }
 
-    private static void decode(String name, byte[] body) {
-        if (GoldenCausalTest.questions().containsKey(name)) {
-            CausalCodec.decode(new WireReader(body));
-        } else {
-            AnswerCodec.decode(new WireReader(body));
-        }
-    }
-
-    private static byte[] body(String name) {
-        return GoldenCausalTest.body(Golden.bytes(name)).rest();
-    }
-
     /** The last field of these takes what is left; the frame around them is what knows where they end. */
     private static boolean endsWithText(String name) {
         return List.of("causal/refused", "causal/goodbye").contains(name);
@@ -69,8 +59,9 @@ class DamagedCausalTest {
     @MethodSource("names")
     void whateverIsChangedIsUnderstoodOrRefused(String name) {
         Random random = new Random(SEED);
+        byte[] body = body(name);
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] bytes = body(name);
+            byte[] bytes = body.clone();
             for (int changes = random.nextInt(4); changes >= 0; changes--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             }
@@ -118,21 +109,17 @@ class DamagedCausalTest {
     }
 
     @Test
-    void aWriteThatDoesNotExistIsRefused() {
-        assertThatThrownBy(() -> WriteCodec.decode(write(1, 0, 1)))
-                .isInstanceOf(WireException.class)
-                .hasMessageContaining("data centres count from 1");
-        assertThatThrownBy(() -> WriteCodec.decode(write(1, 1, 0)))
-                .isInstanceOf(WireException.class)
-                .hasMessageContaining("writes count from 1");
+    void aWriteThatCannotBeIsRefused() {
+        refused(write(1, 0, 1), "data centres count from 1");
+        refused(write(1, 1, 0), "writes count from 1");
+        Consumer<WireWriter> later = out -> out.u16(1).text8("k").u64(2).u8(2).u64(1);
+        refused(write(1, 1, 1, later), "a write is later than all it depends on");
     }
 
-    @Test
-    void aWriteThatDependsOnALaterOneIsRefused() {
-        Consumer<WireWriter> later = out -> out.u16(1).text8("k").u64(2).u8(2).u64(1);
-        assertThatThrownBy(() -> WriteCodec.decode(write(1, 1, 1, later)))
+    private static void refused(WireReader write, String why) {
+        assertThatThrownBy(() -> WriteCodec.decode(write))
                 .isInstanceOf(WireException.class)
-                .hasMessageContaining("a write is later than all it depends on");
+                .hasMessageContaining(why);
     }
 
     private static WireReader write(long time, int dataCentre, long number) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
@@ -40,47 +40,46 @@ class GoldenCausalTest {
     private static final long LOG = 0x0011223344556677L;
     private static final LinkDelay SLOW = LinkDelay.parse("1s..5s");
 
-    static Map<String, ToDataCentre> questions() {
-        Map<String, ToDataCentre> frames = new TreeMap<>();
-        frames.put("link-hello", new ToDataCentre.LinkHello(1, "demo", 3, 1, 3, LOG));
-        frames.put("client-hello", new ToDataCentre.ClientHello(1, "alice", SESSION));
-        frames.put("operator-hello", new ToDataCentre.OperatorHello(1));
-        frames.put("replicate", new ToDataCentre.Replicate(FOUND));
-        frames.put("put", new ToDataCentre.Put(FOUND.request(), "found", "here", 1, SEEN));
-        frames.put("get", new ToDataCentre.Get("found", SEEN));
-        frames.put("board", new ToDataCentre.Board(List.of()));
-        frames.put("change-link-delay", new ToDataCentre.ChangeLink(3, new LinkChange.Delay(SLOW)));
-        frames.put("change-link-cut", new ToDataCentre.ChangeLink(3, new LinkChange.Cut()));
-        frames.put("change-link-heal", new ToDataCentre.ChangeLink(3, new LinkChange.Heal()));
-        frames.put("ask-status", new ToDataCentre.AskStatus());
-        return prefixed(frames);
-    }
+    /** By the names of their files. */
+    private static final Map<String, Object> FRAMES = frames();
 
-    static Map<String, FromDataCentre> answers() {
+    private static Map<String, Object> frames() {
+        Map<String, Object> frames = new TreeMap<>();
+        frames.put("causal/link-hello", new ToDataCentre.LinkHello(1, "demo", 3, 1, 3, LOG));
+        frames.put("causal/client-hello", new ToDataCentre.ClientHello(1, "alice", SESSION));
+        frames.put("causal/operator-hello", new ToDataCentre.OperatorHello(1));
+        frames.put("causal/replicate", new ToDataCentre.Replicate(FOUND));
+        frames.put("causal/put", new ToDataCentre.Put(FOUND.request(), "found", "here", 1, SEEN));
+        frames.put("causal/get", new ToDataCentre.Get("found", SEEN));
+        frames.put("causal/board", new ToDataCentre.Board(List.of()));
+        frames.put("causal/change-link-delay", new ToDataCentre.ChangeLink(3, new LinkChange.Delay(SLOW)));
+        frames.put("causal/change-link-cut", new ToDataCentre.ChangeLink(3, new LinkChange.Cut()));
+        frames.put("causal/change-link-heal", new ToDataCentre.ChangeLink(3, new LinkChange.Heal()));
+        frames.put("causal/ask-status", new ToDataCentre.AskStatus());
+
         Map<Integer, Long> through = Map.of(1, 2L, 2, 1L, 3, 0L);
-        Map<String, FromDataCentre> frames = new TreeMap<>();
-        frames.put("welcome", new FromDataCentre.Welcome("demo", 2, 3));
+        frames.put("causal/welcome", new FromDataCentre.Welcome("demo", 2, 3));
         frames.put(
-                "greeting",
+                "causal/greeting",
                 new FromDataCentre.Greeting(
                         new PeerMessage.Greeting(
                                 new Held(2, List.of(4L)), new PeerMessage.Applied(Map.of(1, 1L, 2, 0L, 3, 0L))),
                         LOG));
-        frames.put("applied", new FromDataCentre.Applied(new PeerMessage.Applied(through)));
-        frames.put("written", new FromDataCentre.Answered(new Answer.Written(LOST)));
+        frames.put("causal/applied", new FromDataCentre.Applied(new PeerMessage.Applied(through)));
+        frames.put("causal/written", new FromDataCentre.Answered(new Answer.Written(LOST)));
         frames.put(
-                "waiting",
+                "causal/waiting",
                 new FromDataCentre.Answered(
                         new Answer.Waiting(GLAD, List.of(LOST.asDependency(), new Prerequisite("found")))));
-        frames.put("value", new FromDataCentre.Answered(new Answer.Value(LOST, false)));
-        frames.put("absent", new FromDataCentre.Answered(new Answer.Absent("found")));
-        frames.put("refused", new FromDataCentre.Answered(new Answer.Refused("no")));
+        frames.put("causal/value", new FromDataCentre.Answered(new Answer.Value(LOST, false)));
+        frames.put("causal/absent", new FromDataCentre.Answered(new Answer.Absent("found")));
+        frames.put("causal/refused", new FromDataCentre.Answered(new Answer.Refused("no")));
         frames.put(
-                "board-part",
+                "causal/board-part",
                 new FromDataCentre.BoardPart(
                         List.of(new Answer.Value(LOST, true), new Answer.Value(FOUND, false)), true));
         frames.put(
-                "status",
+                "causal/status",
                 new FromDataCentre.Status(new DataCentreStatus(
                         "demo",
                         1,
@@ -91,66 +90,53 @@ class GoldenCausalTest {
                                 new LinkStatus(3, LinkStatus.State.CUT, SLOW, 0)),
                         List.of(2),
                         1)));
-        frames.put("goodbye", new FromDataCentre.Goodbye("full"));
-        return prefixed(frames);
+        frames.put("causal/goodbye", new FromDataCentre.Goodbye("full"));
+        return frames;
     }
 
-    private static <T> Map<String, T> prefixed(Map<String, T> frames) {
-        Map<String, T> prefixed = new TreeMap<>();
-        frames.forEach((name, frame) -> prefixed.put("causal/" + name, frame));
-        return prefixed;
+    static Set<String> names() {
+        return FRAMES.keySet();
     }
 
-    static Stream<String> questionNames() {
-        return questions().keySet().stream();
-    }
-
-    static Stream<String> answerNames() {
-        return answers().keySet().stream();
+    /** With the decoder of the direction in which this frame goes. */
+    static Object decode(String name, byte[] body) {
+        WireReader in = new WireReader(body);
+        return FRAMES.get(name) instanceof ToDataCentre ? CausalCodec.decode(in) : AnswerCodec.decode(in);
     }
 
     @ParameterizedTest
-    @MethodSource("questionNames")
-    void aQuestionIsItsGoldenBytes(String name) {
+    @MethodSource("names")
+    void aFrameIsItsGoldenBytes(String name) {
         WireWriter out = new WireWriter();
-        CausalCodec.encode(out, questions().get(name));
+        if (FRAMES.get(name) instanceof ToDataCentre question) {
+            CausalCodec.encode(out, question);
+        } else {
+            AnswerCodec.encode(out, (FromDataCentre) FRAMES.get(name));
+        }
         assertThat(out.toByteArray()).containsExactly(Golden.bytes(name));
-        assertThat(CausalCodec.decode(body(Golden.bytes(name))))
-                .isEqualTo(questions().get(name));
-    }
-
-    @ParameterizedTest
-    @MethodSource("answerNames")
-    void anAnswerIsItsGoldenBytes(String name) {
-        WireWriter out = new WireWriter();
-        AnswerCodec.encode(out, answers().get(name));
-        assertThat(out.toByteArray()).containsExactly(Golden.bytes(name));
-        assertThat(AnswerCodec.decode(body(Golden.bytes(name))))
-                .isEqualTo(answers().get(name));
+        assertThat(decode(name, body(name))).isEqualTo(FRAMES.get(name));
     }
 
     @Test
     void everyGoldenFileIsRead() {
-        assertThat(Stream.concat(questionNames(), answerNames()).sorted().toList())
-                .isEqualTo(Golden.causal());
+        assertThat(names()).containsExactlyElementsOf(Golden.causal());
     }
 
     @Test
     void everyWordHasAGoldenFile() {
-        List<Object> words = new ArrayList<>(questions().values());
-        words.addAll(answers().values());
-        assertThat(words.stream().map(Object::getClass))
+        assertThat(FRAMES.values().stream().map(Object::getClass))
                 .contains(ToDataCentre.class.getPermittedSubclasses())
                 .contains(FromDataCentre.class.getPermittedSubclasses());
     }
 
-    /** Type and body of the one frame in these bytes, its CRC32C checked. */
-    static WireReader body(byte[] frame) {
-        List<WireReader> bodies = new ArrayList<>();
+    /** Type and body of the one frame in a golden file, its CRC32C checked. */
+    static byte[] body(String name) {
+        byte[] frame = Golden.bytes(name);
+        List<byte[]> bodies = new ArrayList<>();
         FrameAssembler assembler = new FrameAssembler();
         System.arraycopy(frame, 0, assembler.room(frame.length), assembler.writeAt(), frame.length);
         assembler.added(frame.length);
-        assembler.drain(body -> bodies.add(new WireReader(body.rest())));
+        assembler.drain(body -> bodies.add(body.rest()));
         assertThat(bodies).hasSize(1);
         return bodies.get(0);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.lab.clock.Event;
 import org.ftqueue.lab.clock.RunSettings;
@@ -16,14 +15,8 @@ import org.junit.jupiter.api.Test;
 /** Statistics over runs against what can be computed by hand. */
 class ExperimentReportTest {
 
-    /** A run of 10 s in which each machine has one event, after which its clock is as given. */
-    private static RecordedRun run(List<Integer> rates, List<Long> clocks) {
-        List<Event> events = new ArrayList<>();
-        for (int machine = 0; machine < rates.size(); machine++) {
-            long clock = clocks.get(machine);
-            events.add(new Event(machine, 1, 1_000_000_000, Event.Kind.INTERNAL, 10, clock, clock, 0, List.of(), 0, 0));
-        }
-        return RecordedRuns.of(RunSettings.of(rates, 10), 1, events, List.of());
+    private static RecordedRun run(List<Integer> rates, long... clocks) {
+        return RecordedRuns.jumpingTo(RunSettings.of(rates, 10), clocks);
     }
 
     private static Group group(RecordedRun... runs) {
@@ -34,8 +27,7 @@ class ExperimentReportTest {
     @Test
     void meansAndIntervalsByHand() {
         List<Integer> rates = List.of(1, 6);
-        Group group =
-                group(run(rates, List.of(10L, 40L)), run(rates, List.of(20L, 40L)), run(rates, List.of(30L, 40L)));
+        Group group = group(run(rates, 10, 40), run(rates, 20, 40), run(rates, 30, 40));
         assertThat(Measure.BEHIND.over(group.runs(), 0).mean()).isEqualTo(20);
         assertThat(Measure.BEHIND.over(group.runs(), 0).high()).isEqualTo(20 + 24.843, within(0.01));
         assertThat(Measure.BEHIND.over(group.runs(), 1).mean()).isZero();
@@ -47,8 +39,7 @@ class ExperimentReportTest {
     /** Rates that change from run to run: machines are compared by their place, not by their name. */
     @Test
     void theSlowestMachineIsTheSlowestOfEachRun() {
-        Group group =
-                group(run(List.of(1, 3, 6), List.of(10L, 40L, 40L)), run(List.of(6, 2, 1), List.of(40L, 40L, 30L)));
+        Group group = group(run(List.of(1, 3, 6), 10, 40, 40), run(List.of(6, 2, 1), 40, 40, 30));
         assertThat(Measure.BEHIND.over(group.runs(), 0).mean()).isEqualTo(20);
         assertThat(MarkdownPage.of(ExperimentReport.of(List.of(group))))
                 .contains("rates 1 to 6, drawn anew for each run")
@@ -59,7 +50,7 @@ class ExperimentReportTest {
     /** 1.5 messages a second for 10 s against 10 ticks, and a drift of 2 a second: see the expectation by hand. */
     @Test
     void theoryStandsBesideEveryRun() {
-        Group group = group(run(List.of(1, 3, 6), List.of(10L, 40L, 40L)));
+        Group group = group(run(List.of(1, 3, 6), 10, 40, 40));
         assertThat(Measure.QUEUED.derivedOver(group.runs(), 0)).isEqualTo("5.00");
         assertThat(Measure.BEHIND.derivedOver(group.runs(), 0)).isEqualTo("20.0");
         assertThat(MarkdownPage.of(ExperimentReport.of(List.of(group))))
@@ -69,8 +60,7 @@ class ExperimentReportTest {
     @Test
     void runsOfDifferentNumbersOfMachinesAreNoGroup() {
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> group(run(List.of(1, 2), List.of(1L, 1L)), run(List.of(1, 2, 3), List.of(1L, 1L, 1L))))
+                .isThrownBy(() -> group(run(List.of(1, 2), 1, 1), run(List.of(1, 2, 3), 1, 1, 1)))
                 .withMessageContaining("'classic'");
     }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.ftqueue.lab.clock.Choices;
-import org.ftqueue.lab.clock.Event;
 import org.ftqueue.lab.clock.RunSettings;
+import org.ftqueue.lab.clock.log.RecordedRun;
 import org.ftqueue.lab.clock.log.Series;
 import org.junit.jupiter.api.Test;
 
@@ -17,16 +17,14 @@ class GroupComparisonTest {
 
     /** A run for each clock of the slower machine, which jumps there at once and is behind by the rest. */
     private static Group group(String name, RunSettings settings, long... clocks) {
-        return Group.of(new Series(
-                name,
-                IntStream.range(0, clocks.length)
-                        .mapToObj(run -> RecordedRuns.of(
-                                settings, run, List.of(event(0, clocks[run]), event(1, LEADING_CLOCK)), List.of()))
-                        .toList()));
+        return group(name, LEADING_CLOCK, settings, clocks);
     }
 
-    private static Event event(int machine, long clock) {
-        return new Event(machine, 1, 1_000_000_000, Event.Kind.INTERNAL, 10, clock, clock, 0, List.of(), 0, 0);
+    private static Group group(String name, long leading, RunSettings settings, long... clocks) {
+        List<RecordedRun> runs = LongStream.of(clocks)
+                .mapToObj(clock -> RecordedRuns.jumpingTo(settings, clock, leading))
+                .toList();
+        return Group.of(new Series(name, runs));
     }
 
     private static RunSettings rates(int slow, int fast) {
@@ -67,12 +65,7 @@ class GroupComparisonTest {
     @Test
     void whatIsLargerInOneGroupIsOneSentence() {
         Group near = group("near", rates(1, 6), 11, 12, 13, 14, 15);
-        Group far = Group.of(new Series(
-                "far",
-                IntStream.range(0, 5)
-                        .mapToObj(run -> RecordedRuns.of(
-                                rates(1, 7), run, List.of(event(0, 37 + run), event(1, 300)), List.of()))
-                        .toList()));
+        Group far = group("far", 300, rates(1, 7), 37, 38, 39, 40, 41);
         assertThat(comparisons(near, far))
                 .singleElement()
                 .asString()
