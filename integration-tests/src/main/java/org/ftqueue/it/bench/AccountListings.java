@@ -1,11 +1,9 @@
 package org.ftqueue.it.bench;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -23,15 +21,7 @@ record AccountListings(ChatClient chat) {
 
     /** Creates accounts with these names, as many at a time as a session lets through. */
     static void create(ChatClient chat, List<UserName> names) {
-        List<CompletableFuture<Long>> created = new ArrayList<>();
-        for (UserName name : names) {
-            created.add(chat.create(name, Optional.empty()));
-            if (created.size() == ClientOptions.MAX_OUTSTANDING) {
-                created.forEach(CompletableFuture::join);
-                created.clear();
-            }
-        }
-        created.forEach(CompletableFuture::join);
+        Batches.run(names.size(), ClientOptions.MAX_OUTSTANDING, i -> chat.create(names.get(i), Optional.empty()));
     }
 
     static List<UserName> names(int accounts) {

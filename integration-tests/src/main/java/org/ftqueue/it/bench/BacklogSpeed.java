@@ -6,7 +6,6 @@ import java.util.Locale;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Distribution;
 
@@ -27,8 +26,8 @@ public final class BacklogSpeed {
         Distribution distribution = Distribution.ofSystemProperty();
         try (FtqSystem few = new FtqSystem(distribution);
                 FtqSystem many = new FtqSystem(distribution);
-                FtqTarget atFew = (FtqTarget) few.connect(WORKERS);
-                FtqTarget atMany = (FtqTarget) many.connect(WORKERS)) {
+                FtqTarget atFew = few.connect(WORKERS);
+                FtqTarget atMany = many.connect(WORKERS)) {
             int forWorkers = (int) (MOST_A_SECOND * (warmUpSeconds + pairs * (1 + seconds)));
             fill(few, atFew.queues(), forWorkers, PushOptions.NONE);
             fill(many, atMany.queues(), forWorkers + READY, PushOptions.NONE);
@@ -55,7 +54,7 @@ public final class BacklogSpeed {
     /** The queues together get so many items. */
     private static void fill(FtqSystem system, List<QueueRef> queues, int items, PushOptions options) {
         List<byte[]> batch = Collections.nCopies(QueueCommand.MAX_BATCH, new byte[16]);
-        try (FtqClient client = FtqClient.connect(ClientOptions.of(system.addresses()))) {
+        try (FtqClient client = system.client()) {
             for (int pushed = 0; pushed < items; pushed += QueueCommand.MAX_BATCH) {
                 client.push(queues.get(pushed / QueueCommand.MAX_BATCH % queues.size()), batch, options)
                         .join();

@@ -1,12 +1,10 @@
 package org.ftqueue.it.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.Sockets;
+import org.ftqueue.it.bench.peer.ForeignServers;
 import org.ftqueue.it.process.Distribution;
 
 /** Three {@link BareNode} processes with the JVM options of FTQueue's nodes. */
@@ -15,32 +13,21 @@ final class BareSystem implements MeasuredSystem {
     private static final int START_SECONDS = 30;
 
     private final Sockets sockets = Sockets.forClient(1, "bare-client");
-    private final List<Process> processes = new ArrayList<>();
+    private final ForeignServers servers = new ForeignServers("bare");
     private final int clientPort;
 
     BareSystem(Distribution distribution, int firstPort) throws IOException {
         clientPort = firstPort + NODES;
-        Path directory = Files.createTempDirectory("ftq-bare-");
         for (int node = 0; node < NODES; node++) {
-            List<String> command = new ArrayList<>();
-            command.add(Distribution.javaExecutable().toString());
-            command.addAll(distribution.nodeJvmOptions());
-            command.addAll(List.of("-cp", System.getProperty("java.class.path"), BareNode.class.getName()));
-            command.add(Integer.toString(node));
-            command.add(Integer.toString(firstPort));
-            command.add(Integer.toString(clientPort));
-            command.add(directory.resolve("data" + node).toString());
-            processes.add(new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve("node" + node + ".log").toFile())
-                    .start());
+            servers.startJava(
+                    distribution,
+                    List.of(),
+                    BareNode.class,
+                    Integer.toString(node),
+                    Integer.toString(firstPort),
+                    Integer.toString(clientPort),
+                    servers.directory().resolve("data" + node).toString());
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-    }
-
-    @Override
-    public String name() {
-        return "bare front end";
     }
 
     @Override
@@ -70,7 +57,7 @@ final class BareSystem implements MeasuredSystem {
 
     @Override
     public void close() {
-        processes.forEach(Process::destroyForcibly);
+        servers.close();
         sockets.close();
     }
 }

@@ -38,8 +38,9 @@ public final class BusyClients {
         for (int repetition = 1; repetition <= repetitions; repetition++) {
             busy.measure();
         }
-        System.out.println("\n| pushes | a second, median (min to max) | p50 ms | p99 ms |\n|---|---|---|---|");
-        busy.results.forEach((load, runs) -> System.out.println("| " + load + " | " + runs.cells() + " |"));
+        Table table = new Table("pushes | a second, median (min to max) | p50 ms | p99 ms");
+        busy.results.forEach((load, runs) -> table.row("%s | %s", load, runs.cells()));
+        System.out.print("\n" + table);
         System.exit(0);
     }
 
@@ -104,10 +105,6 @@ public final class BusyClients {
             });
         }
         CompletableFuture.allOf(last).join();
-        return new ClosedLoop.Figures(
-                nanos.getTotalCount() * 1e9 / (System.nanoTime() - from),
-                nanos.getValueAtPercentile(50) / 1e3,
-                nanos.getValueAtPercentile(99) / 1e3,
-                failures.sum());
+        return ClosedLoop.Figures.of(nanos.getTotalCount() * 1e9 / (System.nanoTime() - from), nanos, failures.sum());
     }
 }

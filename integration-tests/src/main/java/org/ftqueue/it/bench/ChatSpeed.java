@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.ChatClient;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.Distribution;
 
@@ -21,9 +20,6 @@ public final class ChatSpeed {
     private static final int ACCOUNTS = 100_000;
     private static final int LISTINGS = 500;
 
-    private final Runs pushes = new Runs();
-    private final Runs messages = new Runs();
-
     private ChatSpeed() {}
 
     /** @param args repetitions, seconds a measurement */
@@ -31,22 +27,23 @@ public final class ChatSpeed {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 5;
         double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 8;
         try (FtqSystem system = new FtqSystem(Distribution.ofSystemProperty());
-                FtqClient client = FtqClient.connect(ClientOptions.of(system.addresses()));
+                FtqClient client = system.client();
                 ChatClient chat = new ChatClient(client)) {
             List<UserName> users = IntStream.range(0, PAIRS)
                     .boxed()
                     .flatMap(pair -> Stream.of(ChatPairs.sender(pair), ChatPairs.recipient(pair)))
                     .toList();
             AccountListings.create(chat, users);
-            ChatSpeed speed = new ChatSpeed();
+            Runs pushes = new Runs();
+            Runs messages = new Runs();
             // For the compilers.
             pushes(system, seconds);
             messages(system, seconds);
             for (int repetition = 1; repetition <= repetitions; repetition++) {
-                speed.pushes.add("queue pushes", pushes(system, seconds));
-                speed.messages.add("chat messages", messages(system, seconds));
+                pushes.add("queue pushes", pushes(system, seconds));
+                messages.add("chat messages", messages(system, seconds));
             }
-            speed.print();
+            print(pushes, messages);
             int others = ACCOUNTS - users.size();
             long start = System.nanoTime();
             AccountListings.create(chat, AccountListings.names(others));
@@ -74,26 +71,18 @@ public final class ChatSpeed {
             pairs.awaitAllAcknowledged();
             double measured = (System.nanoTime() - start) / 1e9;
             Histogram nanosToShown = pairs.takeNanosToShown();
-            return new ClosedLoop.Figures(
-                    nanosToShown.getTotalCount() / measured,
-                    nanosToShown.getValueAtPercentile(50) / 1e3,
-                    nanosToShown.getValueAtPercentile(99) / 1e3,
-                    sends.failures());
+            return ClosedLoop.Figures.of(nanosToShown.getTotalCount() / measured, nanosToShown, sends.failures());
         }
     }
 
-    private void print() {
-        System.out.println();
-        System.out.println(
-                "| 64 clients or pairs, 1 outstanding each | per second, median (min to max) | p50 ms | p99 ms |"
-                        + " ratio |");
-        System.out.println("|---|---|---|---|---|");
-        print("queue pushes, to the answer", pushes);
-        print("chat messages, from sending to being shown", messages);
-    }
-
-    private void print(String what, Runs runs) {
-        System.out.printf(Locale.ROOT, "| %s | %s | %.2f |%n", what, runs.cells(), runs.rate() / pushes.rate());
+    private static void print(Runs pushes, Runs messages) {
+        Table table = new Table(
+                "64 clients or pairs, 1 outstanding each | per second, median (min to max) | p50 ms | p99 ms | ratio");
+        table.row("queue pushes, to the answer | %s | 1.00", pushes.cells());
+        table.row(
+                "chat messages, from sending to being shown | %s | %.2f",
+                messages.cells(), messages.rate() / pushes.rate());
+        System.out.print("\n" + table);
     }
 
     private static void list(AccountListings listings, int accounts) {

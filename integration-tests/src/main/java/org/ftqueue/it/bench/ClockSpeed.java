@@ -1,7 +1,7 @@
 package org.ftqueue.it.bench;
 
 import java.lang.management.ManagementFactory;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ftqueue.lab.clock.RunSettings;
@@ -25,18 +25,13 @@ public final class ClockSpeed {
         double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 3;
         double warmup = args.length > 2 ? Double.parseDouble(args[2]) : 3;
         machineSecondsPerSecond(warmup);
-        double[] found = new double[repetitions];
+        List<Double> found = new ArrayList<>();
         for (int i = 0; i < repetitions; i++) {
-            found[i] = machineSecondsPerSecond(seconds);
-            System.out.printf(Locale.ROOT, "%,.0f machine-seconds per second of one core%n", found[i]);
+            found.add(machineSecondsPerSecond(seconds));
+            System.out.printf(Locale.ROOT, "%,.0f machine-seconds per second of one core%n", found.get(i));
         }
-        Arrays.sort(found);
-        System.out.printf(
-                Locale.ROOT,
-                "median %,.0f, from %,.0f to %,.0f%n",
-                found[repetitions / 2],
-                found[0],
-                found[repetitions - 1]);
+        Spread all = Spread.of(found);
+        System.out.printf(Locale.ROOT, "median %,.0f, from %,.0f to %,.0f%n", all.median(), all.min(), all.max());
     }
 
     private static double machineSecondsPerSecond(double seconds) {

@@ -19,7 +19,16 @@ public final class ClosedLoop {
     private volatile boolean stopping;
 
     /** What was measured; failures are not counted as operations. */
-    public record Figures(double operationsPerSecond, double p50Micros, double p99Micros, long failures) {}
+    public record Figures(double operationsPerSecond, double p50Micros, double p99Micros, long failures) {
+        /** With the percentiles of these times. */
+        static Figures of(double operationsPerSecond, Histogram nanos, long failures) {
+            return new Figures(
+                    operationsPerSecond,
+                    nanos.getValueAtPercentile(50) / 1e3,
+                    nanos.getValueAtPercentile(99) / 1e3,
+                    failures);
+        }
+    }
 
     private ClosedLoop(IntFunction<? extends CompletableFuture<?>> target, int slots) {
         this.target = target;
@@ -46,11 +55,7 @@ public final class ClosedLoop {
         double measured = (System.nanoTime() - from) / 1e9;
         loop.stopping = true;
         loop.finished.await(30, TimeUnit.SECONDS);
-        return new Figures(
-                loop.operations.sum() / measured,
-                loop.nanos.getValueAtPercentile(50) / 1e3,
-                loop.nanos.getValueAtPercentile(99) / 1e3,
-                loop.failures.sum());
+        return Figures.of(loop.operations.sum() / measured, loop.nanos, loop.failures.sum());
     }
 
     /** Starts operations of the slot until one does not complete at once; its completion goes on from there. */

@@ -1,11 +1,9 @@
 package org.ftqueue.it.bench;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.ftqueue.it.bench.peer.Peer;
@@ -16,7 +14,6 @@ import org.ftqueue.it.process.Distribution;
  * measurement and at the end a table of medians (minimum to maximum) with ratios.
  */
 public final class Compare {
-    private static final String OURS = "FTQueue";
     private static final int FIRST_PORT = 14_100;
     private static final int WARM_UP_OUTSTANDING = 1024;
     private static final double PAUSE_SECONDS = 1;
@@ -26,10 +23,6 @@ public final class Compare {
 
     /** By workload, then by system. */
     private final Map<String, Map<String, Runs>> results = new LinkedHashMap<>();
-
-    private interface Start {
-        MeasuredSystem start() throws Exception;
-    }
 
     private Compare(double seconds, double warmUpSeconds) {
         this.seconds = seconds;
@@ -41,29 +34,29 @@ public final class Compare {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 5;
         Compare compare = new Compare(
                 args.length > 1 ? Double.parseDouble(args[1]) : 3, args.length > 2 ? Double.parseDouble(args[2]) : 12);
-        List<Start> systems = systems(Distribution.ofSystemProperty());
+        Map<String, Callable<MeasuredSystem>> systems = systems(Distribution.ofSystemProperty());
         for (int repetition = 1; repetition <= repetitions; repetition++) {
-            for (Start system : systems) {
-                try (MeasuredSystem running = system.start()) {
-                    compare.measure(running);
+            for (String name : systems.keySet()) {
+                try (MeasuredSystem running = systems.get(name).call()) {
+                    compare.measure(name, running);
                 }
             }
         }
-        System.out.print(compare.table());
+        System.out.print("\n" + compare.table());
         System.exit(0);
     }
 
-    private static List<Start> systems(Distribution distribution) {
-        List<Start> systems = new ArrayList<>();
-        systems.add(() -> new FtqSystem(distribution));
-        systems.add(() -> new BareSystem(distribution, FIRST_PORT));
+    private static Map<String, Callable<MeasuredSystem>> systems(Distribution distribution) {
+        Map<String, Callable<MeasuredSystem>> systems = new LinkedHashMap<>();
+        systems.put(FtqSystem.NAME, () -> new FtqSystem(distribution));
+        systems.put("bare front end", () -> new BareSystem(distribution, FIRST_PORT));
         for (Peer peer : Peer.installed(Peer.ZOOKEEPER, Peer.ETCD, Peer.RABBITMQ, Peer.NATS)) {
-            systems.add(() -> peer.start(distribution));
+            systems.put(peer.toString(), () -> peer.start(distribution));
         }
         return systems;
     }
 
-    private void measure(MeasuredSystem system) throws Exception {
+    private void measure(String name, MeasuredSystem system) throws Exception {
         try (Target target = system.connect(Workload.ALL.get(1).connections())) {
             ClosedLoop.run(target::push, WARM_UP_OUTSTANDING, warmUpSeconds, 0);
         }
@@ -72,7 +65,7 @@ public final class Compare {
                 Optional<IntFunction<CompletableFuture<?>>> operation =
                         workload.operation().apply(target);
                 if (operation.isPresent()) {
-                    measure(system.name(), workload, operation.get());
+                    measure(name, workload, operation.get());
                 }
             }
         }
@@ -91,16 +84,10 @@ public final class Compare {
                 .add(workload.name() + " | " + system, figures);
     }
 
-    private String table() {
-        StringBuilder table = new StringBuilder("\n| load | system | a second, median (min to max) | p50 ms | p99 ms |"
-                + " FTQueue is |\n|---|---|---|---|---|---|\n");
-        results.forEach((workload, systems) -> systems.forEach((system, runs) -> {
-            String ratio = system.equals(OURS)
-                    ? ""
-                    : String.format(
-                            Locale.ROOT, "**%.2f** of it", systems.get(OURS).rate() / runs.rate());
-            table.append(String.format("| %s | %s | %s | %s |%n", workload, system, runs.cells(), ratio));
-        }));
-        return table.toString();
+    private Table table() {
+        Table table = new Table("load | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue is");
+        results.forEach((workload, systems) -> systems.forEach((system, runs) -> table.row(
+                "%s | %s | %s | %s", workload, system, runs.cells(), runs.beside(systems.get(FtqSystem.NAME)))));
+        return table;
     }
 }

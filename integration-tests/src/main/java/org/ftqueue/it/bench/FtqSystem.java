@@ -2,6 +2,8 @@ package org.ftqueue.it.bench;
 
 import java.util.List;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
@@ -9,6 +11,8 @@ import org.ftqueue.it.process.TestCluster;
 
 /** FTQueue as it ships: {@code FtqClient}, sessions, exactly once, replicated answers. */
 public final class FtqSystem implements MeasuredSystem {
+    static final String NAME = "FTQueue";
+
     private final TestCluster cluster;
 
     public FtqSystem(Distribution distribution) {
@@ -20,24 +24,24 @@ public final class FtqSystem implements MeasuredSystem {
         cluster.awaitLeader();
     }
 
-    @Override
-    public String name() {
-        return "FTQueue";
-    }
-
     public List<NodeAddress> addresses() {
         return cluster.addresses();
     }
 
+    /** One more, to be closed. */
+    FtqClient client() {
+        return FtqClient.connect(ClientOptions.of(addresses()));
+    }
+
     @Override
-    public Target connect(int connections) {
+    public FtqTarget connect(int connections) {
         return FtqTarget.connect(cluster.addresses(), connections);
     }
 
     /** The same nodes without the client library. */
     Target connectFrames(int connections) throws Exception {
         List<QueueRef> queues;
-        try (FtqTarget target = FtqTarget.connect(cluster.addresses(), 1)) {
+        try (FtqTarget target = connect(1)) {
             queues = target.queues();
         }
         return new FrameTarget(cluster.address(cluster.awaitLeader()), connections, queues);

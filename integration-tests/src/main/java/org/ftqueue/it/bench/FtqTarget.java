@@ -104,7 +104,7 @@ public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Wo
         return clients.get(slot % clients.size());
     }
 
-    private static void requireApplied(Answer answer) {
+    static void requireApplied(Answer answer) {
         if (!(answer.outcome() instanceof Outcome.Applied)) {
             throw new IllegalStateException(answer.outcome().toString());
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
@@ -19,7 +20,6 @@ import org.ftqueue.it.process.Distribution;
  * of its own: what the one before left would be written with it.
  */
 public final class ItemSpeed {
-    private static final String OURS = "FTQueue";
     private static final int NODES = 3;
     private static final int CLIENTS = 64;
     private static final int KIBIBYTE = 1 << 10;
@@ -43,10 +43,6 @@ public final class ItemSpeed {
     /** @param worked whether items that are there are taken and acknowledged, one by one, instead of pushed */
     private record Load(String name, int itemBytes, int count, boolean worked) {}
 
-    private interface Start {
-        MeasuredSystem start() throws Exception;
-    }
-
     private ItemSpeed(double seconds) {
         this.seconds = seconds;
     }
@@ -55,25 +51,25 @@ public final class ItemSpeed {
     public static void main(String[] args) throws Exception {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 3;
         ItemSpeed speed = new ItemSpeed(args.length > 1 ? Double.parseDouble(args[1]) : 3);
-        Map<String, Start> systems = systems(Distribution.ofSystemProperty());
+        Map<String, Callable<MeasuredSystem>> systems = systems(Distribution.ofSystemProperty());
         for (int repetition = 1; repetition <= repetitions; repetition++) {
             for (Load load : LOADS) {
-                for (Map.Entry<String, Start> system : systems.entrySet()) {
-                    try (MeasuredSystem running = system.getValue().start()) {
-                        speed.measure(system.getKey(), running, load);
+                for (String name : systems.keySet()) {
+                    try (MeasuredSystem running = systems.get(name).call()) {
+                        speed.measure(name, running, load);
                     }
                 }
             }
         }
-        System.out.print(speed.table());
+        System.out.print("\n" + speed.table());
         System.exit(0);
     }
 
-    private static Map<String, Start> systems(Distribution distribution) {
-        Map<String, Start> systems = new LinkedHashMap<>();
-        systems.put(OURS, () -> new FtqSystem(distribution));
+    private static Map<String, Callable<MeasuredSystem>> systems(Distribution distribution) {
+        Map<String, Callable<MeasuredSystem>> systems = new LinkedHashMap<>();
+        systems.put(FtqSystem.NAME, () -> new FtqSystem(distribution));
         systems.put(
-                OURS + " over TLS",
+                FtqSystem.NAME + " over TLS",
                 () -> new FtqSystem(distribution, ClusterSpec.ofThree().with(Own.CERTIFICATE)));
         for (Peer peer : Peer.installed(Peer.ZOOKEEPER, Peer.ETCD, Peer.RABBITMQ, Peer.NATS)) {
             systems.put(peer.toString(), () -> peer.start(distribution));
@@ -114,25 +110,23 @@ public final class ItemSpeed {
                 .add(load.name() + " | " + name, figures);
     }
 
-    private String table() {
-        StringBuilder table = new StringBuilder("\n| items | system | a second, median (min to max) | p50 ms | p99 ms |"
-                + " FTQueue is | bytes written for one of an item |\n|---|---|---|---|---|---|---|\n");
-        rates.forEach((load, systems) -> systems.forEach((system, runs) -> table.append(String.format(
-                Locale.ROOT,
-                "| %s | %s | %s | **%.2f** of it | %s |%n",
+    private Table table() {
+        Table table = new Table("items | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue is"
+                + " | bytes written for one of an item");
+        rates.forEach((load, systems) -> systems.forEach((system, runs) -> table.row(
+                "%s | %s | %s | **%.2f** of it | %s",
                 load,
                 system,
                 runs.cells(),
-                systems.get(OURS).rate() / runs.rate(),
-                writtenBy(load, system)))));
-        return table.toString();
+                systems.get(FtqSystem.NAME).rate() / runs.rate(),
+                writtenBy(load, system))));
+        return table;
     }
 
     private String writtenBy(String load, String system) {
-        double[] sorted = written.getOrDefault(load, Map.of()).getOrDefault(system, List.of()).stream()
-                .mapToDouble(ratio -> ratio)
-                .sorted()
-                .toArray();
-        return sorted.length == 0 ? "" : String.format(Locale.ROOT, "%.2f", sorted[sorted.length / 2]);
+        List<Double> ratios = written.getOrDefault(load, Map.of()).get(system);
+        return ratios == null
+                ? ""
+                : String.format(Locale.ROOT, "%.2f", Spread.of(ratios).median());
     }
 }

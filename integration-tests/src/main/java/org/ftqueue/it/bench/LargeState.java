@@ -20,10 +20,8 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
-import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.RaftConfig;
@@ -103,12 +101,7 @@ public final class LargeState {
         figures.add(row(
                 "seconds to write a snapshot, under that load, median",
                 "%.1f",
-                snapshots.writings().stream()
-                        .mapToDouble(SnapshotTimes.Writing::seconds)
-                        .sorted()
-                        .skip(snapshots.writings().size() / 2)
-                        .findFirst()
-                        .orElse(Double.NaN)));
+                Spread.of(snapshots.writings(), SnapshotTimes.Writing::seconds).median()));
         snapshots.close();
         figures.add(row("seconds from the start of a node until it serves", "%.1f", restartSeconds(follower)));
         figures.add(row("seconds from the start of a fourth node until it votes", "%.1f", joinSeconds()));
@@ -133,27 +126,14 @@ public final class LargeState {
                 .mapToObj(number ->
                         QueueRef.of(client.create(Label.of("large " + number)).join()))
                 .toList();
-        List<CompletableFuture<Answer>> onTheWay = new ArrayList<>();
-        for (int pushed = 0; pushed < items; pushed += BATCH) {
-            List<byte[]> batch = IntStream.range(pushed, Math.min(items, pushed + BATCH))
+        Batches.run((items + BATCH - 1) / BATCH, BATCHES_ON_THE_WAY, i -> {
+            List<byte[]> batch = IntStream.range(i * BATCH, Math.min(items, (i + 1) * BATCH))
                     .mapToObj(Item::of)
                     .toList();
-            onTheWay.add(client.submit(new QueueCommand.Push(queues.get(pushed / BATCH % QUEUES), batch)));
-            if (onTheWay.size() == BATCHES_ON_THE_WAY) {
-                requireApplied(onTheWay);
-            }
-        }
-        requireApplied(onTheWay);
+            return client.submit(new QueueCommand.Push(queues.get(i % QUEUES), batch))
+                    .thenAccept(FtqTarget::requireApplied);
+        });
         cluster.nodes().forEach(cluster::awaitCaughtUp);
-    }
-
-    private static void requireApplied(List<CompletableFuture<Answer>> answers) {
-        for (CompletableFuture<Answer> answer : answers) {
-            if (!(answer.join().outcome() instanceof Outcome.Applied)) {
-                throw new IllegalStateException(answer.join().outcome().toString());
-            }
-        }
-        answers.clear();
     }
 
     // ---- sizes

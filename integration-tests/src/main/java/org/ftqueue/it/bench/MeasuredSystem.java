@@ -5,8 +5,6 @@ import java.io.IOException;
 /** A running system of three node processes, to be measured. */
 public interface MeasuredSystem extends AutoCloseable {
 
-    String name();
-
     /** Opens connections to the node that leads. */
     Target connect(int connections) throws IOException;
 

@@ -30,15 +30,15 @@ public final class OneClient {
             Runs ofOurs = new Runs();
             Runs ofTheirs = new Runs();
             for (int pair = 0; pair < pairs; pair++) {
-                ofOurs.add(ours.name(), ClosedLoop.run(atOurs::push, 1, 0, seconds));
-                ofTheirs.add(theirs.name(), ClosedLoop.run(atTheirs::push, 1, 0, seconds));
+                ofOurs.add(FtqSystem.NAME, ClosedLoop.run(atOurs::push, 1, 0, seconds));
+                ofTheirs.add(Peer.ZOOKEEPER.toString(), ClosedLoop.run(atTheirs::push, 1, 0, seconds));
             }
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %s |%n| %s | %s |%nthe median time is **%.2f** of theirs%n",
-                    ours.name(),
+                    FtqSystem.NAME,
                     ofOurs.cells(),
-                    theirs.name(),
+                    Peer.ZOOKEEPER,
                     ofTheirs.cells(),
                     ofOurs.p50Micros() / ofTheirs.p50Micros());
         }

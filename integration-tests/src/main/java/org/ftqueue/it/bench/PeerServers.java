@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.ftqueue.it.bench.peer.ForeignServers;
 
 /** Servers of other systems, as their packages install them, on loopback with their own defaults. */
@@ -15,9 +14,9 @@ final class PeerServers {
     private PeerServers() {}
 
     /** Starts redis and returns commands to compare with; empty, and said, if it is not installed. */
-    static Optional<Map<String, List<String>>> redis(ForeignServers servers) throws IOException {
+    static Map<String, List<String>> redis(ForeignServers servers) throws IOException {
         if (!ForeignServers.areInstalled("redis-server", "redis-cli")) {
-            return Optional.empty();
+            return Map.of();
         }
         int port = ForeignServers.freePort();
         Path data = Files.createDirectory(servers.directory().resolve("redis"));
@@ -29,13 +28,13 @@ final class PeerServers {
         commands.put("redis-cli ping", with(client, "ping"));
         commands.put("redis-cli llen", with(client, "llen", "bench"));
         commands.put("redis-cli rpush", with(client, "rpush", "bench", "x"));
-        return Optional.of(commands);
+        return commands;
     }
 
     /** The same for etcd. */
-    static Optional<Map<String, List<String>>> etcd(ForeignServers servers) throws IOException {
+    static Map<String, List<String>> etcd(ForeignServers servers) throws IOException {
         if (!ForeignServers.areInstalled("etcd", "etcdctl")) {
-            return Optional.empty();
+            return Map.of();
         }
         int port = ForeignServers.freePort();
         String url = "http://127.0.0.1:" + port;
@@ -60,7 +59,7 @@ final class PeerServers {
         Map<String, List<String>> commands = new LinkedHashMap<>();
         commands.put("etcdctl get", with(client, "get", "bench"));
         commands.put("etcdctl put", with(client, "put", "bench", "x"));
-        return Optional.of(commands);
+        return commands;
     }
 
     private static List<String> with(List<String> client, String... words) {

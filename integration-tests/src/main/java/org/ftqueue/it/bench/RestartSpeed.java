@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
@@ -58,15 +57,7 @@ public final class RestartSpeed {
         byte[] item = new byte[ITEM_BYTES];
         new Random(1).nextBytes(item);
         List<byte[]> batch = Collections.nCopies(BATCH, item);
-        List<CompletableFuture<?>> pushes = new ArrayList<>();
-        for (int pushed = 0; pushed < megabytes; pushed++) {
-            pushes.add(client.push(queues.get(pushed % QUEUES), batch));
-            if (pushes.size() == ON_THE_WAY) {
-                CompletableFuture.allOf(pushes.toArray(CompletableFuture<?>[]::new))
-                        .join();
-                pushes.clear();
-            }
-        }
+        Batches.run(megabytes, ON_THE_WAY, i -> client.push(queues.get(i % QUEUES), batch));
         cluster.nodes().forEach(cluster::awaitCaughtUp);
         return queues;
     }

@@ -3,7 +3,6 @@ package org.ftqueue.it.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /** The repetitions of one measurement, and what a table says of them. */
 public final class Runs {
@@ -23,33 +22,29 @@ public final class Runs {
                 run.failures());
     }
 
+    /** Operations a second of each repetition. */
+    public List<Double> rates() {
+        return figures.stream().map(ClosedLoop.Figures::operationsPerSecond).toList();
+    }
+
     /** Operations a second, the median. */
     public double rate() {
-        return median(ClosedLoop.Figures::operationsPerSecond);
+        return Spread.of(rates()).median();
     }
 
     /** The median of the medians. */
     public double p50Micros() {
-        return median(ClosedLoop.Figures::p50Micros);
+        return Spread.of(figures, ClosedLoop.Figures::p50Micros).median();
     }
 
     /** Three cells: operations a second as median, minimum and maximum; milliseconds p50; p99. */
     public String cells() {
-        return String.format(
-                Locale.ROOT,
-                "%,.0f (%,.0f to %,.0f) | %.2f | %.2f",
-                rate(),
-                sorted(ClosedLoop.Figures::operationsPerSecond)[0],
-                sorted(ClosedLoop.Figures::operationsPerSecond)[figures.size() - 1],
-                p50Micros() / 1e3,
-                median(ClosedLoop.Figures::p99Micros) / 1e3);
+        double p99Micros = Spread.of(figures, ClosedLoop.Figures::p99Micros).median();
+        return String.format(Locale.ROOT, "%s | %.2f | %.2f", Spread.of(rates()), p50Micros() / 1e3, p99Micros / 1e3);
     }
 
-    private double median(ToDoubleFunction<ClosedLoop.Figures> figure) {
-        return sorted(figure)[figures.size() / 2];
-    }
-
-    private double[] sorted(ToDoubleFunction<ClosedLoop.Figures> figure) {
-        return figures.stream().mapToDouble(figure).sorted().toArray();
+    /** A cell that says how fast ours is beside these; empty in its own row. */
+    String beside(Runs ours) {
+        return ours == this ? "" : String.format(Locale.ROOT, "**%.2f** of it", ours.rate() / rate());
     }
 }

@@ -1,18 +1,17 @@
 package org.ftqueue.it.bench;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.process.TestCluster;
 
 /**
  * What pushes cost as the work changes its shape: more clients, larger items, more queues, a deep queue, more nodes. One thing at a
@@ -52,7 +51,7 @@ public final class Shapes {
         Shapes shapes = new Shapes(
                 args.length > 1 ? Double.parseDouble(args[1]) : 3, args.length > 2 ? Double.parseDouble(args[2]) : 12);
         for (int repetition = 1; repetition <= repetitions; repetition++) {
-            try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.ofThree())) {
+            try (FtqSystem cluster = new FtqSystem(Distribution.ofSystemProperty(), ClusterSpec.ofThree())) {
                 shapes.warmUp(cluster);
                 for (Shape shape : SHAPES) {
                     shapes.measure(cluster, shape);
@@ -60,24 +59,24 @@ public final class Shapes {
                 fill(cluster);
                 shapes.measure(cluster, DEEP);
             }
-            try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.ofFive())) {
+            try (FtqSystem cluster = new FtqSystem(Distribution.ofSystemProperty(), ClusterSpec.ofFive())) {
                 shapes.warmUp(cluster);
                 shapes.measure(cluster, FIVE_NODES);
             }
         }
-        System.out.print(shapes.table());
+        System.out.print("\n" + shapes.table());
         System.exit(0);
     }
 
-    private void warmUp(TestCluster cluster) throws InterruptedException {
-        cluster.awaitLeader();
-        try (Target target = FtqTarget.connect(cluster.addresses(), BASE.clients())) {
+    private void warmUp(FtqSystem cluster) throws InterruptedException {
+        try (Target target = cluster.connect(BASE.clients())) {
             ClosedLoop.run(target::push, 16 * BASE.clients(), warmUpSeconds, 0);
         }
     }
 
-    private void measure(TestCluster cluster, Shape shape) throws InterruptedException {
-        List<FtqClient> clients = clients(cluster, shape.clients());
+    private void measure(FtqSystem cluster, Shape shape) throws InterruptedException {
+        List<FtqClient> clients =
+                Stream.generate(cluster::client).limit(shape.clients()).toList();
         List<QueueRef> queues = new ArrayList<>();
         for (int i = 0; i < shape.queues(); i++) {
             queues.add(QueueRef.of(clients.get(0).create(Label.of("queue " + i)).join()));
@@ -89,14 +88,6 @@ public final class Shapes {
         results.computeIfAbsent(shape, none -> new Runs()).add(shape.name(), figures);
     }
 
-    private static List<FtqClient> clients(TestCluster cluster, int count) {
-        List<FtqClient> clients = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            clients.add(FtqClient.connect(ClientOptions.of(cluster.addresses())));
-        }
-        return clients;
-    }
-
     private static void close(List<FtqClient> clients) {
         CompletableFuture<?>[] closed =
                 clients.stream().map(FtqClient::closeSession).toArray(CompletableFuture<?>[]::new);
@@ -104,34 +95,21 @@ public final class Shapes {
         clients.forEach(FtqClient::close);
     }
 
-    private static void fill(TestCluster cluster) throws InterruptedException {
-        try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {
+    private static void fill(FtqSystem cluster) throws InterruptedException {
+        try (FtqClient client = cluster.client()) {
             QueueRef queue = QueueRef.of(client.create(Label.of("queue 0")).join());
-            List<byte[]> items = new ArrayList<>();
-            for (int i = 0; i < FILL_ITEMS; i++) {
-                items.add(new byte[BASE.itemBytes()]);
-            }
-            for (int filled = 0; filled < DEPTH; filled += FILL_ITEMS * FILL_OUTSTANDING) {
-                CompletableFuture<?>[] pushes = new CompletableFuture<?>[FILL_OUTSTANDING];
-                for (int i = 0; i < FILL_OUTSTANDING; i++) {
-                    pushes[i] = client.push(queue, items);
-                }
-                CompletableFuture.allOf(pushes).join();
-            }
+            List<byte[]> items = Collections.nCopies(FILL_ITEMS, new byte[BASE.itemBytes()]);
+            Batches.run(DEPTH / FILL_ITEMS, FILL_OUTSTANDING, i -> client.push(queue, items));
             // The nodes write snapshots of it and throw their logs away, which is not what is measured.
             ClosedLoop.run(slot -> client.push(queue, items.subList(0, 1)), 1, SETTLE_SECONDS, 0);
         }
     }
 
-    private String table() {
-        StringBuilder table = new StringBuilder(
-                "\n| pushes | a second, median (min to max) | p50 ms | p99 ms | of the first |\n|---|---|---|---|---|\n");
-        results.forEach((shape, runs) -> table.append(String.format(
-                Locale.ROOT,
-                "| %s | %s | **%.2f** |%n",
-                shape.name(),
-                runs.cells(),
-                runs.rate() / results.get(BASE).rate())));
-        return table.toString();
+    private Table table() {
+        Table table = new Table("pushes | a second, median (min to max) | p50 ms | p99 ms | of the first");
+        double base = results.get(BASE).rate();
+        results.forEach(
+                (shape, runs) -> table.row("%s | %s | **%.2f**", shape.name(), runs.cells(), runs.rate() / base));
+        return table;
     }
 }

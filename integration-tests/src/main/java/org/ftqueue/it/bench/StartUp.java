@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.bench.peer.ForeignServers;
 import org.ftqueue.it.process.ClusterSpec;
@@ -46,8 +44,8 @@ public final class StartUp {
             startUp.commands.put("ftq version", List.of(ftq, "version"));
             startUp.commands.put(BASE, List.of(ftq, "queue", "size", "bench"));
             startUp.commands.put("ftq queue push", List.of(ftq, "queue", "push", "bench", "x"));
-            PeerServers.redis(servers).ifPresent(startUp.commands::putAll);
-            PeerServers.etcd(servers).ifPresent(startUp.commands::putAll);
+            startUp.commands.putAll(PeerServers.redis(servers));
+            startUp.commands.putAll(PeerServers.etcd(servers));
             startUp.measure(repetitions);
             startUp.print();
         }
@@ -81,24 +79,12 @@ public final class StartUp {
     }
 
     private void print() {
-        double base = median(millis.get(BASE));
-        System.out.println("| command | ms, median (min to max) | '" + BASE + "' is |");
-        System.out.println("|---|---|---|");
-        millis.forEach((name, times) -> System.out.printf(
-                Locale.ROOT,
-                "| `%s` | %.0f (%.0f to %.0f) | %.1f of it |%n",
-                name,
-                median(times),
-                sorted(times).findFirst().orElseThrow(),
-                sorted(times).reduce((first, last) -> last).orElseThrow(),
-                base / median(times)));
-    }
-
-    private static double median(List<Double> times) {
-        return sorted(times).skip(times.size() / 2).findFirst().orElseThrow();
-    }
-
-    private static Stream<Double> sorted(List<Double> times) {
-        return times.stream().sorted();
+        double base = Spread.of(millis.get(BASE)).median();
+        Table table = new Table("command | ms, median (min to max) | '" + BASE + "' is");
+        millis.forEach((name, times) -> {
+            Spread took = Spread.of(times);
+            table.row("`%s` | %s | %.1f of it", name, took, base / took.median());
+        });
+        System.out.print(table);
     }
 }

@@ -1,15 +1,11 @@
 package org.ftqueue.it.bench;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.ClusterSpec;
@@ -44,9 +40,7 @@ public final class TabLatency {
                 print("all nodes answer", labels, measure(shell, labels, presses));
                 cluster.nodes().forEach(cluster::pause);
                 print("all nodes stopped", labels, measure(shell, labels, presses));
-                for (NodeId node : cluster.nodes()) {
-                    cluster.resume(node);
-                }
+                cluster.nodes().forEach(cluster::resume);
             }
         }
         System.exit(0);
@@ -58,15 +52,7 @@ public final class TabLatency {
 
     private static void create(TestCluster cluster, int labels) {
         try (FtqClient client = FtqClient.connect(ClientOptions.of(cluster.addresses()))) {
-            List<CompletableFuture<Integer>> created = new ArrayList<>();
-            for (int i = 0; i < labels; i++) {
-                created.add(client.create(Label.of(label(i) + END)));
-                if (created.size() == ClientOptions.MAX_OUTSTANDING) {
-                    created.forEach(CompletableFuture::join);
-                    created.clear();
-                }
-            }
-            created.forEach(CompletableFuture::join);
+            Batches.run(labels, ClientOptions.MAX_OUTSTANDING, i -> client.create(Label.of(label(i) + END)));
             client.closeSession().join();
         }
     }

@@ -5,7 +5,6 @@ import java.util.Locale;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.Distribution;
-import org.ftqueue.it.process.TestCluster;
 
 /** Pushes to a cluster whose connections are all over TLS, beside one that has none, in turn. */
 public final class TlsSpeed {
@@ -20,12 +19,11 @@ public final class TlsSpeed {
         double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 3;
         double warmUpSeconds = args.length > 2 ? Double.parseDouble(args[2]) : 12;
         Distribution distribution = Distribution.ofSystemProperty();
-        try (TestCluster plain = TestCluster.start(distribution, ClusterSpec.ofThree());
-                TestCluster secured =
-                        TestCluster.start(distribution, ClusterSpec.ofThree().with(Own.CERTIFICATE))) {
-            for (TestCluster cluster : List.of(plain, secured)) {
-                cluster.awaitLeader();
-                try (Target target = FtqTarget.connect(cluster.addresses(), MOST_CLIENTS)) {
+        try (FtqSystem plain = new FtqSystem(distribution);
+                FtqSystem secured =
+                        new FtqSystem(distribution, ClusterSpec.ofThree().with(Own.CERTIFICATE))) {
+            for (FtqSystem cluster : List.of(plain, secured)) {
+                try (Target target = cluster.connect(MOST_CLIENTS)) {
                     ClosedLoop.run(target::push, WARM_UP_OUTSTANDING, warmUpSeconds, 0);
                 }
             }
@@ -48,9 +46,9 @@ public final class TlsSpeed {
         System.exit(0);
     }
 
-    private static ClosedLoop.Figures measure(TestCluster cluster, int clients, double seconds)
+    private static ClosedLoop.Figures measure(FtqSystem cluster, int clients, double seconds)
             throws InterruptedException {
-        try (Target target = FtqTarget.connect(cluster.addresses(), clients)) {
+        try (Target target = cluster.connect(clients)) {
             return ClosedLoop.run(target::push, clients, 1, seconds);
         }
     }

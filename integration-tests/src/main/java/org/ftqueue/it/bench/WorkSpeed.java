@@ -2,7 +2,6 @@ package org.ftqueue.it.bench;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -16,7 +15,6 @@ public final class WorkSpeed {
     private static final int WORKERS = 64;
     private static final int FILL_OUTSTANDING = 4096;
     private static final double SETTLING_SECONDS = 2;
-    private static final String OURS = "FTQueue";
 
     private final double seconds;
     private final double warmUpSeconds;
@@ -40,18 +38,20 @@ public final class WorkSpeed {
             }
             for (Peer peer : peers) {
                 try (MeasuredSystem running = peer.start(distribution)) {
-                    speed.measureWork(running, running.name());
+                    speed.measureWork(running, peer.toString());
                 }
             }
         }
-        System.out.print(speed.table());
+        System.out.print("\n" + speed.table());
         System.exit(0);
     }
 
     private void measureOurs(FtqSystem ours) throws Exception {
-        measureWork(ours, OURS);
-        try (FtqTarget target = (FtqTarget) ours.connect(WORKERS)) {
-            measure(OURS + ", push and pop", slot -> target.push(slot).thenCompose(pushed -> target.pop(slot)));
+        measureWork(ours, FtqSystem.NAME);
+        try (FtqTarget target = ours.connect(WORKERS)) {
+            measure(
+                    FtqSystem.NAME + ", push and pop",
+                    slot -> target.push(slot).thenCompose(pushed -> target.pop(slot)));
         }
     }
 
@@ -70,18 +70,11 @@ public final class WorkSpeed {
                 .add(name, ClosedLoop.run(operation, WORKERS, SETTLING_SECONDS, seconds));
     }
 
-    private String table() {
-        StringBuilder table = new StringBuilder("\n| take and acknowledge, 64 workers | a second, median (min to max) |"
-                + " p50 ms | p99 ms | FTQueue is |\n|---|---|---|---|---|\n");
-        results.forEach((name, runs) -> table.append(String.format(
-                Locale.ROOT,
-                "| %s | %s | %s |%n",
-                name,
-                runs.cells(),
-                name.equals(OURS)
-                        ? ""
-                        : String.format(
-                                Locale.ROOT, "**%.2f** of it", results.get(OURS).rate() / runs.rate()))));
-        return table.toString();
+    private Table table() {
+        Table table = new Table(
+                "take and acknowledge, 64 workers | a second, median (min to max) | p50 ms | p99 ms | FTQueue is");
+        results.forEach((name, runs) ->
+                table.row("%s | %s | %s", name, runs.cells(), runs.beside(results.get(FtqSystem.NAME))));
+        return table;
     }
 }

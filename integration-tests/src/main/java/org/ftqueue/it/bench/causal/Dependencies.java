@@ -2,7 +2,7 @@ package org.ftqueue.it.bench.causal;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
+import org.ftqueue.it.bench.Table;
 import org.ftqueue.lab.causal.check.DependencyCounts;
 
 /** What a write lists beside what it depends on, in virtual time. */
@@ -15,24 +15,22 @@ final class Dependencies {
     private Dependencies() {}
 
     static String table() {
-        StringBuilder table = new StringBuilder();
-        table.append("| keys | reads | nearest: mean | max | not shown everywhere: mean | max | all: mean | max |\n"
-                + "|---|---|---|---|---|---|---|---|\n");
+        Table table =
+                new Table("keys | reads | nearest: mean | max | not shown everywhere: mean | max | all: mean | max");
         for (int keys : List.of(10, 100, 1_000)) {
             for (double reads : List.of(0.5, 0.9, 0.99)) {
-                table.append(row(new Usage(CLIENTS, keys, reads, DELAYS)));
+                row(table, new Usage(CLIENTS, keys, reads, DELAYS));
             }
         }
         return table.toString();
     }
 
-    private static String row(Usage usage) {
+    private static void row(Table table, Usage usage) {
         VirtualRun run = VirtualRun.of(usage, WRITES, SEED);
         Causes causes = run.causes();
         DependencyCounts counts = counts(run);
-        return String.format(
-                Locale.ROOT,
-                "| %,d | %.0f %% | **%.2f** | %,d | %.2f | %,d | %,.0f | %,d |%n",
+        table.row(
+                "%,d | %.0f %% | **%.2f** | %,d | %.2f | %,d | %,.0f | %,d",
                 usage.keys(),
                 100 * usage.reads(),
                 counts.nearestPerWrite(),

@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.ftqueue.it.bench.Spread;
 
 /** What the disk can do by itself: no put of one client is faster than one small write that is forced to it. */
 final class ForcedWrites {
@@ -41,14 +42,13 @@ final class ForcedWrites {
 
     @Override
     public String toString() {
-        double[] sorted =
-                rates.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+        Spread all = Spread.of(rates);
         return String.format(
                 Locale.ROOT,
                 "The disk alone, %d bytes appended and forced, one after the other: %,.0f a second (%,.0f to %,.0f).",
                 BYTES,
-                sorted[sorted.length / 2],
-                sorted[0],
-                sorted[sorted.length - 1]);
+                all.median(),
+                all.min(),
+                all.max());
     }
 }

@@ -1,17 +1,15 @@
 package org.ftqueue.it.bench.causal;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.ftqueue.it.bench.ClosedLoop;
+import org.ftqueue.it.bench.Runs;
+import org.ftqueue.it.bench.Spread;
+import org.ftqueue.it.bench.Table;
 
 /** One load with one delay of the links, as often as it was measured. */
-final class LoadFigures {
-    private final Kind kind;
-    private final int clients;
-    private final Delays delays;
-    private final List<ClosedLoop.Figures> runs = new ArrayList<>();
+record LoadFigures(Kind kind, int clients, Delays delays, Runs runs) {
 
     /** What each client does all the time. */
     enum Kind {
@@ -27,77 +25,36 @@ final class LoadFigures {
     }
 
     LoadFigures(Kind kind, int clients, Delays delays) {
-        this.kind = kind;
-        this.clients = clients;
-        this.delays = delays;
+        this(kind, clients, delays, new Runs());
     }
 
-    Kind kind() {
-        return kind;
-    }
-
-    int clients() {
-        return clients;
-    }
-
-    Delays delays() {
-        return delays;
-    }
-
-    String name() {
-        return kind.words + " | clients: " + clients + " | delay " + delays;
-    }
-
+    /** Says it on a line, too. */
     void add(ClosedLoop.Figures run) {
-        runs.add(run);
+        runs.add(kind.words + " | clients: " + clients + " | delay " + delays, run);
     }
 
     /** @param all the first of each load is what the others are compared with */
     static String table(List<LoadFigures> all) {
-        StringBuilder table = new StringBuilder();
-        table.append("| operations | clients | delay of each link | per second, median (min to max) | p50 ms | p99 ms |"
-                + " of the rate without delay, median (min to max) |\n|---|---|---|---|---|---|---|\n");
+        Table table = new Table("operations | clients | delay of each link | per second, median (min to max) | p50 ms"
+                + " | p99 ms | of the rate without delay, median (min to max)");
         for (LoadFigures load : all) {
             LoadFigures first = all.stream()
                     .filter(other -> other.kind == load.kind && other.clients == load.clients)
                     .findFirst()
                     .orElseThrow();
-            double[] rates = sorted(load.runs, ClosedLoop.Figures::operationsPerSecond);
-            table.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %d | %s | %,.0f (%,.0f to %,.0f) | %.2f | %.2f | %s |%n",
-                    load.kind.words,
-                    load.clients,
-                    load.delays,
-                    median(rates),
-                    rates[0],
-                    rates[rates.length - 1],
-                    median(sorted(load.runs, ClosedLoop.Figures::p50Micros)) / 1e3,
-                    median(sorted(load.runs, ClosedLoop.Figures::p99Micros)) / 1e3,
-                    load == first ? "" : load.beside(first)));
+            String ratio = load == first ? "" : load.beside(first.runs);
+            table.row("%s | %d | %s | %s | %s", load.kind.words, load.clients, load.delays, load.runs.cells(), ratio);
         }
         return table.toString();
     }
 
     /** Ratio of the medians; smallest and largest of two that were measured one after the other. */
-    private String beside(LoadFigures other) {
-        double ratio = median(sorted(runs, ClosedLoop.Figures::operationsPerSecond))
-                / median(sorted(other.runs, ClosedLoop.Figures::operationsPerSecond));
-        double smallest = Double.MAX_VALUE;
-        double largest = 0;
-        for (int i = 0; i < runs.size(); i++) {
-            double pair = runs.get(i).operationsPerSecond() / other.runs.get(i).operationsPerSecond();
-            smallest = Math.min(smallest, pair);
-            largest = Math.max(largest, pair);
-        }
-        return String.format(Locale.ROOT, "**%.2f** (%.2f to %.2f)", ratio, smallest, largest);
-    }
-
-    private static double median(double[] sorted) {
-        return sorted[sorted.length / 2];
-    }
-
-    private static double[] sorted(List<ClosedLoop.Figures> runs, ToDoubleFunction<ClosedLoop.Figures> figure) {
-        return runs.stream().mapToDouble(figure).sorted().toArray();
+    private String beside(Runs other) {
+        List<Integer> repetitions =
+                IntStream.range(0, runs.rates().size()).boxed().toList();
+        Spread pairs =
+                Spread.of(repetitions, i -> runs.rates().get(i) / other.rates().get(i));
+        return String.format(
+                Locale.ROOT, "**%.2f** (%.2f to %.2f)", runs.rate() / other.rate(), pairs.min(), pairs.max());
     }
 }

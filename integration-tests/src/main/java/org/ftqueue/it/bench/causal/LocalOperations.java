@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntFunction;
@@ -52,12 +51,12 @@ final class LocalOperations {
         for (int repetition = 1; repetition <= repetitions; repetition++) {
             Links.awaitNothingOnTheWay(dataCentres);
             disk.measure();
-            operations.measure(repetition);
+            operations.measure();
         }
         return LoadFigures.table(operations.figures) + "\n" + disk + "\n";
     }
 
-    private void measure(int repetition) throws InterruptedException {
+    private void measure() throws InterruptedException {
         for (LoadFigures load : figures) {
             boolean writes = load.kind() != LoadFigures.Kind.GETS;
             if (!writes) {
@@ -67,15 +66,6 @@ final class LocalOperations {
             ClosedLoop.Figures run = ClosedLoop.run(
                     operation(load.kind()), load.clients(), writes ? WARM_UP_SECONDS : GETS_WARM_UP_SECONDS, seconds);
             load.add(run);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%d | %s | %.0f/s | p50 %.2f ms | p99 %.2f ms | %d failures%n",
-                    repetition,
-                    load.name(),
-                    run.operationsPerSecond(),
-                    run.p50Micros() / 1e3,
-                    run.p99Micros() / 1e3,
-                    run.failures());
         }
     }
 

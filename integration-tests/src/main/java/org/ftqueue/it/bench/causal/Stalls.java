@@ -2,8 +2,8 @@ package org.ftqueue.it.bench.causal;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import org.ftqueue.it.bench.Table;
 import org.ftqueue.it.process.TestDataCentres;
 import org.ftqueue.lab.causal.record.RecordedRun;
 
@@ -47,17 +47,16 @@ final class Stalls {
 
     /** @param record of a run that was driven */
     static String table(RecordedRun record) {
-        StringBuilder table = new StringBuilder();
-        table.append("| delay of the links | reads | data centres | writes that arrived | stalled | p50 s | p99 s |"
-                + " longest s |\n|---|---|---|---|---|---|---|---|\n");
+        Table table = new Table(
+                "delay of the links | reads | data centres | writes that arrived | stalled | p50 s | p99 s | longest s");
         for (double reads : READS) {
             for (Delays delays : DELAYS) {
                 Usage usage = new Usage(CLIENTS, KEYS, reads, delays);
-                table.append(row(usage, "virtual", virtual(usage, VIRTUAL_WRITES, 1)));
+                row(table, usage, "virtual", virtual(usage, VIRTUAL_WRITES, 1));
                 if (reads == HALF && REAL.containsKey(delays)) {
                     Arrivals real = Arrivals.of(record, key -> key.startsWith(prefix(delays)));
-                    table.append(row(usage, "real", real));
-                    table.append(row(usage, "virtual, as short", virtual(usage, writes(real), SHORT_RUNS)));
+                    row(table, usage, "real", real);
+                    row(table, usage, "virtual, as short", virtual(usage, writes(real), SHORT_RUNS));
                 }
             }
         }
@@ -80,10 +79,9 @@ final class Stalls {
         return "stalls " + delays + " ";
     }
 
-    private static String row(Usage usage, String kind, Arrivals arrivals) {
-        return String.format(
-                Locale.ROOT,
-                "| %s | %.0f %% | %s | %,d | %.1f %% | %.2f | %.2f | %.2f |%n",
+    private static void row(Table table, Usage usage, String kind, Arrivals arrivals) {
+        table.row(
+                "%s | %.0f %% | %s | %,d | %.1f %% | %.2f | %.2f | %.2f",
                 usage.delays(),
                 100 * usage.reads(),
                 kind,

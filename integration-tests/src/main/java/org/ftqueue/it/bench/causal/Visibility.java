@@ -3,9 +3,9 @@ package org.ftqueue.it.bench.causal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.it.bench.Table;
 import org.ftqueue.it.process.TestDataCentres;
 import org.ftqueue.lab.causal.Version;
 import org.ftqueue.lab.causal.client.CausalClient;
@@ -38,19 +38,16 @@ final class Visibility {
 
     /** @param record of a run that was driven */
     static String table(RecordedRun record) {
-        StringBuilder table = new StringBuilder();
-        table.append("| delay of each link | writes shown elsewhere | p50 ms beyond it | p99 ms | longest ms |\n"
-                + "|---|---|---|---|---|\n");
+        Table table = new Table("delay of each link | writes shown elsewhere | p50 ms beyond it | p99 ms | longest ms");
         for (Delays delays : DELAYS) {
             Samples nanos = nanosBeyond(delays, record);
-            table.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %,d | %.2f | %.2f | %.2f |%n",
+            table.row(
+                    "%s | %,d | %.2f | %.2f | %.2f",
                     delays,
                     nanos.count(),
                     nanos.percentile(50) / NANOS_PER_MILLI,
                     nanos.percentile(99) / NANOS_PER_MILLI,
-                    nanos.max() / NANOS_PER_MILLI));
+                    nanos.max() / NANOS_PER_MILLI);
         }
         return table.toString();
     }

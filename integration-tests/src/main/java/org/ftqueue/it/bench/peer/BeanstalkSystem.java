@@ -33,11 +33,6 @@ public final class BeanstalkSystem implements MeasuredSystem {
     }
 
     @Override
-    public String name() {
-        return "beanstalkd, one server";
-    }
-
-    @Override
     public Target connect(int connections) throws IOException {
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < connections; i++) {

@@ -40,11 +40,6 @@ public final class EtcdSystem implements MeasuredSystem {
     }
 
     @Override
-    public String name() {
-        return "etcd";
-    }
-
-    @Override
     public Target connect(int connections) {
         return new EtcdTarget(clientPorts, connections);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
 
 /** Processes of one other system, on loopback, with a directory for what they write. */
@@ -43,6 +44,18 @@ public final class ForeignServers implements AutoCloseable {
         start(Map.of(), List.of(command));
     }
 
+    /** A class of this program, with the JVM options of our nodes and these. */
+    public void startJava(Distribution distribution, List<String> options, Class<?> main, String... arguments)
+            throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Distribution.javaExecutable().toString());
+        command.addAll(distribution.nodeJvmOptions());
+        command.addAll(options);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of(arguments));
+        start(Map.of(), command);
+    }
+
     void start(Map<String, String> variables, List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -60,9 +73,7 @@ public final class ForeignServers implements AutoCloseable {
     }
 
     public static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
+        return freePorts(1).get(0);
     }
 
     static List<Integer> freePorts(int count) throws IOException {

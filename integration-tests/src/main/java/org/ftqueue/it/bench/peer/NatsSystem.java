@@ -97,11 +97,6 @@ public final class NatsSystem implements MeasuredSystem {
     }
 
     @Override
-    public String name() {
-        return "NATS";
-    }
-
-    @Override
     public Target connect(int connections) throws IOException {
         List<Connection> open = new ArrayList<>();
         List<JetStream> streams = new ArrayList<>();

@@ -7,36 +7,11 @@ import org.ftqueue.it.process.Distribution;
 
 /** Systems that FTQueue is measured beside. */
 public enum Peer {
-    ZOOKEEPER("ZooKeeper") {
-        @Override
-        public MeasuredSystem start(Distribution distribution) throws Exception {
-            return new ZooKeeperSystem(distribution);
-        }
-    },
-    ETCD("etcd", "etcd") {
-        @Override
-        public MeasuredSystem start(Distribution distribution) throws Exception {
-            return new EtcdSystem();
-        }
-    },
-    RABBITMQ("RabbitMQ", "rabbitmq-server") {
-        @Override
-        public MeasuredSystem start(Distribution distribution) throws Exception {
-            return new RabbitSystem();
-        }
-    },
-    NATS("NATS", "nats-server") {
-        @Override
-        public MeasuredSystem start(Distribution distribution) throws Exception {
-            return new NatsSystem();
-        }
-    },
-    BEANSTALKD("beanstalkd", "beanstalkd") {
-        @Override
-        public MeasuredSystem start(Distribution distribution) throws Exception {
-            return new BeanstalkSystem();
-        }
-    };
+    ZOOKEEPER("ZooKeeper"),
+    ETCD("etcd", "etcd"),
+    RABBITMQ("RabbitMQ", "rabbitmq-server"),
+    NATS("NATS", "nats-server"),
+    BEANSTALKD("beanstalkd, one server", "beanstalkd");
 
     private final String title;
     private final String[] programs;
@@ -58,7 +33,15 @@ public enum Peer {
      *
      * @param distribution says how JVMs are run here
      */
-    public abstract MeasuredSystem start(Distribution distribution) throws Exception;
+    public MeasuredSystem start(Distribution distribution) throws Exception {
+        return switch (this) {
+            case ZOOKEEPER -> new ZooKeeperSystem(distribution);
+            case ETCD -> new EtcdSystem();
+            case RABBITMQ -> new RabbitSystem();
+            case NATS -> new NatsSystem();
+            case BEANSTALKD -> new BeanstalkSystem();
+        };
+    }
 
     @Override
     public String toString() {

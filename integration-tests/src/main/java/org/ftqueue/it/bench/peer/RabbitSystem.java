@@ -105,11 +105,6 @@ public final class RabbitSystem implements MeasuredSystem {
     }
 
     @Override
-    public String name() {
-        return "RabbitMQ";
-    }
-
-    @Override
     public Target connect(int connections) throws IOException {
         List<RabbitChannel> channels = new ArrayList<>();
         for (int i = 0; i < connections; i++) {

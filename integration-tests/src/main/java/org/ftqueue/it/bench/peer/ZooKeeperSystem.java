@@ -3,9 +3,7 @@ package org.ftqueue.it.bench.peer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.ftqueue.it.bench.MeasuredSystem;
@@ -29,16 +27,11 @@ public final class ZooKeeperSystem implements MeasuredSystem {
             Files.writeString(data.resolve("myid"), Integer.toString(node + 1));
             Path config =
                     Files.writeString(servers.directory().resolve("zoo-" + node + ".cfg"), config(data, ports, node));
-            List<String> command = new ArrayList<>();
-            command.add(Distribution.javaExecutable().toString());
-            command.addAll(distribution.nodeJvmOptions());
-            command.addAll(List.of(
-                    "-Dzookeeper.jmx.log4j.disable=true",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    QuorumPeerMain.class.getName(),
-                    config.toString()));
-            servers.start(Map.of(), command);
+            servers.startJava(
+                    distribution,
+                    List.of("-Dzookeeper.jmx.log4j.disable=true"),
+                    QuorumPeerMain.class,
+                    config.toString());
         }
         ports.subList(0, NODES).forEach(servers::awaitListening);
     }
@@ -58,11 +51,6 @@ public final class ZooKeeperSystem implements MeasuredSystem {
                     .append('\n');
         }
         return config.toString();
-    }
-
-    @Override
-    public String name() {
-        return "ZooKeeper";
     }
 
     @Override

@@ -3,6 +3,8 @@ package org.ftqueue.it.bench.sequencer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import org.ftqueue.it.bench.Table;
 
 /** Runs of groups without queues as tables of the document. */
 final class MulticastTable {
@@ -10,60 +12,37 @@ final class MulticastTable {
 
     /** Each loss, both systems; the first of a system is the one without loss. */
     static String ofLosses(List<Series> all) {
-        StringBuilder table = new StringBuilder();
-        table.append(
-                "| loss | system | delivered/s at each member, median (min to max) | FTQueue is | of its rate without"
-                        + " loss | p50 ms | p99 ms |\n|---|---|---|---|---|---|---|\n");
-        for (Series series : all) {
-            double lossless = all.stream()
-                    .filter(other -> other.system() == series.system())
-                    .findFirst()
-                    .orElseThrow()
-                    .rate();
-            table.append(String.format(
-                    Locale.ROOT,
-                    "| %.0f %% | %s | %s%s | %s | %.3f | %.2f | %.2f |%n",
-                    100 * series.plan().loss(),
-                    series.system().title(),
-                    series.rates(),
-                    stillOnItsWay(series),
-                    ratio(series, all),
-                    series.rate() / lossless,
-                    series.p50Millis(),
-                    series.p99Millis()));
-        }
-        return table.toString();
+        Function<Series, String> loss = series ->
+                String.format(Locale.ROOT, "%.0f %%", 100 * series.plan().loss());
+        return table("loss", loss, all, "its rate without loss", all);
     }
 
     /** Other groups, beside the one of the first table that has the same loss, which is none. */
     static String ofShapes(List<Series> shapes, List<Series> losses) {
-        StringBuilder table = new StringBuilder();
-        table.append(
-                "| group | system | delivered/s at each member, median (min to max) | FTQueue is | of three members,"
-                        + " 60,000 bytes | p50 ms | p99 ms |\n|---|---|---|---|---|---|---|\n");
-        for (Series series : shapes) {
-            double usual = losses.stream()
-                    .filter(other -> other.system() == series.system())
-                    .findFirst()
-                    .orElseThrow()
-                    .rate();
-            table.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %s | %s%s | %s | %.3f | %.2f | %.2f |%n",
-                    series.shape(),
-                    series.system().title(),
-                    series.rates(),
-                    stillOnItsWay(series),
-                    ratio(series, shapes),
-                    series.rate() / usual,
-                    series.p50Millis(),
-                    series.p99Millis()));
-        }
-        return table.toString();
+        return table("group", Series::shape, shapes, "three members, 60,000 bytes", losses);
     }
 
-    private static String stillOnItsWay(Series series) {
-        return series.notDrained() == 0 ? "" : "; " + series.notDrained() + " not drained";
+    /** @param bases the first of each system is what its rows are compared with */
+    private static String table(
+            String heading, Function<Series, String> title, List<Series> rows, String baseHeading, List<Series> bases) {
+        Table table = new Table(heading + " | system | delivered/s at each member, median (min to max) | FTQueue is"
+                + " | of " + baseHeading + " | p50 ms | p99 ms");
+        for (Series series : rows) {
+            Series base = bases.stream()
+                    .filter(other -> other.system() == series.system())
+                    .findFirst()
+                    .orElseThrow();
+            table.row(
+                    "%s | %s | %s | %s | %.3f | %.2f | %.2f",
+                    title.apply(series),
+                    series.system().title(),
+                    series.rates(),
+                    ratio(series, rows),
+                    series.rate() / base.rate(),
+                    series.p50Millis(),
+                    series.p99Millis());
+        }
+        return table.toString();
     }
 
     /** Beside what the other system did with the same plan. */

@@ -2,13 +2,13 @@ package org.ftqueue.it.bench.sequencer;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.bench.ClosedLoop;
 import org.ftqueue.it.bench.FtqSystem;
 import org.ftqueue.it.bench.FtqTarget;
 import org.ftqueue.it.bench.Runs;
+import org.ftqueue.it.bench.Table;
 import org.ftqueue.it.bench.Target;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestGroup;
@@ -58,15 +58,13 @@ final class QueuePushes {
     }
 
     private String table() {
-        StringBuilder table = new StringBuilder();
-        table.append("| clients, 1 outstanding each | ordering | pushes/s, median (min to max) | p50 ms | p99 ms |"
-                + " of Raft |\n|---|---|---|---|---|---|\n");
+        Table table = new Table(
+                "clients, 1 outstanding each | ordering | pushes/s, median (min to max) | p50 ms | p99 ms | of Raft");
         for (int clients : CLIENTS) {
             double raft = measured.get(RAFT + clients).rate();
             for (String ordering : List.of(RAFT, SEQUENCER)) {
                 Runs runs = measured.get(ordering + clients);
-                table.append(String.format(
-                        Locale.ROOT, "| %d | %s | %s | %.2f |%n", clients, ordering, runs.cells(), runs.rate() / raft));
+                table.row("%d | %s | %s | %.2f", clients, ordering, runs.cells(), runs.rate() / raft);
             }
         }
         return table.toString();

@@ -4,33 +4,21 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
+import org.ftqueue.it.bench.Spread;
 import org.ftqueue.shell.bench.multicast.MulticastPlan;
 import org.ftqueue.shell.bench.multicast.MulticastRun;
 
 /** One plan on one system, as often as it was repeated. */
-final class Series {
-    private final MulticastSystem system;
-    private final MulticastPlan plan;
-    private final List<MulticastRun> runs = new ArrayList<>();
+record Series(MulticastSystem system, MulticastPlan plan, List<MulticastRun> runs) {
 
     Series(MulticastSystem system, MulticastPlan plan) {
-        this.system = system;
-        this.plan = plan;
-    }
-
-    MulticastSystem system() {
-        return system;
-    }
-
-    MulticastPlan plan() {
-        return plan;
+        this(system, plan, new ArrayList<>());
     }
 
     /** Once more; returns a line about it. */
     String run() throws IOException, InterruptedException {
         MulticastRun run = system.run(plan);
-        add(run);
+        runs.add(run);
         return String.format(
                 Locale.ROOT,
                 "%s | %s | %.0f delivered/s | p50 %.2f ms | p99 %.2f ms%s",
@@ -40,10 +28,6 @@ final class Series {
                 run.p50Micros() / 1e3,
                 run.p99Micros() / 1e3,
                 run.drained() ? "" : " | not all was delivered in time");
-    }
-
-    void add(MulticastRun run) {
-        runs.add(run);
     }
 
     /** Members, datagrams and loss in words. */
@@ -58,34 +42,21 @@ final class Series {
     }
 
     double rate() {
-        return median(MulticastRun::deliveredPerSecond);
+        return Spread.of(runs, MulticastRun::deliveredPerSecond).median();
     }
 
-    /** Median (minimum to maximum). */
+    /** Median (minimum to maximum), and after how many runs something was still on its way when patience ended. */
     String rates() {
-        double[] sorted = sorted(MulticastRun::deliveredPerSecond);
-        return String.format(Locale.ROOT, "%,.0f (%,.0f to %,.0f)", rate(), sorted[0], sorted[sorted.length - 1]);
+        long notDrained = runs.stream().filter(run -> !run.drained()).count();
+        return Spread.of(runs, MulticastRun::deliveredPerSecond)
+                + (notDrained == 0 ? "" : "; " + notDrained + " not drained");
     }
 
     double p50Millis() {
-        return median(MulticastRun::p50Micros) / 1e3;
+        return Spread.of(runs, MulticastRun::p50Micros).median() / 1e3;
     }
 
     double p99Millis() {
-        return median(MulticastRun::p99Micros) / 1e3;
-    }
-
-    /** Runs after which something was still on its way when patience ended. */
-    long notDrained() {
-        return runs.stream().filter(run -> !run.drained()).count();
-    }
-
-    private double median(ToDoubleFunction<MulticastRun> figure) {
-        double[] sorted = sorted(figure);
-        return sorted[sorted.length / 2];
-    }
-
-    private double[] sorted(ToDoubleFunction<MulticastRun> figure) {
-        return runs.stream().mapToDouble(figure).sorted().toArray();
+        return Spread.of(runs, MulticastRun::p99Micros).median() / 1e3;
     }
 }

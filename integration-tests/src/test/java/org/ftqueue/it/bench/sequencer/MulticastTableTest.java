@@ -12,7 +12,7 @@ class MulticastTableTest {
         MulticastPlan plan = new MulticastPlan(members, loss, 60_000, false, 32, 1, 1, 1);
         Series series = new Series(system, plan);
         for (double rate : rates) {
-            series.add(new MulticastRun(plan, rate, rate / members, 1_000, 2_500, rate > 1));
+            series.runs().add(new MulticastRun(plan, rate, rate / members, 1_000, 2_500, rate > 1));
         }
         return series;
     }
@@ -24,8 +24,11 @@ class MulticastTableTest {
                 series(MulticastSystem.JGROUPS, 3, 0, 500),
                 series(MulticastSystem.FTQUEUE, 3, 0.01, 1500),
                 series(MulticastSystem.JGROUPS, 3, 0.01, 1));
-        assertThat(MulticastTable.ofLosses(all).lines().skip(2))
+        assertThat(MulticastTable.ofLosses(all).lines())
                 .containsExactly(
+                        "| loss | system | delivered/s at each member, median (min to max) | FTQueue is"
+                                + " | of its rate without loss | p50 ms | p99 ms |",
+                        "|---|---|---|---|---|---|---|",
                         "| 0 % | FTQueue | 2,000 (1,000 to 3,000) | **4.0** of it | 1.000 | 1.00 | 2.50 |",
                         "| 0 % | JGroups | 500 (500 to 500) |  | 1.000 | 1.00 | 2.50 |",
                         "| 1 % | FTQueue | 1,500 (1,500 to 1,500) | **1500.0** of it | 0.750 | 1.00 | 2.50 |",
