@@ -8,25 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.IntStream;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.LifeCycle;
 import org.awaitility.Awaitility;
-import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
-import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.RaftFigures;
-import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,32 +34,23 @@ class ClosedDivisionTest {
 
     @Test
     void isSeenAlthoughTheServerRuns() throws Exception {
-        NodeConfig node = new NodeConfig(N1, "127.0.0.1", FreePorts.take(), 1);
-        Member member = new Member(N1, 1, node.endpoints());
-        RaftGroup group = RatisSettings.group(new RaftMember(N1, 1, new UUID(1, 1), List.of(member)));
-        try (RaftServer server = RaftServer.newBuilder()
-                .setServerId(RaftPeers.id(N1, 1))
-                .setGroup(group)
-                .setStateMachine(new BaseStateMachine())
-                .setProperties(
-                        RatisSettings.properties(RaftConfig.DEFAULT, node, directory, DiskSpace.of(directory, 64)))
-                .setParameters(
-                        new RecipientCheck(RaftPeers.id(N1, 1), Optional::empty, Optional::empty, new EventLog(N1))
-                                .parameters())
-                .build()) {
-            server.start();
+        NodeConfig node = TestServer.node("n1");
+        try (TestServer server = TestServer.start(
+                RaftConfig.DEFAULT, node, List.of(node), directory, new BaseStateMachine(), TestServer.SOON_MILLIS)) {
             Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-                assertThat(status(server, group).state()).isEqualTo("running");
-                assertThat(status(server, group).role()).isEqualTo("leader");
-                assertThat(RatisFigures.of(server, group.getGroupId()).logSync().count())
+                assertThat(status(server).state()).isEqualTo("running");
+                assertThat(status(server).role()).isEqualTo("leader");
+                assertThat(RatisFigures.of(server.ratis(), TestServer.GROUP)
+                                .logSync()
+                                .count())
                         .isPositive();
             });
 
-            server.getDivision(group.getGroupId()).close();
+            server.division().close();
 
-            assertThat(server.getLifeCycleState()).isEqualTo(LifeCycle.State.RUNNING);
-            assertThat(status(server, group).state()).isEqualTo("closed");
-            assertThat(RatisFigures.of(server, group.getGroupId())).isEqualTo(RaftFigures.NONE);
+            assertThat(server.ratis().getLifeCycleState()).isEqualTo(LifeCycle.State.RUNNING);
+            assertThat(status(server).state()).isEqualTo("closed");
+            assertThat(RatisFigures.of(server.ratis(), TestServer.GROUP)).isEqualTo(RaftFigures.NONE);
         }
     }
 
@@ -111,7 +94,7 @@ class ClosedDivisionTest {
         assertThat(division.look(LifeCycle.State.CLOSED)).isTrue();
     }
 
-    private static RaftStatus status(RaftServer server, RaftGroup group) {
-        return RaftStatus.of(server, group.getGroupId(), N1, -1);
+    private static RaftStatus status(TestServer server) {
+        return RaftStatus.of(server.ratis(), TestServer.GROUP, N1, -1);
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -221,10 +222,6 @@ class EntryBatcherTest extends BatcherRig {
     }
 
     private static List<Long> numbers(long from, long to) {
-        List<Long> numbers = new ArrayList<>();
-        for (long number = from; number <= to; number++) {
-            numbers.add(number);
-        }
-        return numbers;
+        return LongStream.rangeClosed(from, to).boxed().toList();
     }
 }

@@ -4,22 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.awaitility.Awaitility;
-import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
-import org.ftqueue.api.Member;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.junit.jupiter.api.AfterEach;
@@ -43,29 +34,21 @@ class FollowerLinkTest {
     Path directory;
 
     private final AtomicBoolean failing = new AtomicBoolean();
-    private RaftGroup group;
     private NarrowLink link;
-    private RaftServer leader;
-    private RaftServer follower;
+    private TestServer leader;
+    private TestServer follower;
 
     @BeforeEach
     void start() throws IOException {
-        NodeConfig n1 = new NodeConfig(new NodeId("n1"), "127.0.0.1", FreePorts.take(), 1);
-        NodeConfig n2 = new NodeConfig(new NodeId("n2"), "127.0.0.1", FreePorts.take(), 1);
+        NodeConfig n1 = TestServer.node("n1");
+        NodeConfig n2 = TestServer.node("n2");
         link = new NarrowLink(n2.raftPort(), BYTES_PER_SECOND);
-        NodeConfig n2BehindLink = new NodeConfig(n2.id(), "127.0.0.1", link.port(), 1);
-        group = RatisSettings.group(new RaftMember(
-                n1.id(),
-                1,
-                new UUID(1, 1),
-                List.of(new Member(n1.id(), 1, n1.endpoints()), new Member(n2.id(), 1, n2BehindLink.endpoints()))));
-        follower = TestServers.start(
-                CONFIG, n2, group, directory.resolve("n2"), new BaseStateMachine(), TestServers.NEVER_MILLIS);
-        leader = TestServers.start(
-                CONFIG, n1, group, directory.resolve("n1"), new FailingMachine(), TestServers.SOON_MILLIS);
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> info(leader).isLeaderReady());
+        List<NodeConfig> nodes = List.of(n1, new NodeConfig(n2.id(), "127.0.0.1", link.port(), 1));
+        follower = TestServer.start(
+                CONFIG, n2, nodes, directory.resolve("n2"), new BaseStateMachine(), TestServer.NEVER_MILLIS);
+        leader = TestServer.start(
+                CONFIG, n1, nodes, directory.resolve("n1"), new FailingMachine(), TestServer.SOON_MILLIS);
+        leader.awaitLeading();
     }
 
     @AfterEach
@@ -75,32 +58,25 @@ class FollowerLinkTest {
         link.close();
     }
 
-    private DivisionInfo info(RaftServer server) throws IOException {
-        return server.getDivision(group.getGroupId()).getInfo();
-    }
-
     @Test
     void aLeaderStaysWhileALargeEntryIsOnItsWay() throws Exception {
-        long term = info(leader).getCurrentTerm();
+        long term = leader.division().getInfo().getCurrentTerm();
 
-        assertThat(TestServers.write(leader, group, "x".repeat(LARGE_BYTES))
-                        .get()
-                        .isSuccess())
-                .isTrue();
+        assertThat(leader.write("x".repeat(LARGE_BYTES)).get()).isTrue();
 
-        assertThat(info(leader).isLeader()).isTrue();
-        assertThat(info(leader).getCurrentTerm()).isEqualTo(term);
+        assertThat(leader.division().getInfo().isLeader()).isTrue();
+        assertThat(leader.division().getInfo().getCurrentTerm()).isEqualTo(term);
     }
 
     /** Ratis would take the follower of a new appender for one that has not caught up, and later stop sending to it. */
     @Test
     void anAppenderOutlivesWhatFailsInIt() throws Exception {
-        assertThat(TestServers.write(leader, group, "before").get().isSuccess()).isTrue();
+        assertThat(leader.write("before").get()).isTrue();
         Set<Long> before = appenders();
         assertThat(before).hasSize(1);
         failing.set(true);
 
-        assertThat(TestServers.write(leader, group, "after").get().isSuccess()).isTrue();
+        assertThat(leader.write("after").get()).isTrue();
 
         assertThat(failing).as("nothing has failed").isFalse();
         assertThat(appenders()).isEqualTo(before);

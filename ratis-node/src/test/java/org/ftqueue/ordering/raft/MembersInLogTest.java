@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -17,14 +16,10 @@ import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
-import org.ftqueue.FreePorts;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
@@ -42,23 +37,16 @@ class MembersInLogTest {
     @TempDir
     Path directory;
 
-    private RaftGroup group;
-    private RaftServer follower;
+    private TestServer follower;
+    private List<RaftPeer> founders;
 
     @BeforeEach
     void start() throws Exception {
-        List<NodeConfig> nodes = Stream.of("n1", "n2", "n3")
-                .map(id -> new NodeConfig(new NodeId(id), "127.0.0.1", FreePorts.take(), 1))
-                .toList();
-        group = RatisSettings.group(new RaftMember(
-                nodes.get(1).id(),
-                1,
-                new UUID(1, 1),
-                nodes.stream()
-                        .map(node -> new Member(node.id(), 1, node.endpoints()))
-                        .toList()));
-        follower = TestServers.start(
-                RaftConfig.DEFAULT, nodes.get(1), group, directory, new BaseStateMachine(), TestServers.NEVER_MILLIS);
+        List<NodeConfig> nodes =
+                Stream.of("n1", "n2", "n3").map(TestServer::node).toList();
+        follower = TestServer.start(
+                RaftConfig.DEFAULT, nodes.get(1), nodes, directory, new BaseStateMachine(), TestServer.NEVER_MILLIS);
+        founders = List.copyOf(follower.division().getGroup().getPeers());
     }
 
     @AfterEach
@@ -101,8 +89,8 @@ class MembersInLogTest {
     private void receive(long term, LogEntryProto... entries) throws Exception {
         RaftRpcRequestProto.Builder header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(RaftPeers.id(new NodeId("n1"), 1).toByteString())
-                .setReplyId(follower.getId().toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group.getGroupId()))
+                .setReplyId(follower.ratis().getId().toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(TestServer.GROUP))
                 .setCallId(entries[0].getIndex());
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header)
@@ -112,7 +100,7 @@ class MembersInLogTest {
         if (entries[0].getIndex() > 0) {
             request.setPreviousLog(TermIndexProto.newBuilder().setTerm(1).setIndex(entries[0].getIndex() - 1));
         }
-        AppendEntriesReplyProto reply = ((RaftServerAsynchronousProtocol) follower)
+        AppendEntriesReplyProto reply = ((RaftServerAsynchronousProtocol) follower.ratis())
                 .appendEntriesAsync(request.build())
                 .get(30, TimeUnit.SECONDS);
         assertThat(reply.getResult()).isEqualTo(AppendResult.SUCCESS);
@@ -127,7 +115,7 @@ class MembersInLogTest {
     }
 
     private LogEntryProto members(long term, long index, String ids) {
-        List<RaftPeer> peers = new ArrayList<>(group.getPeers());
+        List<RaftPeer> peers = new ArrayList<>(founders);
         peers.removeIf(peer -> !List.of(ids.split(" ")).contains(peer.getId().toString()));
         return LogEntryProto.newBuilder()
                 .setTerm(term)
@@ -140,7 +128,7 @@ class MembersInLogTest {
     private String members() throws Exception {
         return String.join(
                 " ",
-                follower.getDivision(group.getGroupId()).getRaftConf().getCurrentPeers().stream()
+                follower.division().getRaftConf().getCurrentPeers().stream()
                         .map(peer -> peer.getId().toString())
                         .sorted()
                         .toList());

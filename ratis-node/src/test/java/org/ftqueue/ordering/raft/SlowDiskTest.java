@@ -5,29 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.awaitility.Awaitility;
-import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
-import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
-import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.raft.rpc.PlayedLeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
@@ -42,41 +35,33 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @Slow
 class SlowDiskTest {
-    private static final NodeId N1 = new NodeId("n1");
-    private static final RaftPeerId SELF = RaftPeers.id(N1, 1);
+    private static final RaftPeerId SELF = RaftPeers.id(new NodeId("n1"), 1);
     private static final RaftPeerId LEADER = RaftPeers.id(new NodeId("n2"), 1);
     private static final RaftPeerId NEXT_LEADER = RaftPeers.id(new NodeId("n3"), 1);
 
     @TempDir
     Path directory;
 
-    private final int port = FreePorts.take();
+    private final NodeConfig self = TestServer.node("n1");
 
     /** What the log waits for each time that it forces entries to the disk. */
     private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
 
-    private RaftGroup group;
-    private RaftServer server;
+    private TestServer server;
 
     private void start(boolean throughGrpc, String... members) throws IOException {
-        NodeConfig self = new NodeConfig(N1, "127.0.0.1", port, 1);
         // Nothing is sent to the others, so any address will do.
-        group = RatisSettings.group(new RaftMember(
-                N1,
-                1,
-                new UUID(1, 1),
-                Arrays.stream(members)
-                        .map(name -> new Member(new NodeId(name), 1, self.endpoints()))
-                        .toList()));
-        RaftConfig config = new RaftConfig(
-                TestServers.NEVER_MILLIS, 2 * TestServers.NEVER_MILLIS, 1, 100_000, 256, 3_600, 64, throughGrpc);
-        server = TestServers.start(
-                config,
+        List<NodeConfig> nodes = Arrays.stream(members)
+                .map(name -> new NodeConfig(new NodeId(name), "127.0.0.1", self.raftPort(), 1))
+                .toList();
+        int firstElectionMillis = members.length == 1 ? TestServer.SOON_MILLIS : TestServer.NEVER_MILLIS;
+        server = TestServer.start(
+                TestServer.patient(1, throughGrpc),
                 self,
-                group,
+                nodes,
                 directory,
-                TestServers.onDisk(() -> disk),
-                members.length == 1 ? TestServers.SOON_MILLIS : TestServers.NEVER_MILLIS);
+                TestServer.onDisk(() -> disk),
+                firstElectionMillis);
     }
 
     @AfterEach
@@ -86,11 +71,11 @@ class SlowDiskTest {
     }
 
     private PlayedLeader connect(boolean throughGrpc, RaftPeerId leader) throws IOException {
-        return PlayedLeader.connect(throughGrpc, port, group.getGroupId(), leader, SELF);
+        return PlayedLeader.connect(throughGrpc, self.raftPort(), TestServer.GROUP, leader, SELF);
     }
 
     private RaftLog log() throws IOException {
-        return server.getDivision(group.getGroupId()).getRaftLog();
+        return server.division().getRaftLog();
     }
 
     private static List<LogEntryProto> entries(long term, int count) {
@@ -99,7 +84,7 @@ class SlowDiskTest {
                     LogEntryProto.Builder entry =
                             LogEntryProto.newBuilder().setTerm(term).setIndex(index);
                     entry.getStateMachineLogEntryBuilder()
-                            .setClientId(TestServers.CLIENT.toByteString())
+                            .setClientId(TestServer.CLIENT.toByteString())
                             .setLogData(ByteString.copyFromUtf8("entry " + index));
                     return entry.build();
                 })
@@ -152,12 +137,10 @@ class SlowDiskTest {
     @ValueSource(booleans = {false, true})
     void aReplacedLeaderRefusesWhatItHasInMemoryOnly(boolean throughGrpc) throws Exception {
         start(throughGrpc, "n1");
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> server.getDivision(group.getGroupId()).getInfo().isLeaderReady());
+        server.awaitLeading();
         TermIndex previous = log().getLastEntryTermIndex();
         disk = new CompletableFuture<>();
-        TestServers.write(server, group, "entry");
+        server.write("entry");
         Awaitility.await().until(() -> log().getLastEntryTermIndex().getIndex() > previous.getIndex());
         List<LogEntryProto> same = List.of(log().get(previous.getIndex() + 1));
         long term = previous.getTerm() + 1;

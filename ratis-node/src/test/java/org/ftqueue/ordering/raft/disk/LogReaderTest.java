@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -31,23 +30,8 @@ class LogReaderTest {
         written = new WrittenDirectory(root, 1);
     }
 
-    private List<LogRecord> read() throws IOException {
-        return read(Optional.empty());
-    }
-
-    private List<LogRecord> read(Optional<TornTail> tornTail) throws IOException {
-        List<LogRecord> records = new ArrayList<>();
-        try (LogReader log = written.directory.log()) {
-            for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
-                records.add(next.get());
-            }
-            assertThat(log.tornTail()).isEqualTo(tornTail);
-        }
-        return records;
-    }
-
     private DamagedFileException refusal() {
-        DamagedFileException refused = catchThrowableOfType(DamagedFileException.class, this::read);
+        DamagedFileException refused = catchThrowableOfType(DamagedFileException.class, written::read);
         assertThat(refused).isNotNull();
         return refused;
     }
@@ -58,7 +42,7 @@ class LogReaderTest {
         Path second = written.closed();
         Path last = written.killed(300_000, 1, 1 << 20);
 
-        List<LogRecord> records = read();
+        List<LogRecord> records = written.read();
         assertThat(records).extracting(LogRecord::index).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
         assertThat(records)
                 .extracting(LogRecord::file)
@@ -85,11 +69,11 @@ class LogReaderTest {
 
     @Test
     void aLogMayBeEmptyOrEndInASegmentWithoutEntries() throws IOException {
-        assertThat(read()).isEmpty();
+        assertThat(written.read()).isEmpty();
         written.closed(1);
         for (byte[] begun : List.of(new byte[0], new byte[4096], "RaftL".getBytes(), "RaftLog1".getBytes())) {
             Files.write(written.directory.current().resolve("log_inprogress_2"), begun);
-            assertThat(read()).hasSize(2);
+            assertThat(written.read()).hasSize(2);
         }
     }
 
@@ -99,17 +83,17 @@ class LogReaderTest {
     void theLastEntryCutAnywhereIsTorn(int commandBytes) throws IOException {
         written.closed(1);
         Path file = written.open(1, commandBytes);
-        LogRecord last = read().get(4);
+        LogRecord last = written.read().get(4);
         byte[] good = Files.readAllBytes(file);
         for (int cut : fromTheEnd(bytesOf(last))) {
             Optional<TornTail> torn = torn(good, last, cut);
             Bytes.resize(file, cut);
-            assertThat(read(torn)).as("ends before byte %d", cut).hasSize(4);
+            assertThat(written.read(torn)).as("ends before byte %d", cut).hasSize(4);
             Bytes.resize(file, good.length + 100);
             if (cut >= endWithoutZeros(good, last)) {
-                assertThat(read()).as("what was cut off were zeros").hasSize(5);
+                assertThat(written.read()).as("what was cut off were zeros").hasSize(5);
             } else {
-                assertThat(read(torn)).as("zeros from byte %d on", cut).hasSize(4);
+                assertThat(written.read(torn)).as("zeros from byte %d on", cut).hasSize(4);
             }
         }
     }
@@ -117,12 +101,12 @@ class LogReaderTest {
     @Test
     void aTornTailIsRemoved() throws IOException {
         Path file = written.open(100);
-        LogRecord last = read().get(1);
+        LogRecord last = written.read().get(1);
         TornTail torn = new TornTail(file, last.position(), 60);
         Bytes.resize(file, last.position() + torn.bytes());
-        assertThat(read(Optional.of(torn))).hasSize(1);
+        assertThat(written.read(Optional.of(torn))).hasSize(1);
         torn.remove();
-        assertThat(read()).hasSize(1);
+        assertThat(written.read()).hasSize(1);
     }
 
     /** Zeros before the cut cannot be told from those behind it. */
@@ -160,7 +144,7 @@ class LogReaderTest {
     void aChangedByteOfTheLastEntryIsDamage(int commandBytes) throws IOException {
         written.closed(1);
         Path file = written.killed(1, commandBytes);
-        LogRecord last = read().get(4);
+        LogRecord last = written.read().get(4);
         for (long length : List.of(Files.size(file), last.position() + last.length())) {
             Bytes.resize(file, length);
             byte[] good = Files.readAllBytes(file);
@@ -170,9 +154,9 @@ class LogReaderTest {
                     byte[] now = good.clone();
                     now[at] ^= (byte) bits;
                     if (bits == 0) {
-                        assertThat(read()).hasSize(5);
+                        assertThat(written.read()).hasSize(5);
                     } else if (now[at] == 0 && at == endWithoutZeros(good, last) - 1) {
-                        assertThat(read(torn(now, last, now.length)))
+                        assertThat(written.read(torn(now, last, now.length)))
                                 .as("the one change that looks like a tear")
                                 .hasSize(4);
                     } else {
@@ -191,7 +175,7 @@ class LogReaderTest {
         Path first = written.closed(1, 2);
         Path second = written.closed(1, 2);
         Path last = written.killed(1, 2);
-        List<LogRecord> records = read();
+        List<LogRecord> records = written.read();
         for (LogRecord record : records.subList(0, 8)) {
             for (int at : bytesOf(record)) {
                 Bytes.flip(record.file(), at, 0x10);
@@ -203,20 +187,20 @@ class LogReaderTest {
         }
         cutShort(first, "it ends before entry 2, but its last should be 2");
         Bytes.flip(last, Files.size(last) - 1, 1);
-        assertThatThrownBy(this::read).hasMessageContaining("bytes behind its end");
+        assertThatThrownBy(written::read).hasMessageContaining("bytes behind its end");
         Bytes.flip(last, Files.size(last) - 1, 1);
 
         Path aside = Files.move(second, root.resolve("aside"));
-        assertThatThrownBy(this::read)
+        assertThatThrownBy(written::read)
                 .hasMessage(last + " is damaged at byte 0: it begins with entry 6, but entry 3 is next");
         Files.move(aside, second);
-        assertThat(read()).hasSize(9);
+        assertThat(written.read()).hasSize(9);
     }
 
     private void cutShort(Path closed, String complaint) throws IOException {
         byte[] good = Files.readAllBytes(closed);
-        Files.write(closed, Arrays.copyOf(good, (int) read().get(2).position()));
-        assertThatThrownBy(this::read).hasMessageContaining(complaint);
+        Files.write(closed, Arrays.copyOf(good, (int) written.read().get(2).position()));
+        assertThatThrownBy(written::read).hasMessageContaining(complaint);
         Files.write(closed, good);
     }
 }

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.ftqueue.ordering.raft.disk.LogRecord.Members;
 import org.ftqueue.ordering.raft.disk.LogRecord.Requests;
@@ -31,38 +28,20 @@ class MemberRewriteTest {
         copies = Files.createDirectory(root.resolve("copies"));
     }
 
-    private List<LogRecord> read() throws IOException {
-        List<LogRecord> records = new ArrayList<>();
-        try (LogReader log = written.directory.log()) {
-            for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
-                records.add(next.get());
-            }
-        }
-        return records;
-    }
-
     @ParameterizedTest(name = "an address of {0} characters")
     @ValueSource(ints = {3, 15, 60, 20_000})
     void onlyAddressesChange(int length) throws IOException {
         Path closed = written.closed(0, 1, 100);
         written.killed(300_000, 1);
-        Path configuration = root.resolve("current").resolve("raft-meta.conf");
-        Files.write(
-                configuration,
-                LogEntryProto.newBuilder()
-                        .setTerm(1)
-                        .setIndex(4)
-                        .setConfigurationEntry(WrittenDirectory.members())
-                        .build()
-                        .toByteArray());
-        List<LogRecord> before = read();
+        written.members(4);
+        List<LogRecord> before = written.read();
         byte[] closedBefore = Files.readAllBytes(closed);
         String address = "h".repeat(length);
 
         new MemberRewrite(written.directory)
                 .apply(peer -> peer.toBuilder().setAddress(address).build(), copies);
 
-        List<LogRecord> after = read();
+        List<LogRecord> after = written.read();
         assertThat(after).extracting(LogRecord::index).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L);
         for (int i = 0; i < after.size(); i++) {
             assertThat(after.get(i).term()).isEqualTo(before.get(i).term());

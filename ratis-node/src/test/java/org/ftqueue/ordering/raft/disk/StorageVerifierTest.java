@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
@@ -100,7 +97,7 @@ class StorageVerifierTest {
     void aTornEntryAndUnfinishedFilesAreClearedAway() throws IOException {
         written.closed(1);
         Path log = written.killed(50, 50);
-        long last = entries().get(4).position();
+        long last = written.read().get(4).position();
         Bytes.resize(log, last + 45);
         Path current = written.directory.current();
         Files.writeString(current.resolve("raft-meta.tmp"), "ter");
@@ -120,7 +117,7 @@ class StorageVerifierTest {
     @Test
     void ratisReadsWhatIsLeftOfALogThatWasCutAnywhere() throws IOException {
         Path log = written.killed(30, 30);
-        LogRecord last = entries().get(2);
+        LogRecord last = written.read().get(2);
         byte[] good = Files.readAllBytes(log);
         for (int cut = last.length() - 1; cut > 0; cut--) {
             Bytes.resize(log, last.position() + cut);
@@ -194,9 +191,7 @@ class StorageVerifierTest {
         Path snapshot = written.snapshot(9, 2 * BlockWriter.BLOCK_BYTES);
         assertThat(examine().snapshot()).map(SnapshotFile::index).contains(9L);
         for (long blocks = 1; blocks >= 0; blocks--) {
-            try (FileChannel file = FileChannel.open(snapshot, StandardOpenOption.WRITE)) {
-                file.truncate(blocks * (Integer.BYTES + BlockWriter.BLOCK_BYTES));
-            }
+            Bytes.resize(snapshot, blocks * (Integer.BYTES + BlockWriter.BLOCK_BYTES));
             assertThat(refusal().file()).isEqualTo(snapshot);
         }
     }
@@ -338,16 +333,6 @@ class StorageVerifierTest {
         }
         Files.delete(meta);
         assertThat(refusal()).hasMessageContaining("raft-meta is missing");
-    }
-
-    private List<LogRecord> entries() throws IOException {
-        List<LogRecord> entries = new ArrayList<>();
-        try (LogReader log = written.directory.log()) {
-            for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
-                entries.add(next.get());
-            }
-        }
-        return entries;
     }
 
     private List<Path> files() throws IOException {

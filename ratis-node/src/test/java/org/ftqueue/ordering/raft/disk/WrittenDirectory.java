@@ -1,12 +1,16 @@
 package org.ftqueue.ordering.raft.disk;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -92,6 +96,22 @@ final class WrittenDirectory {
         Files.write(directory.configuration(), entry.toByteArray());
     }
 
+    /** All of the log, which must end with this tail. */
+    List<LogRecord> read(Optional<TornTail> tornTail) throws IOException {
+        List<LogRecord> records = new ArrayList<>();
+        try (LogReader log = directory.log()) {
+            for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
+                records.add(next.get());
+            }
+            assertThat(log.tornTail()).isEqualTo(tornTail);
+        }
+        return records;
+    }
+
+    List<LogRecord> read() throws IOException {
+        return read(Optional.empty());
+    }
+
     private static long term(long index) {
         return 1 + index / 10;
     }
@@ -112,7 +132,7 @@ final class WrittenDirectory {
         return LogEntryProto.newBuilder().setTerm(term(next)).setIndex(next++);
     }
 
-    static RaftConfigurationProto members() {
+    private static RaftConfigurationProto members() {
         return RaftConfigurationProto.newBuilder()
                 .addAllPeers(List.of(peer("n1"), peer("n2"), peer("n3")))
                 .build();

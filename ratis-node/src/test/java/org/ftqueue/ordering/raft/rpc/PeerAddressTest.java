@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import org.ftqueue.env.FakeNameService;
 import org.ftqueue.env.NameResolver;
@@ -42,7 +43,10 @@ class PeerAddressTest {
     void whatEveryAddressRefusesIsRefused() throws IOException {
         service.answer(InetAddress.getByName("127.0.0.1"), InetAddress.getByName("::1"));
 
-        assertThatThrownBy(() -> PeerAddress.connect(names, "n1.test:9", MILLIS))
-                .isInstanceOf(ConnectException.class);
+        try (Socket notListening = new Socket()) {
+            notListening.bind(null);
+            assertThatThrownBy(() -> PeerAddress.connect(names, "n1.test:" + notListening.getLocalPort(), MILLIS))
+                    .isInstanceOf(ConnectException.class);
+        }
     }
 }

@@ -1,13 +1,13 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
@@ -29,22 +29,21 @@ class RecipientCheckTest {
     private static final UUID OTHER = new UUID(1, 3);
     private static final RaftPeerId SELF = RaftPeerId.valueOf("n1.58213");
 
-    private static final List<Function<RaftRpcRequestProto, Message>> MESSAGES = List.of(
-            request -> AppendEntriesRequestProto.newBuilder()
-                    .setServerRequest(request)
-                    .build(),
-            request -> RequestVoteRequestProto.newBuilder()
-                    .setServerRequest(request)
-                    .build(),
-            request -> InstallSnapshotRequestProto.newBuilder()
-                    .setServerRequest(request)
-                    .build(),
-            request ->
-                    ReadIndexRequestProto.newBuilder().setServerRequest(request).build(),
-            request -> StartLeaderElectionRequestProto.newBuilder()
-                    .setServerRequest(request)
-                    .build(),
-            request -> request);
+    /** Each kind, without a signature. */
+    private static List<Message> messagesTo(String id) {
+        RaftRpcRequestProto header = to(id);
+        return List.of(
+                AppendEntriesRequestProto.newBuilder().setServerRequest(header).build(),
+                RequestVoteRequestProto.newBuilder().setServerRequest(header).build(),
+                InstallSnapshotRequestProto.newBuilder()
+                        .setServerRequest(header)
+                        .build(),
+                ReadIndexRequestProto.newBuilder().setServerRequest(header).build(),
+                StartLeaderElectionRequestProto.newBuilder()
+                        .setServerRequest(header)
+                        .build(),
+                header);
+    }
 
     private static RecipientCheck of(UUID cluster) {
         return of(cluster, cluster);
@@ -67,21 +66,21 @@ class RecipientCheckTest {
 
     @Test
     void whatIsSentToTheOneBeforeIsRefused() throws IOException {
-        for (Function<RaftRpcRequestProto, Message> message : MESSAGES) {
-            of(OURS).requireMeant(message.apply(to("n1.58213")));
-            for (String before : List.of("n1", "n1.7")) {
-                assertThatThrownBy(() -> of(OURS).requireMeant(message.apply(to(before))))
-                        .isInstanceOf(IOException.class)
-                        .hasMessage("this is n1.58213");
-            }
+        for (Message meant : messagesTo("n1.58213")) {
+            of(OURS).requireMeant(meant);
+        }
+        for (String before : List.of("n1", "n1.7")) {
+            assertThat(messagesTo(before))
+                    .allSatisfy(message -> assertThatIOException()
+                            .isThrownBy(() -> of(OURS).requireMeant(message))
+                            .withMessage("this is n1.58213"));
         }
         of(OURS).requireMeant(RaftClientRequestProto.getDefaultInstance());
     }
 
     @Test
     void whatANodeOfAnotherClusterSendsIsRefused() throws IOException {
-        for (Function<RaftRpcRequestProto, Message> message : MESSAGES) {
-            Message unsigned = message.apply(to("n1.58213"));
+        for (Message unsigned : messagesTo("n1.58213")) {
             of(OURS).requireMeant(of(OURS).signed(unsigned));
             assertThatThrownBy(() -> of(OURS).requireMeant(of(OTHER).signed(unsigned)))
                     .isInstanceOf(IOException.class)
@@ -92,8 +91,7 @@ class RecipientCheckTest {
     /** A cluster that begins has no id yet, and nodes of earlier versions send none. */
     @Test
     void whoDoesNotKnowItsClusterIsServedAndServes() throws IOException {
-        for (Function<RaftRpcRequestProto, Message> message : MESSAGES) {
-            Message unsigned = message.apply(to("n1.58213"));
+        for (Message unsigned : messagesTo("n1.58213")) {
             assertThat(of(null).signed(unsigned)).isEqualTo(unsigned);
             of(OURS).requireMeant(unsigned);
             of(null).requireMeant(of(OTHER).signed(unsigned));
@@ -104,8 +102,7 @@ class RecipientCheckTest {
     @Test
     void whoHasItsClusterFromItsLogAloneFollowsAnotherButIsNotFollowed() throws IOException {
         RecipientCheck unsure = of(null, OTHER);
-        for (Function<RaftRpcRequestProto, Message> message : MESSAGES) {
-            Message unsigned = message.apply(to("n1.58213"));
+        for (Message unsigned : messagesTo("n1.58213")) {
             unsure.requireMeant(of(OURS).signed(unsigned));
             assertThatThrownBy(() -> of(OURS).requireMeant(unsure.signed(unsigned)))
                     .isInstanceOf(IOException.class);

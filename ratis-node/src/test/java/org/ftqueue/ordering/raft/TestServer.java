@@ -2,7 +2,10 @@ package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -12,23 +15,25 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
+import org.awaitility.Awaitility;
+import org.ftqueue.FreePorts;
+import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 
-/** Raft servers with the settings of a node, and a state machine of the test. */
-final class TestServers {
+/** A Raft server with the settings of a node, and a state machine of the test. */
+record TestServer(RaftServer ratis) implements AutoCloseable {
     static final ClientId CLIENT = ClientId.randomId();
-
-    private TestServers() {}
+    static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 1));
 
     /** No election but those that a test wants. */
     static final int NEVER_MILLIS = 600_000;
@@ -36,11 +41,21 @@ final class TestServers {
     /** Long enough for a vote on a busy machine. */
     static final int SOON_MILLIS = 200;
 
+    /** On a port that is free. */
+    static NodeConfig node(String id) {
+        return new NodeConfig(new NodeId(id), "127.0.0.1", FreePorts.take(), 1);
+    }
+
+    /** Settings with which nobody stands for election a second time. */
+    static RaftConfig patient(int entriesInFlight, boolean throughGrpc) {
+        return new RaftConfig(NEVER_MILLIS, 2 * NEVER_MILLIS, entriesInFlight, 100_000, 256, 3_600, 64, throughGrpc);
+    }
+
     /** @param firstElectionMillis after which it stands for the first time, or up to twice as long, whatever the timeouts are */
-    static RaftServer start(
+    static TestServer start(
             RaftConfig config,
             NodeConfig self,
-            RaftGroup group,
+            List<NodeConfig> nodes,
             Path directory,
             StateMachine machine,
             int firstElectionMillis)
@@ -50,9 +65,12 @@ final class TestServers {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, first);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, first.multiply(2));
         NodeId id = self.id();
+        List<Member> members = nodes.stream()
+                .map(node -> new Member(node.id(), 1, node.endpoints()))
+                .toList();
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeers.id(id, 1))
-                .setGroup(group)
+                .setGroup(RatisSettings.group(new RaftMember(id, 1, GROUP.getUuid(), members)))
                 .setStateMachine(machine)
                 .setProperties(properties)
                 .setParameters(
@@ -60,7 +78,7 @@ final class TestServers {
                                 .parameters())
                 .build();
         server.start();
-        return server;
+        return new TestServer(server);
     }
 
     /** A state machine whose log waits for what is supplied each time that it forces entries to the disk. */
@@ -78,16 +96,33 @@ final class TestServers {
         };
     }
 
-    static CompletableFuture<RaftClientReply> write(RaftServer leader, RaftGroup group, String text)
-            throws IOException {
-        return ((RaftClientAsynchronousProtocol) leader.getDivision(group.getGroupId()))
-                .submitClientRequestAsync(RaftClientRequest.newBuilder()
-                        .setClientId(CLIENT)
-                        .setCallId(System.nanoTime())
-                        .setServerId(leader.getId())
-                        .setGroupId(group.getGroupId())
-                        .setMessage(Message.valueOf(text))
-                        .setType(RaftClientRequest.writeRequestType())
-                        .build());
+    RaftServer.Division division() throws IOException {
+        return ratis.getDivision(GROUP);
+    }
+
+    void awaitLeading() {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> division().getInfo().isLeaderReady());
+    }
+
+    /** Completes with whether it was committed. */
+    CompletableFuture<Boolean> write(String text) throws IOException {
+        RaftClientRequest request = RaftClientRequest.newBuilder()
+                .setClientId(CLIENT)
+                .setCallId(System.nanoTime())
+                .setServerId(ratis.getId())
+                .setGroupId(GROUP)
+                .setMessage(Message.valueOf(text))
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
+        return ((RaftClientAsynchronousProtocol) division())
+                .submitClientRequestAsync(request)
+                .thenApply(RaftClientReply::isSuccess);
+    }
+
+    @Override
+    public void close() throws IOException {
+        ratis.close();
     }
 }
