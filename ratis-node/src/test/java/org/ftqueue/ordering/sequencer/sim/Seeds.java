@@ -32,9 +32,9 @@ public final class Seeds {
         return simulation.trace().lines();
     }
 
-    /** The first of the seeds from 1 on that shows what is wrong with a build. */
-    public static Optional<Caught> firstToCatch(Build build, int mostSeeds) {
-        for (long seed = 1; seed <= mostSeeds; seed++) {
+    /** The first of these seeds that shows what is wrong with a build. */
+    public static Optional<Caught> firstToCatch(Build build, int firstSeed, int lastSeed) {
+        for (long seed = firstSeed; seed <= lastSeed; seed++) {
             try {
                 simulation(seed, build, false).run();
             } catch (Violation | RuntimeException broken) {

@@ -22,9 +22,10 @@ class SequencerExhaustiveTest {
 
     /**
      * With a client or a change of the members. A client sends its frames again whatever happens, which hides much, so less of
-     * it shows as much; and a state is copied in each run with a change, which takes a while.
+     * it shows as much; and a state is copied in each run with a change, which takes a while. Fewer than 8 leave too few
+     * choices.
      */
-    private static final int DATAGRAMS_OF_LONGER_RUNS = DATAGRAMS * 3 / 5;
+    private static final int DATAGRAMS_OF_LONGER_RUNS = Math.max(8, DATAGRAMS * 3 / 5);
 
     /**
      * One small group.
