@@ -8,6 +8,7 @@ import static org.ftqueue.ordering.sequencer.Packets.data;
 import static org.ftqueue.ordering.sequencer.Packets.delivery;
 import static org.ftqueue.ordering.sequencer.Packets.id;
 import static org.ftqueue.ordering.sequencer.Packets.order;
+import static org.ftqueue.ordering.sequencer.SequencerTimers.SHIPPED;
 
 import java.util.List;
 import org.ftqueue.ordering.sequencer.Action.Refusal;
@@ -133,8 +134,7 @@ class FrameRulesTest {
 
     @Test
     void rule1ItCountsBytesAsWell() {
-        SequencerSettings shipped = SequencerSettings.of(3, 0);
-        OneMember zero = new OneMember(new SequencerSettings(3, 0, 80, 1 << 20, 4096, 100, 5, 1_000, shipped.timers()));
+        OneMember zero = new OneMember(new SequencerSettings(3, 0, 80, 1 << 20, 4096, 100, 5, 1_000, SHIPPED));
         zero.client(data("a/1"));
         assertThat(zero.client(data("b/1"))).containsExactly(refuse("b/1", 0, Refusal.BUSY));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.ftqueue.wire.datagram.JoinRefusal;
 import org.ftqueue.wire.datagram.Packet.Hello;
 import org.junit.jupiter.api.Test;
@@ -167,16 +168,11 @@ class GroupFormationTest {
     @Test
     void ofTwoThatDisagreeTheNewcomerGoes() {
         Hello other = new Hello("g", 3, 78, 9, List.of(0L, 0L, 0L));
-        assertThat(turnedAway(members[0].heard(1, 0, other, address(9_001), 5 * SECOND))
-                        .tell())
-                .as("it has not said anything itself yet")
-                .isFalse();
+        LongPredicate goesAt = nanos ->
+                turnedAway(members[0].heard(1, 0, other, address(9_001), nanos)).tell();
+
+        assertThat(goesAt).as("it has not said anything itself yet").rejects(5 * SECOND);
         members[0].hello(0);
-        assertThat(turnedAway(members[0].heard(1, 0, other, address(9_001), SECOND - 1))
-                        .tell())
-                .isFalse();
-        assertThat(turnedAway(members[0].heard(1, 0, other, address(9_001), SECOND))
-                        .tell())
-                .isTrue();
+        assertThat(goesAt).rejects(SECOND - 1).accepts(SECOND);
     }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.datagram.Datagram;
 import org.ftqueue.wire.datagram.FrameId;
@@ -19,8 +18,11 @@ import org.ftqueue.wire.datagram.RefusalReason;
 import org.ftqueue.wire.datagram.ReplyAddress;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member answers to a client, on real sockets. */
 @Timeout(120)
@@ -28,113 +30,115 @@ class LoopbackClientTest {
     private static final long CLIENT = 4711;
     private static final byte[] OPEN = RequestList.encode(List.of(Envelope.open()));
 
-    @Test
-    void aFrameIsAnsweredOnceByTheMemberThatNumberedItAndAgainWhenAskedAgain() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            client.greet();
-            client.sendToAll(RawClient.data(CLIENT, 1, OPEN));
-            Datagram first = client.receive();
-            Packet.Reply reply = (Packet.Reply) first.packet();
-            assertThat(reply.frame()).isEqualTo(new FrameId(CLIENT, 1));
-            assertThat(first.header().sender()).isEqualTo((int) (reply.number() % 3));
-            assertThat(ReplyList.decode(reply.bytes())).hasSize(1).first().isInstanceOf(Outcome.Applied.class);
-            group.awaitAgreement();
-            // Everybody hears it again, and one answers, with the same.
-            client.sendToAll(RawClient.data(CLIENT, 1, OPEN));
-            Datagram second = client.receive();
-            assertThat(second.header().sender()).isEqualTo(first.header().sender());
-            assertThat(((Packet.Reply) second.packet()).bytes()).isEqualTo(reply.bytes());
-            assertThat(group.member(0).report().process().sessions()).isEqualTo(1);
-            assertThat(group.member(first.header().sender()).report().process().replyBytes())
-                    .isEqualTo(reply.bytes().length);
-            // Once it is acknowledged, it is not kept.
-            client.sendToAll(new Packet.Data(new FrameId(CLIENT, 2), 1, 0, ReplyAddress.NONE, OPEN));
-            Packet.Reply other;
-            do {
-                // If the first frame was late at a member, there is one more answer to it.
-                other = client.receive(Packet.Reply.class);
-            } while (other.frame().sequence() == 1);
-            assertThat(other.frame().sequence()).isEqualTo(2);
-            group.awaitAgreement();
-            assertThat(group.members().stream()
-                            .mapToLong(member -> member.report().process().replyBytes())
-                            .sum())
-                    .isEqualTo(other.bytes().length);
-        }
+    private LoopbackGroup group;
+    private RawClient client;
+
+    private void connect(LoopbackGroup members) throws IOException {
+        group = members;
+        client = new RawClient(group.addresses());
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        group.close();
     }
 
     @Test
-    void oneMemberIsEnoughToHearIt() throws IOException {
-        for (int member = 0; member < 3; member++) {
-            try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE);
-                    RawClient client = new RawClient(group.addresses())) {
-                client.greet();
-                client.send(member, RawClient.data(CLIENT, 1, OPEN));
-                assertThat(client.receive(Packet.Reply.class).frame()).isEqualTo(new FrameId(CLIENT, 1));
-            }
-        }
+    void aFrameIsAnsweredOnceByTheMemberThatNumberedItAndAgainWhenAskedAgain() throws IOException {
+        connect(LoopbackGroup.running(3));
+        client.greet();
+        client.sendToAll(RawClient.data(CLIENT, 1, OPEN));
+        Datagram first = client.receive();
+        Packet.Reply reply = (Packet.Reply) first.packet();
+        assertThat(reply.frame()).isEqualTo(new FrameId(CLIENT, 1));
+        assertThat(first.header().sender()).isEqualTo((int) (reply.number() % 3));
+        assertThat(ReplyList.decode(reply.bytes())).hasSize(1).first().isInstanceOf(Outcome.Applied.class);
+        group.awaitAgreement();
+        // Everybody hears it again, and one answers, with the same.
+        client.sendToAll(RawClient.data(CLIENT, 1, OPEN));
+        Datagram second = client.receive();
+        assertThat(second.header().sender()).isEqualTo(first.header().sender());
+        assertThat(((Packet.Reply) second.packet()).bytes()).isEqualTo(reply.bytes());
+        assertThat(group.member(0).report().process().sessions()).isEqualTo(1);
+        assertThat(group.member(first.header().sender()).report().process().replyBytes())
+                .isEqualTo(reply.bytes().length);
+        // Once it is acknowledged, it is not kept.
+        client.sendToAll(new Packet.Data(new FrameId(CLIENT, 2), 1, 0, ReplyAddress.NONE, OPEN));
+        Packet.Reply other;
+        do {
+            // If the first frame was late at a member, there is one more answer to it.
+            other = client.receive(Packet.Reply.class);
+        } while (other.frame().sequence() == 1);
+        assertThat(other.frame().sequence()).isEqualTo(2);
+        group.awaitAgreement();
+        assertThat(group.members().stream()
+                        .mapToLong(member -> member.report().process().replyBytes())
+                        .sum())
+                .isEqualTo(other.bytes().length);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void oneMemberIsEnoughToHearIt(int member) throws IOException {
+        connect(LoopbackGroup.running(3));
+        client.greet();
+        client.send(member, RawClient.data(CLIENT, 1, OPEN));
+        assertThat(client.receive(Packet.Reply.class).frame()).isEqualTo(new FrameId(CLIENT, 1));
     }
 
     @Test
     void aLongAnswerComesInParts() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(1, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            new LoopbackSession(group.member(0)).push("x".repeat(900)).join();
-            client.greet();
-            Envelope top = LoopbackSession.topQuery();
-            client.send(0, RawClient.data(CLIENT, 1, RequestList.encode(List.of(top, top, top))));
-            ByteArrayOutputStream whole = new ByteArrayOutputStream();
-            int parts = 1;
-            for (int part = 0; part < parts; part++) {
-                Packet.Reply reply = client.receive(Packet.Reply.class);
-                assertThat(reply.part()).isEqualTo(part);
-                whole.writeBytes(reply.bytes());
-                parts = reply.parts();
-            }
-            assertThat(parts).isGreaterThan(1);
-            assertThat(ReplyList.decode(whole.toByteArray()))
-                    .hasSize(3)
-                    .allSatisfy(outcome ->
-                            assertThat(((Outcome.Applied) outcome).reply()).hasSizeGreaterThanOrEqualTo(900));
+        connect(LoopbackGroup.running(1));
+        new LoopbackSession(group.member(0)).push("x".repeat(900)).join();
+        client.greet();
+        Envelope top = LoopbackSession.topQuery();
+        client.send(0, RawClient.data(CLIENT, 1, RequestList.encode(List.of(top, top, top))));
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        int parts = 1;
+        for (int part = 0; part < parts; part++) {
+            Packet.Reply reply = client.receive(Packet.Reply.class);
+            assertThat(reply.part()).isEqualTo(part);
+            whole.writeBytes(reply.bytes());
+            parts = reply.parts();
         }
+        assertThat(parts).isGreaterThan(1);
+        assertThat(ReplyList.decode(whole.toByteArray()))
+                .hasSize(3)
+                .allSatisfy(outcome ->
+                        assertThat(((Outcome.Applied) outcome).reply()).hasSizeGreaterThanOrEqualTo(900));
     }
 
     @Test
     void aMemberAnswersFromWhatItHasDelivered() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(1, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            new LoopbackSession(group.member(0)).push("item").join();
-            client.greet();
-            client.send(
-                    0,
-                    new Packet.LocalRead(
-                            77, Machine.QUEUE, LoopbackSession.sizeQuery().command()));
-            Packet.LocalAnswer answer = client.receive(Packet.LocalAnswer.class);
-            assertThat(answer.correlation()).isEqualTo(77);
-            Outcome.Applied size =
-                    (Outcome.Applied) ReplyList.decode(answer.bytes()).get(0);
-            assertThat(QueueCodec.decodeNumber(size.reply())).isEqualTo(1);
-        }
+        connect(LoopbackGroup.running(1));
+        new LoopbackSession(group.member(0)).push("item").join();
+        client.greet();
+        client.send(
+                0,
+                new Packet.LocalRead(
+                        77, Machine.QUEUE, LoopbackSession.sizeQuery().command()));
+        Packet.LocalAnswer answer = client.receive(Packet.LocalAnswer.class);
+        assertThat(answer.correlation()).isEqualTo(77);
+        Outcome.Applied size =
+                (Outcome.Applied) ReplyList.decode(answer.bytes()).get(0);
+        assertThat(QueueCodec.decodeNumber(size.reply())).isEqualTo(1);
     }
 
     @Test
     void whatNoMachineHereUnderstandsIsRefusedByEveryMember() throws IOException {
         byte[] chat = RequestList.encode(List.of(Envelope.read(Machine.CHAT, new byte[] {1})));
         byte[] founding = RequestList.encode(List.of(Envelope.found(new byte[] {1})));
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            client.greet();
-            assertRefused(client, new byte[] {9, 9, 9}, "requests");
-            assertRefused(
-                    client, chat, "a sequencer group has queues only; chat and access control need a Raft cluster");
-            assertRefused(client, founding, "a group is founded by its members only");
-            client.sendToAll(RawClient.data(CLIENT, 1, OPEN));
-            assertThat(client.receive(Packet.Reply.class).frame()).isEqualTo(new FrameId(CLIENT, 1));
-        }
+        connect(LoopbackGroup.running(3));
+        client.greet();
+        assertRefused(new byte[] {9, 9, 9}, "requests");
+        assertRefused(chat, "a sequencer group has queues only; chat and access control need a Raft cluster");
+        assertRefused(founding, "a group is founded by its members only");
+        client.sendToAll(RawClient.data(CLIENT, 1, OPEN));
+        assertThat(client.receive(Packet.Reply.class).frame()).isEqualTo(new FrameId(CLIENT, 1));
     }
 
-    private static void assertRefused(RawClient client, byte[] payload, String hint) throws IOException {
+    private void assertRefused(byte[] payload, String hint) throws IOException {
         client.sendToAll(RawClient.data(CLIENT, 1, payload));
         for (int member = 0; member < 3; member++) {
             Packet.Refusal refusal = client.receive(Packet.Refusal.class);
@@ -145,45 +149,39 @@ class LoopbackClientTest {
 
     @Test
     void aGroupThatWaitsSaysForWhom() throws IOException {
-        try (LoopbackGroup group = new LoopbackGroup(2, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            group.member(0).start();
-            Packet.Welcome welcome = client.greet();
-            assertThat(welcome.phase()).isEqualTo(Phase.JOINING);
-            assertThat(welcome.hint()).isEqualTo("waiting for member 1 of 0..1");
-            assertThat(welcome.members()).hasSize(2);
-            client.send(0, RawClient.data(CLIENT, 1, OPEN));
-            Packet.Refusal refusal = client.receive(Packet.Refusal.class);
-            assertThat(refusal.why()).isEqualTo(RefusalReason.JOINING);
-            assertThat(refusal.hint()).isEqualTo("the group is waiting for member 1 of 0..1");
-            group.member(1).start();
-            group.awaitRunning();
-            assertThat(client.greet().phase()).isEqualTo(Phase.RUNNING);
-            assertThat(client.epoch()).isNotZero();
-        }
+        connect(new LoopbackGroup(2));
+        group.member(0).start();
+        Packet.Welcome welcome = client.greet();
+        assertThat(welcome.phase()).isEqualTo(Phase.JOINING);
+        assertThat(welcome.hint()).isEqualTo("waiting for member 1 of 0..1");
+        assertThat(welcome.members()).hasSize(2);
+        client.send(0, RawClient.data(CLIENT, 1, OPEN));
+        Packet.Refusal refusal = client.receive(Packet.Refusal.class);
+        assertThat(refusal.why()).isEqualTo(RefusalReason.JOINING);
+        assertThat(refusal.hint()).isEqualTo("the group is waiting for member 1 of 0..1");
+        group.member(1).start();
+        group.awaitRunning();
+        assertThat(client.greet().phase()).isEqualTo(Phase.RUNNING);
+        assertThat(client.epoch()).isNotZero();
     }
 
     @Test
     void aFrameOfAnotherLifeOfTheGroupIsRefused() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(1, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            client.greet();
-            Header before = new Header(Header.groupOf("test"), client.epoch() + (1 << 16), Header.CLIENT, 0);
-            client.send(0, before, RawClient.data(CLIENT, 1, OPEN));
-            assertThat(client.receive(Packet.Refusal.class).why()).isEqualTo(RefusalReason.OTHER_EPOCH);
-        }
+        connect(LoopbackGroup.running(1));
+        client.greet();
+        Header before = new Header(Header.groupOf("test"), client.epoch() + (1 << 16), Header.CLIENT, 0);
+        client.send(0, before, RawClient.data(CLIENT, 1, OPEN));
+        assertThat(client.receive(Packet.Refusal.class).why()).isEqualTo(RefusalReason.OTHER_EPOCH);
     }
 
     @Test
     void aMemberTellsHowItIs() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE);
-                RawClient client = new RawClient(group.addresses())) {
-            client.send(1, new Packet.StatusQuery(5));
-            Packet.StatusReport report = client.receive(Packet.StatusReport.class);
-            assertThat(report.correlation()).isEqualTo(5);
-            assertThat(report.report().members()).isEqualTo(3);
-            assertThat(report.report().process().datagramsReceived()).isPositive();
-            assertThat(report.report().process().receiveBufferBytes()).isPositive();
-        }
+        connect(LoopbackGroup.running(3));
+        client.send(1, new Packet.StatusQuery(5));
+        Packet.StatusReport report = client.receive(Packet.StatusReport.class);
+        assertThat(report.correlation()).isEqualTo(5);
+        assertThat(report.report().members()).isEqualTo(3);
+        assertThat(report.report().process().datagramsReceived()).isPositive();
+        assertThat(report.report().process().receiveBufferBytes()).isPositive();
     }
 }

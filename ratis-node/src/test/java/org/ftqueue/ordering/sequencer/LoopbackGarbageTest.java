@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.datagram.Drop;
 import org.ftqueue.wire.datagram.FrameId;
@@ -40,7 +39,7 @@ class LoopbackGarbageTest {
 
     @Test
     void theyAreCountedAndTheGroupGoesOn() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE);
+        try (LoopbackGroup group = LoopbackGroup.running(3);
                 RawClient client = new RawClient(group.addresses())) {
             client.greet();
             LoopbackSession session = new LoopbackSession(group.member(1));

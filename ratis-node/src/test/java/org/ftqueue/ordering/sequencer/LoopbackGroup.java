@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.env.Clock;
@@ -34,8 +33,8 @@ final class LoopbackGroup implements AutoCloseable {
     private final List<AutoCloseable> everything = new ArrayList<>();
 
     /** Binds all addresses and starts nobody. */
-    LoopbackGroup(int size, DatagramFaults faults) {
-        this(size, faults, Optional.empty());
+    LoopbackGroup(int size) {
+        this(size, DatagramFaults.NONE, Optional.empty());
     }
 
     private LoopbackGroup(int size, DatagramFaults faults, Optional<InetSocketAddress> multicast) {
@@ -50,8 +49,12 @@ final class LoopbackGroup implements AutoCloseable {
         }
     }
 
+    static LoopbackGroup running(int size) {
+        return running(size, DatagramFaults.NONE);
+    }
+
     static LoopbackGroup running(int size, DatagramFaults faults) {
-        return run(new LoopbackGroup(size, faults));
+        return run(new LoopbackGroup(size, faults, Optional.empty()));
     }
 
     /** Members speak to each other through one multicast address. */
@@ -82,7 +85,7 @@ final class LoopbackGroup implements AutoCloseable {
         }
     }
 
-    GroupSettings settings(int id) {
+    private GroupSettings settings(int id) {
         return settings("test", id, addresses, multicast, "agreed");
     }
 
@@ -108,11 +111,11 @@ final class LoopbackGroup implements AutoCloseable {
         return member;
     }
 
-    /** A process of its own idea of the group, on the address of a member that does not run. */
-    LoopbackMember another(int id, UnaryOperator<GroupSettings> idea) {
+    /** Another process in the place of a member, which is ended. */
+    LoopbackMember another(int id) {
         InetSocketAddress address = addresses.get(id);
         members.get(id).close();
-        return member(idea.apply(settings(id)), open(address, id));
+        return member(settings(id), open(address, id));
     }
 
     /** A process on an address that is nobody's. */

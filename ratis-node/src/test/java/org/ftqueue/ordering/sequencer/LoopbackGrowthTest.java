@@ -145,7 +145,7 @@ class LoopbackGrowthTest {
 
     @Test
     void aGroupOfAFixedListTakesNobodyIn() throws IOException {
-        try (LoopbackGroup group = LoopbackGroup.running(2, DatagramFaults.NONE);
+        try (LoopbackGroup group = LoopbackGroup.running(2);
                 RawClient client = new RawClient(group.addresses())) {
             client.send(0, new Packet.JoinQuery(5, 2, ClientAddresses.pack(group.address(0))));
             assertThat(client.receive(Packet.Refused.class).why()).isEqualTo(JoinRefusal.FIXED_GROUP);

@@ -6,12 +6,14 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.env.DatagramFaults;
+import org.ftqueue.FreePorts;
 import org.ftqueue.wire.datagram.Header;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.Phase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who belongs to a group and who does not, on real sockets. */
 @Timeout(120)
@@ -19,7 +21,7 @@ class LoopbackJoiningTest {
 
     @Test
     void nothingIsOrderedBeforeTheLastMemberCame() {
-        try (LoopbackGroup group = new LoopbackGroup(3, DatagramFaults.NONE)) {
+        try (LoopbackGroup group = new LoopbackGroup(3)) {
             group.member(2).start();
             group.member(0).start();
             LoopbackGroup.soon()
@@ -39,7 +41,7 @@ class LoopbackJoiningTest {
 
     @Test
     void datagramsOfAnotherVersionAreNamedOnce() throws Exception {
-        try (LoopbackGroup group = new LoopbackGroup(2, DatagramFaults.NONE);
+        try (LoopbackGroup group = new LoopbackGroup(2);
                 RawClient other = new RawClient(group.addresses())) {
             group.member(0).start();
             byte[] newer = RawClient.encode(new Header(Header.groupOf("test"), 0, 1, 0), new Packet.ClientHello());
@@ -56,69 +58,39 @@ class LoopbackJoiningTest {
 
     @Test
     void aMemberThatWasStartedAgainIsRefusedByNameAndTheOthersSayWho() throws Exception {
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE)) {
-            LoopbackMember again = group.another(1, settings -> settings);
+        try (LoopbackGroup group = LoopbackGroup.running(3)) {
+            LoopbackMember again = group.another(1);
             again.start();
             assertThat(again.end.get(60, TimeUnit.SECONDS))
                     .startsWith("member 1 was started again while its group runs");
             again.close();
             assertThat(again.lines)
-                    .filteredOn(line -> line.startsWith("member 1 is refused: "))
+                    .filteredOn(said -> said.startsWith("member 1 is refused: "))
                     .hasSize(1);
-            LoopbackGroup.soon()
-                    .untilAsserted(() -> assertThat(List.of(group.member(0), group.member(2)))
-                            .allSatisfy(other -> assertThat(other.lines)
-                                    .anyMatch(line -> line.contains("member 1 at 127.0.0.1:"
-                                            + group.address(1).getPort() + " was started again"))));
+            String line = "member 1 at 127.0.0.1:" + group.address(1).getPort() + " was started again";
+            group.member(0).awaitLine(line);
+            group.member(2).awaitLine(line);
             assertThat(again.delivered).isEmpty();
         }
     }
 
-    @Test
-    void whoHasAnotherConfigurationIsRefused() throws Exception {
-        assertRefused(
-                group -> LoopbackGroup.settings("test", 1, group.addresses(), "another"),
-                "was started with another configuration");
-    }
-
-    @Test
-    void whoCountsOtherMembersIsRefused() throws Exception {
-        assertRefused(
-                group -> LoopbackGroup.settings("test", 1, group.addresses().subList(0, 2), "agreed"),
-                "was started with 3 members, this process with 2");
-    }
-
-    @Test
-    void whoBelongsToAnotherGroupIsRefused() throws Exception {
-        assertRefused(
-                group -> LoopbackGroup.settings("other", 1, group.addresses(), "agreed"),
-                "belongs to group test, this process to other");
-    }
-
-    @Test
-    void anIdThatDoesNotExistIsRefused() throws Exception {
-        assertRefused(
-                group -> {
-                    List<InetSocketAddress> four = new ArrayList<>(group.addresses());
-                    four.add(new InetSocketAddress("127.0.0.1", 9));
-                    return LoopbackGroup.settings("test", 3, four, "agreed");
-                },
-                "was started with 3 members, this process with 4");
-    }
-
-    @Test
-    void aSecondProcessWithAnIdIsRefused() throws Exception {
-        assertRefused(group -> LoopbackGroup.settings("test", 1, group.addresses(), "agreed"), "member 1");
-    }
-
-    /** The idea of a newcomer, beside a group that runs. */
-    private interface Idea {
-        GroupSettings of(LoopbackGroup group);
-    }
-
-    private static void assertRefused(Idea idea, String hint) throws Exception {
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE)) {
-            LoopbackMember stranger = group.stranger(idea.of(group));
+    /** Another configuration, other members, another group, an id that does not exist, and one that runs already. */
+    @ParameterizedTest
+    @CsvSource({
+        "test, 1, 3, another, was started with another configuration",
+        "test, 1, 2, agreed, 'was started with 3 members, this process with 2'",
+        "other, 1, 3, agreed, 'belongs to group test, this process to other'",
+        "test, 3, 4, agreed, 'was started with 3 members, this process with 4'",
+        "test, 1, 3, agreed, member 1"
+    })
+    void aStrangerIsRefusedAndTheGroupGoesOn(String name, int id, int members, String configuration, String hint)
+            throws Exception {
+        try (LoopbackGroup group = LoopbackGroup.running(3)) {
+            List<InetSocketAddress> addresses = new ArrayList<>(group.addresses());
+            // The fourth would be the stranger's own, to which it sends nothing.
+            addresses.add(new InetSocketAddress("127.0.0.1", FreePorts.take()));
+            LoopbackMember stranger =
+                    group.stranger(LoopbackGroup.settings(name, id, addresses.subList(0, members), configuration));
             stranger.start();
             assertThat(stranger.end.get(60, TimeUnit.SECONDS)).contains(hint);
             LoopbackSession session = new LoopbackSession(group.member(0));

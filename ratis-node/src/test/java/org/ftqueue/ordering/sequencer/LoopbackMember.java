@@ -1,12 +1,13 @@
 package org.ftqueue.ordering.sequencer;
 
-import java.io.IOException;
-import java.io.InputStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.ftqueue.api.Envelope;
@@ -17,7 +18,6 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.observe.GroupLog;
-import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.datagram.MemberReport;
@@ -45,7 +45,7 @@ final class LoopbackMember implements AutoCloseable {
         this.member = new SequencerMember(
                 group,
                 door,
-                new RequestFrames(new Recorded(replica), QueueLimits.DEFAULT, requests, background, door),
+                new RequestFrames(recorded(), QueueLimits.DEFAULT, requests, background, door),
                 requests,
                 new View(replica),
                 new MemberContext(
@@ -58,54 +58,16 @@ final class LoopbackMember implements AutoCloseable {
         this.engine = new SequencerEngine(member, requests);
     }
 
-    /** Passes everything on and notes it. */
-    private final class Recorded implements ReplicatedStateMachine {
-        private final Replica replica;
-
-        Recorded(Replica replica) {
-            this.replica = replica;
-        }
-
-        @Override
-        public void deliver(OrderedEntry entry, Answers answers) {
-            delivered.add(entry.index() + " " + entry.stampNanos() + " " + entry.envelopes() + " " + entry.crc());
-            replica.deliver(entry, answers);
-        }
-
-        @Override
-        public long deliveredIndex() {
-            return replica.deliveredIndex();
-        }
-
-        @Override
-        public long stampNanos() {
-            return replica.stampNanos();
-        }
-
-        @Override
-        public long nextDueNanos() {
-            return replica.nextDueNanos();
-        }
-
-        @Override
-        public boolean needsTime() {
-            return replica.needsTime();
-        }
-
-        @Override
-        public long heldBytes() {
-            return replica.heldBytes();
-        }
-
-        @Override
-        public Frozen freeze() {
-            return replica.freeze();
-        }
-
-        @Override
-        public void restore(InputStream snapshot) throws IOException {
-            replica.restore(snapshot);
-        }
+    /** Passes everything on to the replica, and notes what is delivered. */
+    private ReplicatedStateMachine recorded() {
+        InvocationHandler recorder = (proxy, method, arguments) -> {
+            if (method.getName().equals("deliver")) {
+                delivered.add(arguments[0].toString());
+            }
+            return method.invoke(replica, arguments);
+        };
+        Class<?>[] type = {ReplicatedStateMachine.class};
+        return (ReplicatedStateMachine) Proxy.newProxyInstance(getClass().getClassLoader(), type, recorder);
     }
 
     private record View(Replica replica) implements StateView {
@@ -161,24 +123,21 @@ final class LoopbackMember implements AutoCloseable {
         return member.report().join();
     }
 
-    /** Stops the loop, as SIGSTOP would, until the result is counted down. */
-    CountDownLatch pause() {
-        CountDownLatch resume = new CountDownLatch(1);
-        CountDownLatch paused = new CountDownLatch(1);
+    /** Stops the loop, as SIGSTOP would, until the result is completed. */
+    CompletableFuture<Void> pause() {
+        CompletableFuture<Void> resume = new CompletableFuture<>();
+        CompletableFuture<Void> paused = new CompletableFuture<>();
         door.execute(() -> {
-            paused.countDown();
-            try {
-                resume.await();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            paused.complete(null);
+            resume.join();
         });
-        try {
-            paused.await();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        paused.join();
         return resume;
+    }
+
+    /** Waits until it has said something that contains this. */
+    void awaitLine(String part) {
+        LoopbackGroup.soon().untilAsserted(() -> assertThat(lines).anyMatch(line -> line.contains(part)));
     }
 
     @Override

@@ -3,9 +3,7 @@ package org.ftqueue.ordering.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.wire.datagram.MemberReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,29 +14,23 @@ class LoopbackSilenceTest {
 
     @Test
     void theOthersSaySoKeepWhatTheyAcceptedAndGoOnWhenItIsBack() {
-        try (LoopbackGroup group = LoopbackGroup.running(3, DatagramFaults.NONE)) {
+        try (LoopbackGroup group = LoopbackGroup.running(3)) {
             LoopbackSession session = new LoopbackSession(group.member(0));
             group.awaitAgreement();
-            CountDownLatch resume = group.member(2).pause();
+            CompletableFuture<Void> resume = group.member(2).pause();
             // More numbers than members: one of them is the paused member's.
             CompletableFuture<Outcome> last = null;
             for (int push = 0; push < 50; push++) {
                 last = session.push("item");
             }
-            LoopbackGroup.soon()
-                    .untilAsserted(() -> assertThat(group.member(0).lines)
-                            .anyMatch(line -> line.contains("member 0 has not heard member 2")));
-            LoopbackGroup.soon()
-                    .untilAsserted(() -> assertThat(group.member(1).lines)
-                            .anyMatch(line -> line.contains("member 1 has not heard member 2")));
+            group.member(0).awaitLine("member 0 has not heard member 2");
+            group.member(1).awaitLine("member 1 has not heard member 2");
             MemberReport report = group.member(0).report();
             assertThat(report.silent()).extracting(MemberReport.Silent::member).containsExactly(2);
-            resume.countDown();
+            resume.complete(null);
             assertThat(last.join()).isInstanceOf(Outcome.Applied.class);
             session.awaitApplied();
-            LoopbackGroup.soon()
-                    .untilAsserted(() -> assertThat(group.member(0).lines)
-                            .anyMatch(line -> line.contains("member 0 hears member 2 again")));
+            group.member(0).awaitLine("member 0 hears member 2 again");
             group.awaitAgreement();
             assertThat(LoopbackSession.sizeAt(group.member(2))).isEqualTo(50);
             assertThat(group.member(0).report().silent()).isEmpty();

@@ -1,5 +1,7 @@
 package org.ftqueue.ordering.sequencer;
 
+import static org.ftqueue.ordering.sequencer.SequencerTimers.SHIPPED;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.env.Randomness;
@@ -14,41 +16,24 @@ final class OneMember {
     private long nowNanos;
 
     OneMember(SequencerSettings settings) {
-        core = new SequencerCore(settings, Randomness.seeded(1), nowNanos);
+        core = new SequencerCore(settings, StartingPoint.founding(settings.members()), Randomness.seeded(1), nowNanos);
     }
 
     static OneMember of(int members, int self) {
         return new OneMember(SequencerSettings.of(members, self));
     }
 
-    /** As shipped, but with room for so many frames that wait. */
+    /** With room for so many frames that wait. */
     static OneMember small(int members, int self, int maxWaitingFrames) {
-        SequencerSettings shipped = SequencerSettings.of(members, self);
-        return new OneMember(new SequencerSettings(
-                members,
-                self,
-                shipped.maxOrderFrames(),
-                shipped.maxOrderBytes(),
-                shipped.history(),
-                maxWaitingFrames,
-                shipped.maxWaitingBytes(),
-                shipped.maxClients(),
-                shipped.timers()));
+        return new OneMember(
+                new SequencerSettings(members, self, 80, 4 << 20, 4096, maxWaitingFrames, 64 << 20, 65_536, SHIPPED));
     }
 
     /** With numbers of so many frames, and as few clients remembered as is allowed. */
     static OneMember forgetful(int members, int self, int maxOrderFrames) {
-        SequencerSettings shipped = SequencerSettings.of(members, self);
-        return new OneMember(new SequencerSettings(
-                members,
-                self,
-                maxOrderFrames,
-                shipped.maxOrderBytes(),
-                shipped.history(),
-                shipped.maxWaitingFrames(),
-                shipped.maxWaitingBytes(),
-                members * maxOrderFrames,
-                shipped.timers()));
+        int clients = members * maxOrderFrames;
+        return new OneMember(
+                new SequencerSettings(members, self, maxOrderFrames, 4 << 20, 4096, 8192, 64 << 20, clients, SHIPPED));
     }
 
     List<Action> client(Packet.Protocol packet) {

@@ -9,6 +9,7 @@ import static org.ftqueue.ordering.sequencer.Packets.delivery;
 import static org.ftqueue.ordering.sequencer.Packets.id;
 import static org.ftqueue.ordering.sequencer.Packets.ids;
 import static org.ftqueue.ordering.sequencer.Packets.order;
+import static org.ftqueue.ordering.sequencer.SequencerTimers.SHIPPED;
 
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Packet;
@@ -75,22 +76,19 @@ class OrderingRulesTest {
 
     @Test
     void rule2UpToTheMostBytesAndAtLeastOneFrame() {
-        SequencerSettings shipped = SequencerSettings.of(3, 2);
-        OneMember two = new OneMember(new SequencerSettings(3, 2, 80, 7, 4096, 100, 1 << 20, 1_000, shipped.timers()));
+        OneMember two = new OneMember(new SequencerSettings(3, 2, 80, 7, 4096, 100, 1 << 20, 1_000, SHIPPED));
         two.client(data("a/1"));
         two.client(data("b/1"));
         two.client(data("c/1"));
         two.client(data("d/1"));
         assertThat(two.member(1, order(1, "d/1"))).contains(new Action.Multicast(order(2, "a/1", "b/1")));
-        OneMember tiny = new OneMember(new SequencerSettings(3, 1, 80, 2, 4096, 100, 1 << 20, 1_000, shipped.timers()));
+        OneMember tiny = new OneMember(new SequencerSettings(3, 1, 80, 2, 4096, 100, 1 << 20, 1_000, SHIPPED));
         assertThat(tiny.client(data("a/1"))).contains(new Action.Multicast(order(1, "a/1")));
     }
 
     @Test
     void rule2TheIssuerDoesNotRunFurtherAheadThanTheHistory() {
-        SequencerSettings shipped = SequencerSettings.of(4, 3);
-        OneMember three =
-                new OneMember(new SequencerSettings(4, 3, 80, 1 << 20, 1, 100, 1 << 20, 1_000, shipped.timers()));
+        OneMember three = new OneMember(new SequencerSettings(4, 3, 80, 1 << 20, 1, 100, 1 << 20, 1_000, SHIPPED));
         three.client(data("a/1"));
         three.client(data("b/1"));
         three.client(data("c/1"));
@@ -225,7 +223,6 @@ class OrderingRulesTest {
     }
 
     private static SequencerSettings strict(int members, int self) {
-        SequencerSettings shipped = SequencerSettings.of(members, self);
-        return new SequencerSettings(members, self, 1, 1 << 20, 4096, 100, 1 << 20, 1_000, shipped.timers());
+        return new SequencerSettings(members, self, 1, 1 << 20, 4096, 100, 1 << 20, 1_000, SHIPPED);
     }
 }

@@ -17,15 +17,8 @@ class OwnRequestsTest {
     private final OwnRequests requests = new OwnRequests(group(false));
 
     private static GroupSettings group(boolean strict) {
-        return new GroupSettings(
-                "test",
-                0,
-                List.of(new InetSocketAddress("127.0.0.1", 9)),
-                List.of("127.0.0.1:9"),
-                Optional.empty(),
-                1_400,
-                strict,
-                "agreed");
+        List<InetSocketAddress> alone = List.of(new InetSocketAddress("127.0.0.1", 9));
+        return new GroupSettings("test", 0, alone, List.of("127.0.0.1:9"), Optional.empty(), 1_400, strict, "agreed");
     }
 
     private static Envelope read(int bytes) {

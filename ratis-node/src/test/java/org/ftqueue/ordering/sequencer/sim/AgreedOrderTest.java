@@ -32,45 +32,26 @@ class AgreedOrderTest {
     @Test
     void theSameAgainFromAnybodyIsRight() {
         assertThat(order.heard(0, order(1, 10, FIRST))).isFalse();
-        order.delivered(2, 1, new Action.Deliver(order(1, 10, FIRST), List.of(data(FIRST, 1)), false));
+        order.delivered(2, 1, firstNumber(FIRST, 1, false));
         assertThat(order.heard(2, order(2, 10, SECOND))).isTrue();
         assertThat(order.size()).isEqualTo(2);
     }
 
     @Test
-    void anotherIssuer() {
+    void aNumberWithAnotherIssuerOrContentAfterAGapOrBackInTime() {
         caught("another's", () -> order.heard(0, order(2, 10, SECOND)));
-    }
-
-    @Test
-    void anotherContent() {
         caught("number 1 is", () -> order.heard(1, order(1, 11, FIRST)));
-    }
-
-    @Test
-    void aGap() {
         caught("issues 3 after 1", () -> order.heard(0, order(3, 10, SECOND)));
-    }
-
-    @Test
-    void timeThatGoesBack() {
         caught("time goes back", () -> order.heard(2, order(2, 9, SECOND)));
     }
 
     @Test
-    void aFrameTwice() {
-        caught("instead of frame 2", () -> order.heard(2, order(2, 10, FIRST)));
-    }
-
-    @Test
-    void aFrameThatNobodySent() {
-        caught("nobody sent", () -> order.heard(2, order(2, 10, new FrameId(8, 1))));
-    }
-
-    @Test
-    void aFrameOutOfItsClientsOrder() {
+    void aFrameTwiceThatNobodySentOrOutOfItsClientsOrder() {
         FrameId third = new FrameId(7, 3);
         sent.add(third, new byte[] {3}, List.of());
+
+        caught("instead of frame 2", () -> order.heard(2, order(2, 10, FIRST)));
+        caught("nobody sent", () -> order.heard(2, order(2, 10, new FrameId(8, 1))));
         caught("instead of frame 2", () -> order.heard(2, order(2, 10, third)));
     }
 
@@ -82,31 +63,11 @@ class AgreedOrderTest {
     }
 
     @Test
-    void deliveryOfAnotherNumber() {
-        caught(
-                "instead of 2",
-                () -> order.delivered(0, 2, new Action.Deliver(order(1, 10, FIRST), List.of(data(FIRST, 1)), false)));
-    }
-
-    @Test
-    void deliveryOfOtherFrames() {
-        caught(
-                "other frames",
-                () -> order.delivered(0, 1, new Action.Deliver(order(1, 10, FIRST), List.of(data(SECOND, 2)), false)));
-    }
-
-    @Test
-    void deliveryOfOtherBytes() {
-        caught(
-                "other bytes",
-                () -> order.delivered(0, 1, new Action.Deliver(order(1, 10, FIRST), List.of(data(FIRST, 2)), false)));
-    }
-
-    @Test
-    void aWrongReplier() {
-        caught(
-                "who replies",
-                () -> order.delivered(0, 1, new Action.Deliver(order(1, 10, FIRST), List.of(data(FIRST, 1)), true)));
+    void aDeliveryThatIsNotWhatWasOrdered() {
+        caught("instead of 2", () -> order.delivered(0, 2, firstNumber(FIRST, 1, false)));
+        caught("other frames", () -> order.delivered(0, 1, firstNumber(SECOND, 2, false)));
+        caught("other bytes", () -> order.delivered(0, 1, firstNumber(FIRST, 2, false)));
+        caught("who replies", () -> order.delivered(0, 1, firstNumber(FIRST, 1, true)));
     }
 
     @Test
@@ -119,8 +80,9 @@ class AgreedOrderTest {
         return new Packet.Order(number, stampNanos, List.of(frame));
     }
 
-    private static Packet.Data data(FrameId frame, int content) {
-        return new Packet.Data(frame, 0, 0, ReplyAddress.NONE, new byte[] {(byte) content});
+    private static Action.Deliver firstNumber(FrameId frame, int content, boolean mine) {
+        Packet.Data data = new Packet.Data(frame, 0, 0, ReplyAddress.NONE, new byte[] {(byte) content});
+        return new Action.Deliver(order(1, 10, FIRST), List.of(data), mine);
     }
 
     private static void caught(String rule, ThrowingCallable wrong) {

@@ -98,6 +98,10 @@ class TransferTest {
         }
     }
 
+    private static Packet.StateQuery query(long next, long missing) {
+        return new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, next, missing);
+    }
+
     @Test
     void theStreamArrivesAsItWas() {
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -111,8 +115,7 @@ class TransferTest {
     void whatDoesNotExistYetIsSentWhenItDoes() {
         ArrayDeque<byte[]> pieces = new ArrayDeque<>();
         PartSender sender = new PartSender(INCARNATION, PART_BYTES, pieces::poll);
-        assertThat(sender.asked(new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, 0, -1)))
-                .isEmpty();
+        assertThat(sender.asked(query(0, -1))).isEmpty();
         assertThat(sender.isUpToDate()).isTrue();
         pieces.add(new byte[PART_BYTES + 1]);
         assertThat(sender.send()).extracting(part -> part.bytes().length).containsExactly(PART_BYTES, 1);
@@ -122,18 +125,13 @@ class TransferTest {
     @Test
     void noMoreThanAWindowIsKept() {
         PartSender sender = new PartSender(INCARNATION, PART_BYTES, () -> new byte[PART_BYTES]);
-        assertThat(sender.asked(new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, 0, -1)))
-                .hasSize(64);
+        assertThat(sender.asked(query(0, -1))).hasSize(64);
         assertThat(sender.send()).isEmpty();
-        assertThat(sender.asked(new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, 64, 3)))
+        assertThat(sender.asked(query(64, 3)))
                 .extracting(Packet.StatePart::part)
                 .containsExactly(64L, 65L);
-        assertThat(sender.asked(new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, 63, -1)))
-                .as("an old question")
-                .isEmpty();
-        assertThat(sender.asked(new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, 1_000, -1)))
-                .as("about another stream")
-                .isEmpty();
+        assertThat(sender.asked(query(63, -1))).as("an old question").isEmpty();
+        assertThat(sender.asked(query(1_000, -1))).as("about another stream").isEmpty();
     }
 
     /** Who is busy with what it has must not seem to be gone. */
@@ -144,8 +142,7 @@ class TransferTest {
             receiver.received(new Packet.StatePart(INCARNATION, part, new byte[1]));
         }
         assertThat(receiver.ask(0)).isEmpty();
-        assertThat(receiver.ask(receiver.wakeAtNanos()))
-                .contains(new Packet.StateQuery(INCARNATION, ReplyAddress.NONE, 0, 0));
+        assertThat(receiver.ask(receiver.wakeAtNanos())).contains(query(0, 0));
     }
 
     @Test
