@@ -115,7 +115,7 @@ final class SnapshotStore {
     }
 
     /**
-     * Loads the newest snapshot into {@code delivery}.
+     * Loads the newest snapshot into the state machine.
      *
      * @return where it stands, empty if there is none
      * @throws IOException naming the file, if it cannot be read or is damaged

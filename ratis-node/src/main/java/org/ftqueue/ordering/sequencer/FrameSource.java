@@ -4,8 +4,6 @@ import java.util.Optional;
 
 /** Where a member's own frames come from. */
 public interface FrameSource {
-    /** A member that only serves clients. */
-    FrameSource NONE = evenIfNotFull -> Optional.empty();
 
     /**
      * The payload of the next frame. Member's thread; must not block.

@@ -32,14 +32,11 @@ public final class SequencerCore {
     private long probesSent;
     private long implausible;
 
-    /** @param randomness spreads repairs over members and repeats over time; seeded in simulation */
-    public SequencerCore(SequencerSettings settings, Randomness randomness, long nowNanos) {
-        this(settings, StartingPoint.founding(settings.members()), randomness, nowNanos);
-    }
-
     /**
      * A member that begins where another one stands. If the starting point does not count it as a member, it is to be
      * handed everything that follows, in order, and says nothing until a change under one of these numbers makes it one.
+     *
+     * @param randomness spreads repairs over members and repeats over time; seeded in simulation
      */
     public SequencerCore(SequencerSettings settings, StartingPoint start, Randomness randomness, long nowNanos) {
         this(settings, start, randomness, nowNanos, new Rules());

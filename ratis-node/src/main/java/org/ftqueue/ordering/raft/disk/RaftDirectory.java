@@ -31,14 +31,21 @@ public record RaftDirectory(Path root) {
 
     /** The directories of all groups below the {@code raft} directory of a node. */
     public static List<RaftDirectory> in(Path raft) throws IOException {
-        if (!Files.isDirectory(raft)) {
+        return list(raft, "").stream()
+                .filter(Files::isDirectory)
+                .filter(file -> GROUP.matcher(file.getFileName().toString()).matches())
+                .map(RaftDirectory::new)
+                .toList();
+    }
+
+    /** What is in a directory and has a name that begins so, sorted; nothing if there is no such directory. */
+    static List<Path> list(Path parent, String beginning) throws IOException {
+        if (!Files.isDirectory(parent)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(raft)) {
-            return files.filter(Files::isDirectory)
-                    .filter(file -> GROUP.matcher(file.getFileName().toString()).matches())
+        try (Stream<Path> files = Files.list(parent)) {
+            return files.filter(file -> file.getFileName().toString().startsWith(beginning))
                     .sorted()
-                    .map(RaftDirectory::new)
                     .toList();
         }
     }
@@ -110,7 +117,7 @@ public record RaftDirectory(Path root) {
 
     /** The files of the log in its order; none if there is no log. */
     public List<SegmentFile> segments() throws IOException {
-        return Files.isDirectory(current()) ? SegmentFile.in(current()) : List.of();
+        return SegmentFile.in(current());
     }
 
     /**

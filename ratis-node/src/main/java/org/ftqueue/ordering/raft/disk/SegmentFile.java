@@ -1,7 +1,6 @@
 package org.ftqueue.ordering.raft.disk;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * One file of the log: {@code log_FIRST-LAST} once it is closed, {@code log_inprogress_FIRST} while it is written.
@@ -23,12 +21,11 @@ public record SegmentFile(Path path, long first, OptionalLong last) {
 
     /** The segments in a directory, in the order of the log. */
     static List<SegmentFile> in(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.flatMap(file -> of(file).stream())
-                    .sorted(Comparator.comparingLong(SegmentFile::first)
-                            .thenComparingLong(segment -> segment.last().orElse(Long.MAX_VALUE)))
-                    .toList();
-        }
+        return RaftDirectory.list(directory, "log_").stream()
+                .flatMap(file -> of(file).stream())
+                .sorted(Comparator.comparingLong(SegmentFile::first)
+                        .thenComparingLong(segment -> segment.last().orElse(Long.MAX_VALUE)))
+                .toList();
     }
 
     private static Optional<SegmentFile> of(Path file) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.util.MD5FileUtil;
 import org.ftqueue.env.BlockReader;
 import org.ftqueue.env.BlockWriter;
@@ -45,14 +44,10 @@ public record SnapshotFile(Path path, long term, long index) {
 
     /** The snapshots in a directory, the newest first. */
     public static List<SnapshotFile> in(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.flatMap(file -> of(file).stream())
-                    .sorted(Comparator.comparingLong(SnapshotFile::index).reversed())
-                    .toList();
-        }
+        return RaftDirectory.list(directory, "snapshot.").stream()
+                .flatMap(file -> of(file).stream())
+                .sorted(Comparator.comparingLong(SnapshotFile::index).reversed())
+                .toList();
     }
 
     private static Optional<SnapshotFile> of(Path file) {

@@ -1,5 +1,7 @@
 package org.ftqueue.ordering.raft.disk;
 
+import static org.ftqueue.ordering.raft.disk.RaftDirectory.list;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.ordering.raft.disk.VerifyResult.LogExtent;
@@ -254,17 +255,6 @@ public final class StorageVerifier {
         if (!rightTerm
                 || seal.isPresent() && !seal.get().allowsMembers(MetadataChecksum.of(directory), inLog != null)) {
             throw DamagedFileException.at(file, 0, "not the members that this node knew, by its " + directory.seal());
-        }
-    }
-
-    private static List<Path> list(Path parent, String beginning) throws IOException {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(parent)) {
-            return files.filter(file -> file.getFileName().toString().startsWith(beginning))
-                    .sorted()
-                    .toList();
         }
     }
 

@@ -69,7 +69,9 @@ public record TornTail(Path file, long position, int bytes) {
                 if (length > 0
                         && Varint.sizeOf(length) == lengthBytes
                         && in.slice(position + end - SegmentReader.CRC_BYTES, SegmentReader.CRC_BYTES)
-                                .equals(ByteBuffer.wrap(crc(length, in.slice(position + lengthBytes, length))))) {
+                                .equals(ByteBuffer.wrap(crc(
+                                        ByteBuffer.wrap(Varint.encode(length)),
+                                        in.slice(position + lengthBytes, length))))) {
                     return true;
                 }
             }
@@ -77,18 +79,11 @@ public record TornTail(Path file, long position, int bytes) {
         return false;
     }
 
-    private static byte[] crc(ByteBuffer checked) {
+    private static byte[] crc(ByteBuffer... checked) {
         CRC32C crc = new CRC32C();
-        crc.update(checked);
-        return ByteBuffer.allocate(SegmentReader.CRC_BYTES)
-                .putInt((int) crc.getValue())
-                .array();
-    }
-
-    private static byte[] crc(int length, ByteBuffer entry) {
-        CRC32C crc = new CRC32C();
-        crc.update(Varint.encode(length));
-        crc.update(entry);
+        for (ByteBuffer part : checked) {
+            crc.update(part);
+        }
         return ByteBuffer.allocate(SegmentReader.CRC_BYTES)
                 .putInt((int) crc.getValue())
                 .array();
