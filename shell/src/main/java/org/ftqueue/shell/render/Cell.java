@@ -3,10 +3,12 @@ package org.ftqueue.shell.render;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -81,6 +83,20 @@ public sealed interface Cell {
             return new Bytes(bytes);
         }
         return new Text(value.toString());
+    }
+
+    /** A cell for each value, as {@link #of} takes it. */
+    static List<Cell> row(Object... values) {
+        List<Cell> row = new ArrayList<>(values.length);
+        for (Object value : values) {
+            row.add(of(value));
+        }
+        return row;
+    }
+
+    /** Absent if it is not known. Rates mean little behind the first digit after the point. */
+    static Cell rate(OptionalDouble perSecond) {
+        return perSecond.isPresent() ? new Real(perSecond.getAsDouble(), 1) : ABSENT;
     }
 
     /** As a person reads it; empty if absent. May contain control characters. */

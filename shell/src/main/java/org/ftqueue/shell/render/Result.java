@@ -38,6 +38,10 @@ public record Result(Shape shape, List<Column> columns, List<List<Cell>> rows, L
     }
 
     public static Result one(Field... fields) {
+        return one(List.of(fields));
+    }
+
+    public static Result one(List<Field> fields) {
         List<Column> columns = new ArrayList<>();
         List<Cell> row = new ArrayList<>();
         for (Field field : fields) {

@@ -25,18 +25,13 @@ public final class Table<T> {
         return this;
     }
 
-    public List<Cell> row(T of) {
+    private List<Cell> row(T of) {
         return values.stream().map(value -> Cell.of(value.apply(of))).toList();
     }
 
     /** As it is printed: see {@link Result#rows}. */
     public Result of(String name, Collection<? extends T> rows, Field... about) {
-        return ofRows(name, rows.stream().map(this::row).toList(), about);
-    }
-
-    /** The same for rows that were made one by one. */
-    public Result ofRows(String name, List<List<Cell>> rows, Field... about) {
-        return Result.rows(name, columns, rows, about);
+        return Result.rows(name, columns, rows.stream().map(this::row).toList(), about);
     }
 
     /** For one cell of another table. */

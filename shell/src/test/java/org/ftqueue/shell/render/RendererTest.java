@@ -23,34 +23,22 @@ class RendererTest {
                     Column.onlyData("endpoints.raft"),
                     Column.notPlain("endpoints.binary").titled("address")),
             List.of(
-                    List.of(
-                            Cell.of("n1"),
-                            Cell.of("leader"),
-                            Cell.of(1042),
-                            Cell.of(true),
-                            Cell.of("127.0.0.1:7101"),
-                            Cell.of("127.0.0.1:7201")),
-                    List.of(
-                            Cell.of("n2"),
-                            Cell.of("none"),
-                            Cell.ABSENT,
-                            Cell.of(false),
-                            Cell.ABSENT,
-                            Cell.of("127.0.0.1:7202"))),
-            Field.onlyData("cluster", Cell.of("demo")));
+                    Cell.row("n1", "leader", 1042, true, "127.0.0.1:7101", "127.0.0.1:7201"),
+                    Cell.row("n2", "none", Cell.ABSENT, false, Cell.ABSENT, "127.0.0.1:7202")),
+            Field.onlyData("cluster", "demo"));
 
     private static final Result ITEMS = Result.values(
             "items",
             Column.everywhere("item"),
-            List.of(
-                    Cell.of("plain".getBytes(StandardCharsets.UTF_8)),
-                    Cell.of("a,\"b\"\n\u001b[31m".getBytes(StandardCharsets.UTF_8)),
-                    Cell.of(new byte[] {'x', (byte) 0xff})),
-            Field.onlyData("position", Cell.of("12-0")));
+            Cell.row(
+                    "plain".getBytes(StandardCharsets.UTF_8),
+                    "a,\"b\"\n\u001b[31m".getBytes(StandardCharsets.UTF_8),
+                    new byte[] {'x', (byte) 0xff}),
+            Field.onlyData("position", "12-0"));
 
     private static final Result CREATED = Result.one(
-            Field.everywhere("id", Cell.of(3)),
-            Field.onlyData("label", Cell.of("jobs")),
+            Field.everywhere("id", 3),
+            Field.onlyData("label", "jobs"),
             Field.onlyData("rate", new Cell.Real(1.5, 2)),
             Field.onlyData("silent", new Cell.Names(List.of("n1", "n2"))));
 
@@ -85,7 +73,7 @@ class RendererTest {
     void plain() {
         assertThat(printed(Format.PLAIN, NODES)).isEqualTo("n1\tleader\nn2\tnone\n");
         assertThat(printed(Format.PLAIN, CREATED)).isEqualTo("3\n");
-        Result push = Result.one(Field.notPlain("pushed", Cell.of(2)), Field.onlyData("position", Cell.of("1-0")));
+        Result push = Result.one(Field.notPlain("pushed", 2), Field.onlyData("position", "1-0"));
         assertThat(printed(Format.PLAIN, push)).as("push prints nothing").isEmpty();
     }
 
@@ -97,7 +85,7 @@ class RendererTest {
 
     @Test
     void plainColumnsAreSeparatedByTabsOnly() {
-        Result queue = Result.one(Field.everywhere("id", Cell.of(1)), Field.everywhere("label", Cell.of("a\tb\nc")));
+        Result queue = Result.one(Field.everywhere("id", 1), Field.everywhere("label", "a\tb\nc"));
         assertThat(printed(Format.PLAIN, queue)).isEqualTo("1\ta\\tb\\nc\n");
     }
 
@@ -146,7 +134,7 @@ class RendererTest {
             cells.put(text, text);
         }
         cells.forEach((text, cell) -> {
-            for (Cell given : List.of(Cell.of(text), Cell.of(text.getBytes(StandardCharsets.UTF_8)))) {
+            for (Cell given : Cell.row(text, text.getBytes(StandardCharsets.UTF_8))) {
                 assertThat(printed(Format.CSV, Result.one(Field.everywhere("x", given))))
                         .isEqualTo("x\r\n" + cell + "\r\n");
             }

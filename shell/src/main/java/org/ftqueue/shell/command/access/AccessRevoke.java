@@ -6,7 +6,6 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -51,6 +50,6 @@ final class AccessRevoke extends ShellCommand {
                 Invocation.checked(() -> new AccessCommand.Revoke(name, rights, queues)),
                 Field.notPlain("name", name),
                 Field.notPlain("rights", rights.toString()),
-                Field.notPlain("pattern", Cell.of(queues)));
+                Field.notPlain("pattern", queues));
     }
 }

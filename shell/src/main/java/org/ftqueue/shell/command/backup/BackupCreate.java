@@ -3,7 +3,6 @@ package org.ftqueue.shell.command.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
@@ -51,8 +50,7 @@ final class BackupCreate extends ShellCommand {
         for (ClusterView.Member node : StateSource.candidates(shell.view())) {
             try (StateSource state = StateSource.open(node, index, shell.deadline())) {
                 BackupHeader header = write(state, shell);
-                return shell.print(
-                        BackupTable.of(file, header, Optional.of(state.node().id())));
+                return shell.print(BackupTable.of(file, header, state.node().id()));
             } catch (RejectedException | UnavailableException e) {
                 last = e;
             }

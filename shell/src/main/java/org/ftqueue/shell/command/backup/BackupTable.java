@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.node.backup.BackupHeader;
@@ -19,10 +18,10 @@ final class BackupTable {
     private BackupTable() {}
 
     /** One that was just written, with the state of this node. */
-    static Result of(Path file, BackupHeader header, Optional<NodeId> node) {
+    static Result of(Path file, BackupHeader header, NodeId node) {
         List<Field> fields = about(file, header);
         fields.add(Field.notPlain("node", node));
-        return Result.one(fields.toArray(Field[]::new));
+        return Result.one(fields);
     }
 
     /** One that was read. */
@@ -33,7 +32,7 @@ final class BackupTable {
         fields.add(Field.notPlain("items", figures.items()));
         fields.add(Field.notPlain("accounts", figures.accounts()));
         fields.add(Field.notPlain("sessions", figures.sessions()));
-        return Result.one(fields.toArray(Field[]::new));
+        return Result.one(fields);
     }
 
     private static List<Field> about(Path file, BackupHeader header) {

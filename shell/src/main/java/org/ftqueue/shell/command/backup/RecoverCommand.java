@@ -73,13 +73,13 @@ public final class RecoverCommand extends ShellCommand {
     private static void print(Recovery recovery, List<String> story, Invocation shell) {
         Recovery.Survivor newest = recovery.newest();
         List<List<Cell>> rows = recovery.survivors().stream()
-                .map(survivor -> List.of(
-                        Cell.of(survivor.id().value()),
-                        Cell.of(survivor.log().term()),
-                        Cell.of(survivor.log().index()),
-                        Cell.of(survivor.log().committedIndex()),
-                        Cell.of(survivor == newest),
-                        Cell.of(survivor.directory().toString())))
+                .map(survivor -> Cell.row(
+                        survivor.id().value(),
+                        survivor.log().term(),
+                        survivor.log().index(),
+                        survivor.log().committedIndex(),
+                        survivor == newest,
+                        survivor.directory().toString()))
                 .toList();
         shell.print(Result.rows(
                 "nodes",

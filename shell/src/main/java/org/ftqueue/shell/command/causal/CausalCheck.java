@@ -50,10 +50,10 @@ final class CausalCheck extends ShellCommand {
             if (violation.isPresent() && code != ExitCode.REJECTED) {
                 code = unfinished ? ExitCode.EMPTY : ExitCode.REJECTED;
             }
-            rows.add(List.of(
-                    Cell.of(guarantee.text()),
-                    Cell.of(violation.isEmpty() ? "ok" : unfinished ? "unfinished" : "broken"),
-                    Cell.of(violation.map(why -> withoutName(guarantee, why)))));
+            rows.add(Cell.row(
+                    guarantee.text(),
+                    violation.isEmpty() ? "ok" : unfinished ? "unfinished" : "broken",
+                    violation.map(why -> withoutName(guarantee, why))));
         }
         List<Field> about = new ArrayList<>(List.of(more));
         about.add(Field.onlyData("run", record.run()));

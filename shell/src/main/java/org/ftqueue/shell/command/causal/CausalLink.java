@@ -170,12 +170,12 @@ final class CausalLink extends ShellCommand {
     private static List<List<Cell>> rows(DataCentreStatus status, Optional<LinkConfig> wanted) {
         return status.links().stream()
                 .filter(link -> isWanted(wanted, status.dataCentre(), link.to()))
-                .map(link -> List.of(
-                        Cell.of(status.dataCentre()),
-                        Cell.of(link.to()),
-                        Cell.of(DataCentreTable.state(link)),
-                        Cell.of(link.delay().toString()),
-                        Cell.of(link.onTheWay())))
+                .map(link -> Cell.row(
+                        status.dataCentre(),
+                        link.to(),
+                        DataCentreTable.state(link),
+                        link.delay().toString(),
+                        link.onTheWay()))
                 .toList();
     }
 
@@ -183,8 +183,7 @@ final class CausalLink extends ShellCommand {
     private static List<List<Cell>> unreachable(CausalConfig config, int origin, Optional<LinkConfig> wanted) {
         return config.dataCentres().stream()
                 .filter(dataCentre -> dataCentre.id() != origin && isWanted(wanted, origin, dataCentre.id()))
-                .map(dataCentre -> List.of(
-                        Cell.of(origin), Cell.of(dataCentre.id()), Cell.of("unreachable"), Cell.ABSENT, Cell.ABSENT))
+                .map(dataCentre -> Cell.row(origin, dataCentre.id(), "unreachable", Cell.ABSENT, Cell.ABSENT))
                 .toList();
     }
 

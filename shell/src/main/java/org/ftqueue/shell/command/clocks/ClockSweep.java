@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import org.ftqueue.lab.clock.Die;
 import org.ftqueue.lab.clock.MachineNames;
@@ -214,14 +213,11 @@ final class ClockSweep extends ShellCommand {
         return grid.cells().stream()
                 .map(cell -> new Line(cell.machines(), cell.die(), cell.fastRate()))
                 .distinct()
-                .map(line -> {
-                    OptionalInt from = grid.keepsUpFrom(line.machines(), line.die(), line.fastRate());
-                    return List.of(
-                            Cell.of(line.machines()),
-                            Cell.of(line.die()),
-                            Cell.of(line.fastRate()),
-                            from.isPresent() ? Cell.of(from.getAsInt()) : Cell.ABSENT);
-                })
+                .map(line -> Cell.row(
+                        line.machines(),
+                        line.die(),
+                        line.fastRate(),
+                        grid.keepsUpFrom(line.machines(), line.die(), line.fastRate())))
                 .toList();
     }
 }

@@ -71,20 +71,20 @@ final class ClockTables {
 
     private static List<Cell> row(int machine, RunFigures figures) {
         MachineFigures of = figures.machines().get(machine);
-        return List.of(
-                Cell.of(MachineNames.name(machine)),
-                Cell.of(of.nominalRate()),
+        return Cell.row(
+                MachineNames.name(machine),
+                of.nominalRate(),
                 new Cell.Real(of.achieved(figures.durationNanos()) * of.nominalRate(), 2),
-                Cell.of(of.ticks()),
-                Cell.of(of.sent()),
-                Cell.of(of.received()),
-                Cell.of(figures.end().queued().get(machine)),
-                Cell.of(of.clock()),
-                Cell.of(figures.end().drift(machine)),
+                of.ticks(),
+                of.sent(),
+                of.received(),
+                figures.end().queued().get(machine),
+                of.clock(),
+                figures.end().drift(machine),
                 new Cell.Real(of.jumps().mean(), 2),
-                Cell.of(of.jumps().max()),
-                Cell.of(of.gaps()),
-                Cell.of(of.queueLengths().max()));
+                of.jumps().max(),
+                of.gaps(),
+                of.queueLengths().max());
     }
 
     /** A row for each run of an experiment. */
@@ -100,12 +100,12 @@ final class ClockTables {
 
     private static List<Cell> row(String series, int number, RecordedRun run) {
         RunFigures figures = run.figures();
-        return List.of(
-                Cell.of(series),
-                Cell.of(number),
-                Cell.of(run.plan().seed()),
-                Cell.of(run.settings().rates().stream().map(String::valueOf).collect(Collectors.joining(","))),
-                Cell.of(run.settings().die().sides()),
+        return Cell.row(
+                series,
+                number,
+                run.plan().seed(),
+                run.settings().rates().stream().map(String::valueOf).collect(Collectors.joining(",")),
+                run.settings().die().sides(),
                 seconds(run),
                 new Cell.Real(
                         figures.machines().stream()
@@ -113,16 +113,16 @@ final class ClockTables {
                                 .min()
                                 .orElseThrow(),
                         3),
-                Cell.of(figures.machines().stream()
+                figures.machines().stream()
                         .mapToLong(machine -> machine.jumps().max())
                         .max()
-                        .orElseThrow()),
-                Cell.of(figures.machines().stream()
+                        .orElseThrow(),
+                figures.machines().stream()
                         .mapToLong(machine -> machine.queueLengths().max())
                         .max()
-                        .orElseThrow()),
-                Cell.of(figures.end().spread()),
-                Cell.of(ClockCondition.violations(run.events()).size()));
+                        .orElseThrow(),
+                figures.end().spread(),
+                ClockCondition.violations(run.events()).size());
     }
 
     private static Cell seconds(RecordedRun run) {

@@ -54,17 +54,17 @@ final class ClusterMembers extends ShellCommand {
             Optional<NodeStatus> status = view.answering().stream()
                     .filter(answer -> answer.id().equals(member.id()))
                     .findFirst();
-            rows.add(List.of(
-                    Cell.of(member.id().value()),
-                    Cell.of(member.incarnation()),
-                    Cell.of(status.map(NodeStatus::role).orElse("unreachable")),
-                    Cell.of(true),
+            rows.add(Cell.row(
+                    member.id().value(),
+                    member.incarnation(),
+                    status.map(NodeStatus::role).orElse("unreachable"),
+                    true,
                     lag(view, status),
-                    Cell.of(member.endpoints().binary()),
-                    Cell.of(member.endpoints().raft()),
-                    Cell.of(member.endpoints().grpc()),
-                    Cell.of(member.endpoints().line()),
-                    Cell.of(member.endpoints().http())));
+                    member.endpoints().binary(),
+                    member.endpoints().raft(),
+                    member.endpoints().grpc(),
+                    member.endpoints().line(),
+                    member.endpoints().http()));
         }
         shell.print(Result.rows(
                 "members",

@@ -55,11 +55,11 @@ final class ClusterVerify extends ShellCommand {
         Optional<Digest> first =
                 verdicts.stream().flatMap(verdict -> verdict.digest().stream()).findFirst();
         List<List<Cell>> rows = verdicts.stream()
-                .map(verdict -> List.of(
-                        Cell.of(verdict.member().id()),
-                        Cell.of(outcome(verdict, first)),
-                        hash(verdict.digest().map(Digest::chainHex)),
-                        hash(verdict.digest().map(Digest::contentHex))))
+                .map(verdict -> Cell.row(
+                        verdict.member().id(),
+                        outcome(verdict, first),
+                        verdict.digest().map(digest -> new Cell.Hash(digest.chainHex())),
+                        verdict.digest().map(digest -> new Cell.Hash(digest.contentHex()))))
                 .toList();
         var outcomes = verdicts.stream().map(verdict -> outcome(verdict, first)).collect(Collectors.toSet());
         shell.print(Result.rows(
@@ -75,10 +75,6 @@ final class ClusterVerify extends ShellCommand {
         return outcomes.contains("DIFFERENT")
                 ? ExitCode.REJECTED
                 : outcomes.contains("behind") ? ExitCode.EMPTY : ExitCode.APPLIED;
-    }
-
-    private static Cell hash(Optional<String> hex) {
-        return hex.map(present -> (Cell) new Cell.Hash(present)).orElse(Cell.ABSENT);
     }
 
     private static String outcome(Verdict verdict, Optional<Digest> first) {

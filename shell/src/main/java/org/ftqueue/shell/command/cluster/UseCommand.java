@@ -109,11 +109,11 @@ public final class UseCommand extends ShellCommand {
         for (SeenCluster seen : SeenCluster.look(known, shell.environment())) {
             boolean isCurrent = current.filter(seen::isReachedBy).isPresent();
             listed |= isCurrent;
-            rows.add(List.of(
-                    Cell.of(seen.known().name()),
-                    Cell.of(isCurrent),
-                    Cell.of(seen.state()),
-                    Cell.of(seen.known().place().text())));
+            rows.add(Cell.row(
+                    seen.known().name(),
+                    isCurrent,
+                    seen.state(),
+                    seen.known().place().text()));
         }
         shell.print(Result.rows("clusters", COLUMNS, rows));
         if (!listed && shell.output().forPeople()) {

@@ -138,10 +138,7 @@ public final class LocalCommands extends CommandGroup {
                     Field.everywhere("id", id.value()),
                     Field.notPlain("pid", process.pid()),
                     Field.notPlain("role", status.map(NodeStatus::role)),
-                    Field.notPlain(
-                            "appliedIndex",
-                            status.map(caughtUp -> Cell.of(caughtUp.appliedIndex()))
-                                    .orElse(Cell.ABSENT))));
+                    Field.notPlain("appliedIndex", status.map(NodeStatus::appliedIndex))));
             if (status.isEmpty()) {
                 shell.output().remark(id + " is cut off and cannot catch up; 'ftq local heal' mends that");
             }

@@ -85,6 +85,6 @@ final class NodeReaddress extends ShellCommand {
             AddressMigration.Move move, String protocol, Optional<String> before, Optional<String> now) {
         return before.equals(now)
                 ? Optional.empty()
-                : Optional.of(List.of(Cell.of(move.node().value()), Cell.of(protocol), Cell.of(before), Cell.of(now)));
+                : Optional.of(Cell.row(move.node().value(), protocol, before, now));
     }
 }

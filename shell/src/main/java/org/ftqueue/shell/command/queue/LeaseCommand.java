@@ -14,7 +14,6 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -78,7 +77,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                     : why.because("of " + settlements.size() + " leases, these were over: " + String.join(", ", lost)
                             + " (" + Reason.LEASE_LOST + ")");
         }
-        operations.print(done, Field.notPlain("settled", Cell.of(settlements.size())));
+        operations.print(done, Field.notPlain("settled", settlements.size()));
         return ExitCode.APPLIED;
     }
 

@@ -108,11 +108,11 @@ final class QueueList extends ShellCommand {
                         .map(queue -> joined(
                                 cells(queue.summary()),
                                 joined(
-                                        List.of(
-                                                Cell.of(queue.leased()),
-                                                Cell.of(queue.delayed()),
-                                                Cell.of(queue.dead()),
-                                                Cell.of(queue.oldestReadyMillis())),
+                                        Cell.row(
+                                                queue.leased(),
+                                                queue.delayed(),
+                                                queue.dead(),
+                                                queue.oldestReadyMillis()),
                                         TrafficColumns.cells(queue.traffic()))))
                         .toList(),
                 page.lastId(),
@@ -121,13 +121,7 @@ final class QueueList extends ShellCommand {
     }
 
     private static List<Cell> cells(QueueSummary queue) {
-        return List.of(
-                Cell.of(queue.id()),
-                Cell.of(queue.label().toString()),
-                Cell.of(queue.size()),
-                Cell.of(queue.bytes()),
-                Cell.of(queue.pushed()),
-                Cell.of(queue.popped()));
+        return Cell.row(queue.id(), queue.label(), queue.size(), queue.bytes(), queue.pushed(), queue.popped());
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {

@@ -137,10 +137,10 @@ final class QueuePush extends ShellCommand implements DashedWords {
     private void print(Operations operations, Operations.Done done, PushSteps steps) {
         boolean before = done.number() == QueueCommand.STORED_BEFORE;
         List<Field> fields = new ArrayList<>(List.of(
-                Field.notPlain("pushed", Cell.of(before ? 0 : steps.items())),
+                Field.notPlain("pushed", before ? 0 : steps.items()),
                 Field.notPlain("size", before ? Cell.ABSENT : Cell.of(done.number()))));
         if (timing.options().key().isPresent()) {
-            fields.add(Field.notPlain("storedBefore", Cell.of(before)));
+            fields.add(Field.notPlain("storedBefore", before));
         }
         try {
             operations.print(done, fields.toArray(Field[]::new));

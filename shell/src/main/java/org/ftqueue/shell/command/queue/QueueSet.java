@@ -12,7 +12,6 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,10 +63,9 @@ final class QueueSet extends ShellCommand implements DashedWords {
         var done = operations.change(new QueueCommand.SetOptions(queue, options));
         operations.print(
                 done,
-                Field.notPlain("maxDeliveries", Cell.of(options.maxDeliveries())),
+                Field.notPlain("maxDeliveries", options.maxDeliveries()),
                 Field.notPlain(
-                        "deadLetters",
-                        Cell.of(options.deadLettersOf(now.summary().label()))));
+                        "deadLetters", options.deadLettersOf(now.summary().label())));
         return ExitCode.APPLIED;
     }
 }

@@ -44,18 +44,18 @@ final class QueueShow extends ShellCommand implements DashedWords {
         QueueSummary queue = details.summary();
         QueueOptions options = details.options();
         List<Field> fields = new ArrayList<>(List.of(
-                Field.everywhere("id", Cell.of(queue.id())),
-                Field.everywhere("label", Cell.of(queue.label().toString())),
-                Field.everywhere("size", Cell.of(queue.size())),
-                Field.everywhere("leased", Cell.of(details.leased())),
-                Field.everywhere("delayed", Cell.of(details.delayed())),
-                Field.everywhere("dead", Cell.of(details.dead())),
+                Field.everywhere("id", queue.id()),
+                Field.everywhere("label", queue.label().toString()),
+                Field.everywhere("size", queue.size()),
+                Field.everywhere("leased", details.leased()),
+                Field.everywhere("delayed", details.delayed()),
+                Field.everywhere("dead", details.dead()),
                 new Field(
                         Column.everywhere("oldestReadyMillis").titled("oldest ms"),
                         Cell.of(details.oldestReadyMillis())),
-                Field.onlyData("bytes", Cell.of(queue.bytes())),
-                Field.onlyData("pushed", Cell.of(queue.pushed())),
-                Field.onlyData("popped", Cell.of(queue.popped())),
+                Field.onlyData("bytes", queue.bytes()),
+                Field.onlyData("pushed", queue.pushed()),
+                Field.onlyData("popped", queue.popped()),
                 new Field(Column.notPlain("maxDeliveries").titled("deliveries"), Cell.of(options.maxDeliveries())),
                 new Field(
                         Column.notPlain("deadLetters").titled("dead letters"),
@@ -65,7 +65,7 @@ final class QueueShow extends ShellCommand implements DashedWords {
             fields.add(new Field(TrafficColumns.COLUMNS.get(i), traffic.get(i)));
         }
         fields.add(done.position());
-        shell.print(Result.one(fields.toArray(Field[]::new)));
+        shell.print(Result.one(fields));
         return ExitCode.APPLIED;
     }
 }

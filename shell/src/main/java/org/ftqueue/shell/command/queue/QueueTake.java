@@ -69,6 +69,6 @@ final class QueueTake extends ShellCommand implements DashedWords {
     }
 
     private static List<Cell> row(LeasedItem item) {
-        return List.of(Cell.of(item.lease().toString()), Cell.of(item.lease().delivery()), Cell.of(item.item()));
+        return Cell.row(item.lease().toString(), item.lease().delivery(), item.item());
     }
 }

@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
-import java.util.OptionalDouble;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
@@ -13,16 +12,9 @@ final class TrafficColumns {
             Column.notPlain("pushesPerSecond").titled("pushes/s").rank(1),
             Column.notPlain("popsPerSecond").titled("pops/s").rank(1));
 
-    /** Rates mean little behind the first digit after the point. */
-    private static final int DECIMALS = 1;
-
     private TrafficColumns() {}
 
     static List<Cell> cells(QueueTraffic traffic) {
-        return List.of(Cell.of(traffic.waiting()), rate(traffic.pushesPerSecond()), rate(traffic.popsPerSecond()));
-    }
-
-    private static Cell rate(OptionalDouble value) {
-        return value.isPresent() ? new Cell.Real(value.getAsDouble(), DECIMALS) : Cell.ABSENT;
+        return Cell.row(traffic.waiting(), Cell.rate(traffic.pushesPerSecond()), Cell.rate(traffic.popsPerSecond()));
     }
 }

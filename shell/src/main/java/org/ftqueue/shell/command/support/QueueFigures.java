@@ -53,13 +53,13 @@ final class QueueFigures {
                 Column.onlyData("pushed"),
                 Column.onlyData("popped"));
         List<List<Cell>> rows = queues.stream()
-                .map(queue -> List.of(
-                        Cell.of(queue.id()),
-                        labels ? Cell.of(queue.label().toString()) : Cell.ABSENT,
-                        Cell.of(queue.size()),
-                        Cell.of(queue.bytes()),
-                        Cell.of(queue.pushed()),
-                        Cell.of(queue.popped())))
+                .map(queue -> Cell.row(
+                        queue.id(),
+                        labels ? queue.label() : Cell.ABSENT,
+                        queue.size(),
+                        queue.bytes(),
+                        queue.pushed(),
+                        queue.popped()))
                 .toList();
         return Result.rows(
                 "queues",

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command.top;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.OptionalDouble;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
@@ -12,8 +11,6 @@ import org.ftqueue.shell.render.Table;
 
 /** A sample as data: one line in plain and CSV, for JSON with all its nodes and queues. */
 final class Samples {
-    /** Rates mean little behind the first digit after the point. */
-    private static final int DECIMALS = 1;
 
     private static final Table<NodeRow> NODES = new Table<NodeRow>()
             .column(Column.onlyData("id"), NodeRow::name)
@@ -22,7 +19,7 @@ final class Samples {
             .column(Column.onlyData("term"), NodeRow::term)
             .column(Column.onlyData("appliedIndex"), NodeRow::applied)
             .column(Column.onlyData("lag"), NodeRow::lag)
-            .column(Column.onlyData("appliedPerSecond"), node -> rate(node.appliedPerSecond()))
+            .column(Column.onlyData("appliedPerSecond"), node -> Cell.rate(node.appliedPerSecond()))
             .column(Column.onlyData("pending"), NodeRow::pending)
             .column(Column.onlyData("lastHeardMillis"), NodeRow::lastHeardMillis)
             .column(Column.onlyData("reachable"), NodeRow::answers);
@@ -32,9 +29,9 @@ final class Samples {
             .column(Column.onlyData("label"), QueueRow::label)
             .column(Column.onlyData("size"), QueueRow::size)
             .column(Column.onlyData("bytes"), QueueRow::bytes)
-            .column(Column.onlyData("pushesPerSecond"), queue -> rate(queue.pushesPerSecond()))
-            .column(Column.onlyData("popsPerSecond"), queue -> rate(queue.popsPerSecond()))
-            .column(Column.onlyData("growthPerSecond"), queue -> rate(queue.growth()))
+            .column(Column.onlyData("pushesPerSecond"), queue -> Cell.rate(queue.pushesPerSecond()))
+            .column(Column.onlyData("popsPerSecond"), queue -> Cell.rate(queue.popsPerSecond()))
+            .column(Column.onlyData("growthPerSecond"), queue -> Cell.rate(queue.growth()))
             .column(Column.onlyData("leased"), queue -> queue.held(Held::leased))
             .column(Column.onlyData("delayed"), queue -> queue.held(Held::delayed))
             .column(Column.onlyData("dead"), queue -> queue.held(Held::dead))
@@ -54,8 +51,8 @@ final class Samples {
                 Field.everywhere("members", overview.nodes().size()),
                 Field.everywhere("queueCount", overview.queues()),
                 Field.everywhere("items", overview.items()),
-                Field.everywhere("pushesPerSecond", rate(overview.pushesPerSecond())),
-                Field.everywhere("popsPerSecond", rate(overview.popsPerSecond())),
+                Field.everywhere("pushesPerSecond", Cell.rate(overview.pushesPerSecond())),
+                Field.everywhere("popsPerSecond", Cell.rate(overview.popsPerSecond())),
                 Field.onlyData("bytes", overview.bytes()),
                 Field.onlyData("sinceChangeMillis", overview.sinceChangeMillis()),
                 Field.onlyData("listed", overview.listed()),
@@ -64,9 +61,5 @@ final class Samples {
                         "queues",
                         QUEUES.inside(
                                 overview.rows().stream().sorted(sort.order()).toList())));
-    }
-
-    private static Cell rate(OptionalDouble value) {
-        return value.isPresent() ? new Cell.Real(value.getAsDouble(), DECIMALS) : Cell.ABSENT;
     }
 }

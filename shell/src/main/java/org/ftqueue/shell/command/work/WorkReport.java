@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.shell.environment.Durations;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
@@ -157,18 +156,14 @@ final class WorkReport implements WorkListener {
         }
         long millis = began == null ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         Result row = Result.one(
-                Field.everywhere("item", Cell.of(item.bytes())),
-                Field.everywhere("outcome", Cell.of(outcome)),
-                Field.onlyData("lease", Cell.of(item.lease().toString())),
-                Field.onlyData("delivery", Cell.of(item.lease().delivery())),
-                Field.onlyData("millis", Cell.of(millis)),
-                Field.onlyData("exitCode", Cell.of(exitCode(outcome, why))),
-                Field.onlyData("reason", Cell.of(why.map(WorkReport::reason))),
-                Field.onlyData(
-                        "delayMillis",
-                        Cell.of(delay.map(Duration::toMillis)
-                                .map(OptionalLong::of)
-                                .orElse(OptionalLong.empty()))));
+                Field.everywhere("item", item.bytes()),
+                Field.everywhere("outcome", outcome),
+                Field.onlyData("lease", item.lease().toString()),
+                Field.onlyData("delivery", item.lease().delivery()),
+                Field.onlyData("millis", millis),
+                Field.onlyData("exitCode", exitCode(outcome, why)),
+                Field.onlyData("reason", why.map(WorkReport::reason)),
+                Field.onlyData("delayMillis", delay.map(Duration::toMillis)));
         say(() -> {
             if (titled) {
                 output.printNext(row);

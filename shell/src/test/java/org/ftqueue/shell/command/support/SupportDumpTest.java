@@ -21,7 +21,6 @@ import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.NewCluster;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Result;
@@ -91,8 +90,7 @@ class SupportDumpTest {
         SupportDump dump = new SupportDump(
                 subject,
                 local,
-                view -> Result.one(
-                        Field.everywhere("members", Cell.of(view.members().size()))),
+                view -> Result.one(Field.everywhere("members", view.members().size())),
                 false,
                 logLines,
                 LONG);
