@@ -1,5 +1,6 @@
 package org.ftqueue.shell.render;
 
+import java.io.PrintStream;
 import java.util.Locale;
 import java.util.OptionalInt;
 
@@ -24,12 +25,17 @@ public enum Format {
     }
 
     /** @param columns of the terminal that a table must fit; empty if lines may have any length */
-    public Renderer renderer(OptionalInt columns) {
-        return switch (this) {
-            case TABLE -> (result, out) -> TableRenderer.render(result, columns, out);
-            case PLAIN -> PlainRenderer::render;
-            case JSON -> JsonRenderer::render;
-            case CSV -> CsvRenderer::render;
-        };
+    public void render(Result result, OptionalInt columns, PrintStream out) {
+        switch (this) {
+            case TABLE -> TableRenderer.render(result, columns, out);
+            case PLAIN -> PlainRenderer.render(result, out);
+            case JSON -> JsonRenderer.render(result, out);
+            case CSV -> CsvRenderer.render(result, out);
+        }
+    }
+
+    /** Whether a sentence among the results would spoil them for the program that reads them. */
+    public boolean isData() {
+        return this == JSON || this == CSV;
     }
 }

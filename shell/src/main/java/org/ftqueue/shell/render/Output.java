@@ -28,7 +28,7 @@ public record Output(PrintStream out, PrintStream err, Format format, OptionalIn
 
     /** @throws ReaderGone if the output is closed */
     public void print(Result result) {
-        format.renderer(columns).render(result, out);
+        format.render(result, columns, out);
         flush();
     }
 

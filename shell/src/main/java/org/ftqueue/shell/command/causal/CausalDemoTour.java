@@ -22,7 +22,6 @@ import org.ftqueue.shell.environment.RunView;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.local.LocalRun;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.shell.render.Format;
 
 /**
  * The demo's story: Alice loses her ring and finds it, Bob is glad, and data centre 3 hears of it in the wrong order.
@@ -116,8 +115,7 @@ record CausalDemoTour(Invocation shell, LocalRun run, boolean kept) {
 
     /** Data is printed as a whole; only a person is told what happens meanwhile. */
     private boolean isStory() {
-        Format format = shell.output().format();
-        return format == Format.TABLE || format == Format.PLAIN;
+        return !shell.output().format().isData();
     }
 
     private void tell(String line) {

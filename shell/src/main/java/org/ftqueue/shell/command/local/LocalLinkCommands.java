@@ -91,8 +91,7 @@ final class LocalLinkCommands {
             LocalCluster cluster = cluster(shell);
             LocalLinks links = LocalLinks.in(cluster.directory());
             if (from == null) {
-                show(links, link -> true, shell);
-                return ExitCode.APPLIED;
+                return show(links, link -> true, shell);
             }
             Link link = link(cluster);
             String wanted = action == null ? "show" : action;
@@ -110,8 +109,7 @@ final class LocalLinkCommands {
                     // It is shown in any case.
                 }
             }
-            show(links, link::equals, shell);
-            return ExitCode.APPLIED;
+            return show(links, link::equals, shell);
         }
 
         private Link link(LocalCluster cluster) {
@@ -181,8 +179,7 @@ final class LocalLinkCommands {
             }
             LocalLinks links = LocalLinks.in(cluster.directory());
             links.set(between, LinkFault.CUT);
-            show(links, between::contains, shell);
-            return ExitCode.APPLIED;
+            return show(links, between::contains, shell);
         }
     }
 
@@ -204,8 +201,7 @@ final class LocalLinkCommands {
             Predicate<Link> meant = link -> named.isEmpty() || named.stream().anyMatch(link::joins);
             LocalLinks links = LocalLinks.in(cluster.directory());
             links.set(links.all().keySet().stream().filter(meant).toList(), LinkFault.NONE);
-            show(links, meant, shell);
-            return ExitCode.APPLIED;
+            return show(links, meant, shell);
         }
     }
 
@@ -220,8 +216,8 @@ final class LocalLinkCommands {
         return cluster;
     }
 
-    private static void show(LocalLinks links, Predicate<Link> wanted, Invocation shell) throws IOException {
-        shell.print(TABLE.of(
+    private static ExitCode show(LocalLinks links, Predicate<Link> wanted, Invocation shell) throws IOException {
+        return shell.print(TABLE.of(
                 "links",
                 links.all().entrySet().stream()
                         .filter(link -> wanted.test(link.getKey()))

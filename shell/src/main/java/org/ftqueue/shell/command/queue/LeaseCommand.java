@@ -77,8 +77,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                     : why.because("of " + settlements.size() + " leases, these were over: " + String.join(", ", lost)
                             + " (" + Reason.LEASE_LOST + ")");
         }
-        operations.print(done, Field.notPlain("settled", settlements.size()));
-        return ExitCode.APPLIED;
+        return operations.print(done, Field.notPlain("settled", settlements.size()));
     }
 
     private static Lease lease(String word) {

@@ -83,8 +83,7 @@ final class QueueList extends ShellCommand {
             rows.addAll(page.rows());
         } while (page.more());
         // Pages are each linearizable, not all of them together: the position is that of the last one.
-        shell.print(Result.rows("queues", details ? joined(COLUMNS, DETAILS) : COLUMNS, rows, page.position()));
-        return ExitCode.APPLIED;
+        return shell.print(Result.rows("queues", details ? joined(COLUMNS, DETAILS) : COLUMNS, rows, page.position()));
     }
 
     /** The cluster is at the first level, or the node that was asked is of the first release. */

@@ -55,7 +55,7 @@ final class QueuePop extends ShellCommand implements DashedWords {
                 : Replies.leasedItems(done.applied()).stream()
                         .map(LeasedItem::item)
                         .toList();
-        operations.print(
+        return operations.print(
                 done,
                 Result.values(
                         "items",
@@ -63,6 +63,5 @@ final class QueuePop extends ShellCommand implements DashedWords {
                         items.stream().map(Cell::of).toList(),
                         done.position(),
                         done.requestId()));
-        return ExitCode.APPLIED;
     }
 }

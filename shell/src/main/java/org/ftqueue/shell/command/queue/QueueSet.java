@@ -61,11 +61,10 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 maxDeliveries == null ? old.maxDeliveries() : maxDeliveries,
                 deadLetters == null ? old.deadLetters() : Optional.of(deadLetters)));
         var done = operations.change(new QueueCommand.SetOptions(queue, options));
-        operations.print(
+        return operations.print(
                 done,
                 Field.notPlain("maxDeliveries", options.maxDeliveries()),
                 Field.notPlain(
                         "deadLetters", options.deadLettersOf(now.summary().label())));
-        return ExitCode.APPLIED;
     }
 }

@@ -65,7 +65,6 @@ final class QueueShow extends ShellCommand implements DashedWords {
             fields.add(new Field(TrafficColumns.COLUMNS.get(i), traffic.get(i)));
         }
         fields.add(done.position());
-        shell.print(Result.one(fields));
-        return ExitCode.APPLIED;
+        return shell.print(Result.one(fields));
     }
 }

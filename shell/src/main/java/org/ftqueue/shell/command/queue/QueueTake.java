@@ -64,8 +64,7 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 Replies.leasedItems(done.applied()).stream().map(QueueTake::row).toList();
         List<Column> columns =
                 List.of(Column.everywhere("lease"), Column.everywhere("delivery"), Column.everywhere("item"));
-        operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
-        return ExitCode.APPLIED;
+        return operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
     }
 
     private static List<Cell> row(LeasedItem item) {

@@ -11,7 +11,6 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalGroup;
 import org.ftqueue.shell.local.NewGroup;
-import org.ftqueue.shell.render.Format;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,8 +92,7 @@ final class SequencerLocalStart extends ShellCommand {
 
     private ExitCode told(LocalGroup group, GroupView view, Invocation shell) {
         shell.print(MemberTable.of(group, view));
-        Format format = shell.output().format();
-        if (format == Format.TABLE || format == Format.PLAIN) {
+        if (!shell.output().format().isData()) {
             shell.output().tell(group.config().address());
         }
         new ClusterSwitch(shell).started(group.root());

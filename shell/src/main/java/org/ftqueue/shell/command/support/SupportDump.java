@@ -181,7 +181,7 @@ record SupportDump(
     private static String rendered(Result result, Format format) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8)) {
-            format.renderer(OptionalInt.empty()).render(result, out);
+            format.render(result, OptionalInt.empty(), out);
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }

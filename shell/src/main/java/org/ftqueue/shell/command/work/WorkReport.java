@@ -12,7 +12,6 @@ import org.ftqueue.client.WorkListener;
 import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 
@@ -61,7 +60,7 @@ final class WorkReport implements WorkListener {
 
     /** What a program printed, unless that is pushed. */
     synchronized void printed(byte[] text) {
-        if (hasRows()) {
+        if (output.format().isData()) {
             complained(text);
         } else {
             say(() -> output.write(text));
@@ -131,10 +130,6 @@ final class WorkReport implements WorkListener {
 
     // ---- lines and rows
 
-    private boolean hasRows() {
-        return output.format() == Format.JSON || output.format() == Format.CSV;
-    }
-
     private void remark(String line) {
         say(() -> errors.failure(line));
     }
@@ -151,7 +146,7 @@ final class WorkReport implements WorkListener {
     private void row(WorkItem item, String outcome, Optional<Throwable> why, Optional<Duration> delay) {
         Long began = startNanos.remove(item);
         show();
-        if (!hasRows()) {
+        if (!output.format().isData()) {
             return;
         }
         long millis = began == null ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);

@@ -123,7 +123,7 @@ class SupportDumpTest {
 
     private static String json(Result result) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        Format.JSON.renderer(OptionalInt.empty()).render(result, new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        Format.JSON.render(result, OptionalInt.empty(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
         return bytes.toString(StandardCharsets.UTF_8);
     }
 }

@@ -5,7 +5,6 @@ import org.ftqueue.lab.causal.Version;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
-import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
@@ -63,10 +62,10 @@ public record OutputView(Output output) implements ClientView {
 
     /** A sentence where people read or expect it, and a number for programs. */
     private void tell(Told.Time time) {
-        if (output.format() == Format.TABLE || output.format() == Format.PLAIN) {
-            output.tell(TalkLines.time(time.lamportTime()));
-        } else {
+        if (output.format().isData()) {
             output.print(Result.one(Field.everywhere("time", time.lamportTime())));
+        } else {
+            output.tell(TalkLines.time(time.lamportTime()));
         }
     }
 
