@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.config.HomePath;
@@ -135,6 +136,7 @@ final class CommandTree {
         convert(tree, Long.class, CommandTree::wholeNumber);
         convert(tree, long.class, CommandTree::wholeNumber);
         convert(tree, Label.class, Label::of);
+        convert(tree, NodeId.class, NodeId::parse);
         convert(tree, Rights.class, Rights::parse);
         convert(tree, Path.class, text -> HomePath.of(text, environment.variables()));
         convert(tree, RequestId.class, RequestId::parse);

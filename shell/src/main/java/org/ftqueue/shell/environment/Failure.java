@@ -1,9 +1,12 @@
 package org.ftqueue.shell.environment;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 
 /** A command that cannot give its answer: one line for the person, one code for the script. */
@@ -57,6 +60,12 @@ public final class Failure extends RuntimeException {
         return new Failure(ExitCode.CONFIGURATION, message);
     }
 
+    /** A file of the state directory cannot be written. */
+    static Failure notKept(Path file, IOException why) {
+        return configuration("cannot write " + file + " (" + Failures.fileLine(why)
+                + "); set XDG_STATE_HOME to a directory that can be written");
+    }
+
     /** A directory stands where a file is to be read. */
     public static void refuseDirectory(Path file) {
         if (Files.isDirectory(file)) {
@@ -66,6 +75,11 @@ public final class Failure extends RuntimeException {
 
     public ExitCode code() {
         return code;
+    }
+
+    /** Whether the cluster refused the request, and for this reason. */
+    public boolean isRejected(Reason reason) {
+        return getCause() instanceof RejectedException rejected && rejected.reason() == reason;
     }
 
     /** The request whose outcome is unknown, or whose answer was lost. */

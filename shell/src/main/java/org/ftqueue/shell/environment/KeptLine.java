@@ -59,8 +59,7 @@ final class KeptLine {
             Files.createDirectories(file.getParent());
             Files.writeString(file, line + "\n");
         } catch (IOException e) {
-            throw Failure.configuration("cannot write " + file + " (" + Failures.fileLine(e)
-                    + "); set XDG_STATE_HOME to a directory that can be written");
+            throw Failure.notKept(file, e);
         }
     }
 

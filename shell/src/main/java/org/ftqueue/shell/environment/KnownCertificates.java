@@ -54,8 +54,7 @@ final class KnownCertificates {
             Files.write(next, lines.subList(0, Math.min(MOST, lines.size())));
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw Failure.configuration("cannot write " + file + " (" + Failures.fileLine(e)
-                    + "); set XDG_STATE_HOME to a directory that can be written");
+            throw Failure.notKept(file, e);
         }
     }
 

@@ -118,8 +118,7 @@ public final class KnownClusters {
                     return result;
                 }
             } catch (IOException e) {
-                throw Failure.configuration("cannot write " + file + " (" + Failures.fileLine(e)
-                        + "); set XDG_STATE_HOME to a directory that can be written");
+                throw Failure.notKept(file, e);
             }
         }
     }

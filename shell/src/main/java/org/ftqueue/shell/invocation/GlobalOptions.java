@@ -59,7 +59,6 @@ public final class GlobalOptions {
     @Option(
             names = "--only",
             paramLabel = "NODE",
-            converter = Id.class,
             scope = ScopeType.INHERIT,
             description = "For queues and chat: ask this node and no other, n1 or 1. It forwards to the leader.")
     private NodeId only;
@@ -103,18 +102,6 @@ public final class GlobalOptions {
         public Duration convert(String text) {
             try {
                 return Durations.parsePositive(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
-    }
-
-    /** A node by its id. */
-    static final class Id implements ITypeConverter<NodeId> {
-        @Override
-        public NodeId convert(String text) {
-            try {
-                return NodeId.parse(text);
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

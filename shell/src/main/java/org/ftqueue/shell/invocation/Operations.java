@@ -14,7 +14,6 @@ import org.ftqueue.api.Outcome.Applied;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
@@ -89,9 +88,7 @@ public final class Operations {
         try {
             return awaitChange(asked);
         } catch (Failure failure) {
-            boolean forgotten = failure.getCause() instanceof RejectedException rejected
-                    && rejected.reason() == Reason.SESSION_EXPIRED;
-            throw forgotten
+            throw failure.isRejected(Reason.SESSION_EXPIRED)
                     ? failure.because(failure.getMessage() + "; whether the request was done cannot be told any more")
                     : failure;
         }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UserName;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -223,8 +222,7 @@ public final class ChatCommands extends CommandGroup {
             try {
                 return user.delete(force);
             } catch (Failure failure) {
-                if (failure.getCause() instanceof RejectedException rejected
-                        && rejected.reason() == Reason.MAILBOX_NOT_EMPTY) {
+                if (failure.isRejected(Reason.MAILBOX_NOT_EMPTY)) {
                     throw new Failure(failure.code(), failure.getMessage() + "; --force throws them away");
                 }
                 throw failure;

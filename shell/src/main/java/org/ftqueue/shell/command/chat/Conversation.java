@@ -13,6 +13,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.client.InboxListener;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.repl.LineSource;
 
@@ -184,11 +185,7 @@ final class Conversation implements AutoCloseable {
     }
 
     private void send(UserName to, String text) {
-        try {
-            view.remark(ChatLines.sent(to.text(), user.send(to, text)));
-        } catch (IllegalArgumentException unfit) {
-            throw Failure.usage(unfit.getMessage());
-        }
+        view.remark(ChatLines.sent(to.text(), Invocation.checked(() -> user.send(to, text))));
     }
 
     private static UserName named(String name) {

@@ -7,7 +7,6 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -64,7 +63,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
             try {
                 done = i == 0 ? operations.change(settlements.get(i)) : operations.changeAnew(settlements.get(i));
             } catch (Failure failure) {
-                if (!isLost(failure)) {
+                if (!failure.isRejected(Reason.LEASE_LOST)) {
                     throw i == 0 ? failure : interrupted(failure, i, lost);
                 }
                 lost.add(settlements.get(i).lease().toString());
@@ -107,10 +106,6 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                                 + queue + "-; nothing was done");
             }
         }
-    }
-
-    private static boolean isLost(Failure failure) {
-        return failure.getCause() instanceof RejectedException rejected && rejected.reason() == Reason.LEASE_LOST;
     }
 
     /**

@@ -4,7 +4,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
@@ -185,8 +184,7 @@ public final class QueueCommands extends CommandGroup {
             try {
                 return operations.change(destroy);
             } catch (Failure failure) {
-                if (failure.getCause() instanceof RejectedException rejected
-                        && rejected.reason() == Reason.QUEUE_NOT_EMPTY) {
+                if (failure.isRejected(Reason.QUEUE_NOT_EMPTY)) {
                     throw new Failure(failure.code(), failure.getMessage() + "; --force destroys it all the same");
                 }
                 throw failure;

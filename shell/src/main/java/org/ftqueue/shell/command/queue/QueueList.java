@@ -7,7 +7,6 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -88,8 +87,7 @@ final class QueueList extends ShellCommand {
 
     /** The cluster is at the first level, or the node that was asked is of the first release. */
     private static boolean isUnknown(Failure failure) {
-        return failure.getCause() instanceof RejectedException rejected
-                && (rejected.reason() == Reason.NOT_YET || rejected.reason() == Reason.MALFORMED);
+        return failure.isRejected(Reason.NOT_YET) || failure.isRejected(Reason.MALFORMED);
     }
 
     private Page brief(Operations operations, Query.ListQueues query) {

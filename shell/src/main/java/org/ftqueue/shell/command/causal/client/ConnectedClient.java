@@ -13,8 +13,9 @@ import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
 
-/** A client over TCP. */
+/** A client over TCP. What cannot be asked at all, such as a key that is too long, is a mistake of the one who typed. */
 public final class ConnectedClient implements ClientAtHome, AutoCloseable {
     private final String home;
     private final String name;
@@ -32,7 +33,7 @@ public final class ConnectedClient implements ClientAtHome, AutoCloseable {
      */
     public static ConnectedClient connect(int dataCentre, NodeAddress address, String name, Duration patience) {
         String home = "data centre " + dataCentre;
-        CausalClient client = await(home, asked(() -> CausalClient.connect(address, name, patience)));
+        CausalClient client = await(home, Invocation.checked(() -> CausalClient.connect(address, name, patience)));
         return new ConnectedClient(home, name, client);
     }
 
@@ -58,40 +59,27 @@ public final class ConnectedClient implements ClientAtHome, AutoCloseable {
 
     @Override
     public long advance(long ticks) {
-        return await(home, asked(() -> client.advance(ticks)));
+        return await(home, Invocation.checked(() -> client.advance(ticks)));
     }
 
     @Override
     public Optional<Write> get(String key) {
-        return await(home, asked(() -> client.get(key)));
+        return await(home, Invocation.checked(() -> client.get(key)));
     }
 
     @Override
     public List<Write> read() {
-        return await(home, asked(client::board));
+        return await(home, Invocation.checked(client::board));
     }
 
     @Override
     public CompletableFuture<Write> put(String key, String value, Consumer<Answer.Waiting> waiting) {
-        return asked(() -> client.put(key, value, waiting));
+        return Invocation.checked(() -> client.put(key, value, waiting));
     }
 
     @Override
     public void close() {
         client.close();
-    }
-
-    private interface Question<T> {
-        CompletableFuture<T> ask();
-    }
-
-    /** What cannot be asked at all, such as a key that is too long, is a mistake of the one who typed. */
-    private static <T> CompletableFuture<T> asked(Question<T> question) {
-        try {
-            return question.ask();
-        } catch (IllegalArgumentException unfit) {
-            throw Failure.usage(unfit.getMessage());
-        }
     }
 
     private static <T> T await(String home, CompletableFuture<T> answer) {
