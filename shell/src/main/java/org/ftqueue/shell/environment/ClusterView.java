@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Endpoints;
@@ -185,11 +186,33 @@ public record ClusterView(List<Member> members) {
         return answering().stream().map(NodeStatus::cluster).findFirst();
     }
 
+    /** Empty until a node answers that knows it. */
+    public Optional<UUID> clusterId() {
+        return answering().stream()
+                .flatMap(status -> status.clusterId().stream())
+                .findFirst();
+    }
+
     /** The node that leads: of several that think so, the one in the latest term. */
     public Optional<NodeStatus> leader() {
         return answering().stream()
                 .filter(status -> status.role().equals("leader"))
                 .max(Comparator.comparingLong(NodeStatus::term));
+    }
+
+    /** The node that has applied most. */
+    public Optional<NodeStatus> furthest() {
+        return answering().stream().max(Comparator.comparingLong(NodeStatus::appliedIndex));
+    }
+
+    /** Who knows most about the queues: the leader if there is one, or else the node that has applied most. */
+    public Optional<NodeStatus> leaderOrFurthest() {
+        return leader().or(this::furthest);
+    }
+
+    /** Empty if that node does not answer. */
+    public Optional<NodeStatus> status(NodeId id) {
+        return answering().stream().filter(status -> status.id().equals(id)).findFirst();
     }
 
     public boolean majorityAnswers() {

@@ -139,10 +139,7 @@ public record ClusterSnapshot(
 
     /** How far the cluster has got, as far as one can see. */
     static long progress(ClusterView view) {
-        return view.answering().stream()
-                .mapToLong(NodeStatus::appliedIndex)
-                .max()
-                .orElse(-1);
+        return view.furthest().map(NodeStatus::appliedIndex).orElse(-1L);
     }
 
     /** As {@link #progress(ClusterView)}. */

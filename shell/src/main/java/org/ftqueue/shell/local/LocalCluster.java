@@ -216,9 +216,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                 Map.of(id, started),
                 late -> {
                     ClusterView view = view();
-                    Optional<NodeStatus> own = view.answering().stream()
-                            .filter(status -> status.id().equals(id))
-                            .findFirst();
+                    Optional<NodeStatus> own = view.status(id);
                     if (own.isPresent()) {
                         view.leader().ifPresent(leader -> goal.compareAndSet(-1, leader.appliedIndex()));
                     }

@@ -51,9 +51,7 @@ final class ClusterMembers extends ShellCommand {
         ClusterView view = shell.view();
         List<List<Cell>> rows = new ArrayList<>();
         for (Member member : membership.members()) {
-            Optional<NodeStatus> status = view.answering().stream()
-                    .filter(answer -> answer.id().equals(member.id()))
-                    .findFirst();
+            Optional<NodeStatus> status = view.status(member.id());
             rows.add(Cell.row(
                     member.id().value(),
                     member.incarnation(),

@@ -122,11 +122,7 @@ public final class NodeTable {
                 "nodes",
                 view.members(),
                 Field.onlyData("cluster", view.name()),
-                Field.onlyData(
-                        "clusterId",
-                        view.answering().stream()
-                                .flatMap(status -> status.clusterId().stream())
-                                .findFirst()),
+                Field.onlyData("clusterId", view.clusterId()),
                 Field.onlyData("leader", leader.map(NodeStatus::id)),
                 Field.onlyData("term", leader.map(NodeStatus::term)),
                 Field.onlyData("majorityAnswers", view.majorityAnswers()),

@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.cluster;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.NodeStatus;
@@ -37,9 +36,7 @@ public final class StatusCommand extends ShellCommand {
             return group.availability() == GroupView.Availability.RUNNING ? ExitCode.APPLIED : ExitCode.UNAVAILABLE;
         }
         ClusterView view = shell.view();
-        // Whoever has applied most knows most about the queues; the leader, if there is one.
-        Optional<NodeStatus> best = view.leader()
-                .or(() -> view.answering().stream().max(Comparator.comparingLong(NodeStatus::appliedIndex)));
+        Optional<NodeStatus> best = view.leaderOrFurthest();
         List<String> silent = view.members().stream()
                 .filter(member -> member.status().isEmpty())
                 .map(ClusterView.Member::name)

@@ -45,7 +45,7 @@ record PairsCheck(long silentMillis, Supplier<ClusterView> look) implements Chec
             if (known && peer.lastHeardMillis() <= silentMillis) {
                 heard.add(peer.id() + " " + peer.lastHeardMillis() + " ms ago");
             } else if (known || mustHear(node, peer.id())) {
-                silent.add(silence(node.id(), peer, answers(peer.id(), view)));
+                silent.add(silence(node.id(), peer, view.status(peer.id()).isPresent()));
             }
         }
         if (heard.isEmpty() && silent.isEmpty() && node.peers().size() > 1) {
@@ -79,9 +79,5 @@ record PairsCheck(long silentMillis, Supplier<ClusterView> look) implements Chec
                         peer.id() + " -> " + hearer,
                         found + "; it does not answer here either",
                         "start " + peer.id() + ", or resume it if it is paused");
-    }
-
-    private static boolean answers(NodeId id, ClusterView view) {
-        return view.answering().stream().anyMatch(status -> status.id().equals(id));
     }
 }

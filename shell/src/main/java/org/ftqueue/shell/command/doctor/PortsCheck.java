@@ -71,10 +71,8 @@ record PortsCheck(String cluster, NodeConfig node, Ports ports, Supplier<Cluster
     }
 
     private Finding taken(String subject, String address, int port) {
-        Optional<NodeStatus> own = look.get().answering().stream()
-                .filter(status ->
-                        status.id().equals(node.id()) && status.cluster().equals(cluster))
-                .findFirst();
+        Optional<NodeStatus> own =
+                look.get().status(node.id()).filter(status -> status.cluster().equals(cluster));
         return own.map(status ->
                         ok(subject, address + " is in use by " + node.id() + " itself (pid " + status.pid() + ")"))
                 .orElseGet(() -> failed(

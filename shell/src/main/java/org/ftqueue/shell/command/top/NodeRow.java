@@ -34,10 +34,7 @@ record NodeRow(
     }
 
     static List<NodeRow> of(Optional<Look> before, Look now) {
-        long furthest = now.view().answering().stream()
-                .mapToLong(NodeStatus::appliedIndex)
-                .max()
-                .orElse(0);
+        long furthest = now.view().furthest().map(NodeStatus::appliedIndex).orElse(0L);
         return now.view().members().stream()
                 .map(member -> of(member, furthest, before, now))
                 .toList();

@@ -1,6 +1,5 @@
 package org.ftqueue.shell.command.top;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -42,10 +41,7 @@ record Overview(
     /** @param before empty at first; rates are then empty too */
     static Overview of(
             Optional<Look> before, Look now, OptionalLong sinceChangeMillis, List<QueueRow> rows, OptionalLong round) {
-        // Whoever has applied most knows most about the queues; the leader, if there is one.
-        Optional<NodeStatus> best = now.view()
-                .leader()
-                .or(() -> now.view().answering().stream().max(Comparator.comparingLong(NodeStatus::appliedIndex)));
+        Optional<NodeStatus> best = now.view().leaderOrFurthest();
         Optional<NodeStatus> leader =
                 now.view().availability() == Availability.LED ? now.view().leader() : Optional.empty();
         return new Overview(

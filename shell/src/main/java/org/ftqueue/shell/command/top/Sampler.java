@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.top;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -72,9 +71,7 @@ final class Sampler implements AutoCloseable {
 
     /** A directory that was deleted and made again holds another cluster, with the same names and addresses. */
     private void recognise(ClusterView view) {
-        Optional<UUID> id = view.answering().stream()
-                .flatMap(status -> status.clusterId().stream())
-                .findFirst();
+        Optional<UUID> id = view.clusterId();
         if (id.isPresent() && !id.equals(cluster)) {
             listing.forget();
             before = Optional.empty();
@@ -85,21 +82,17 @@ final class Sampler implements AutoCloseable {
 
     /** Queues that came or went, and items that were purged; the listing tells of pushes and pops. */
     private static boolean counts(Look before, Look now) {
-        Optional<NodeStatus> earlier = mostApplied(before.view());
-        Optional<NodeStatus> later = mostApplied(now.view());
+        Optional<NodeStatus> earlier = before.view().furthest();
+        Optional<NodeStatus> later = now.view().furthest();
         return earlier.isPresent()
                 && later.isPresent()
                 && (earlier.get().queues() != later.get().queues()
                         || earlier.get().items() != later.get().items());
     }
 
-    private static Optional<NodeStatus> mostApplied(ClusterView view) {
-        return view.answering().stream().max(Comparator.comparingLong(NodeStatus::appliedIndex));
-    }
-
     /** Who is asked for the queues: who leads, else who has applied most. */
     private static Optional<NodeAddress> teller(ClusterView view) {
-        Optional<NodeStatus> best = view.leader().or(() -> mostApplied(view));
+        Optional<NodeStatus> best = view.leaderOrFurthest();
         return view.members().stream()
                 .filter(member -> best.isPresent() && member.status().equals(best))
                 .map(ClusterView.Member::address)
