@@ -28,8 +28,6 @@ final class AlternateScreen implements FullScreen {
     private static final Size WHERE_IT_DOES_NOT_SAY = new Size(80, 24);
     /** Stands for keys that mean nothing here. */
     private static final Key IGNORED = new Key.Character('\0');
-    /** The value that switches a control character off. */
-    private static final int DISABLED = 0;
 
     private final Terminal terminal;
     private final boolean colour;
@@ -51,10 +49,8 @@ final class AlternateScreen implements FullScreen {
         this.reader = new BindingReader(terminal.reader());
         bindKeys();
         this.before = terminal.enterRawMode();
-        Attributes raw = terminal.getAttributes();
         // A stopped process would leave the shell that called it on this page.
-        raw.setControlChar(Attributes.ControlChar.VSUSP, DISABLED);
-        terminal.setAttributes(raw);
+        Terminals.disable(terminal, Attributes.ControlChar.VSUSP);
         Runtime.getRuntime().addShutdownHook(onExit);
         terminal.puts(Capability.enter_ca_mode);
         terminal.puts(Capability.keypad_xmit);

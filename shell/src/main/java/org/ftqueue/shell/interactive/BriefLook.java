@@ -32,9 +32,9 @@ public final class BriefLook {
         List<String> users = new ArrayList<>();
         try (FtqClient client = FtqClient.connect(options)) {
             if (!cluster.isGroup()) {
-                users.addAll(UserListing.read(client, FOR_WORDS.toNanos()));
+                users.addAll(Listings.users(client, FOR_WORDS.toNanos()));
             }
-            QueueListing.read(client, FOR_WORDS.toNanos(), queues::add);
+            Listings.queues(client, FOR_WORDS.toNanos(), queues::add);
         } catch (ExecutionException | TimeoutException | RuntimeException noneOrNotAll) {
             // What came in time is better than nothing.
         }

@@ -126,9 +126,9 @@ final class LiveGlance implements AutoCloseable {
         }
         try {
             List<ClusterSnapshot.Queue> queues = new ArrayList<>();
-            QueueListing.read(client.orElseThrow(), FOR_LISTING.toNanos(), queues::add);
+            Listings.queues(client.orElseThrow(), FOR_LISTING.toNanos(), queues::add);
             List<String> users =
-                    cluster.isGroup() ? List.of() : UserListing.read(client.orElseThrow(), FOR_LISTING.toNanos());
+                    cluster.isGroup() ? List.of() : Listings.users(client.orElseThrow(), FOR_LISTING.toNanos());
             listedAt = progress;
             return new Words(queues, users);
         } catch (ExecutionException | TimeoutException | RuntimeException later) {

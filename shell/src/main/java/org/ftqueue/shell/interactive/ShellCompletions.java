@@ -16,9 +16,6 @@ public final class ShellCompletions {
     private final CommandLine tree;
     private final Completions completions;
 
-    /** @param note what it is, in a few words; may be empty */
-    public record Word(String text, String note) {}
-
     /** @param glance asked only where a label, an id or a node can stand */
     public ShellCompletions(CommandLine tree, Supplier<ClusterSnapshot> glance) {
         this.tree = tree;
@@ -26,13 +23,12 @@ public final class ShellCompletions {
     }
 
     /** @param before the words behind {@code ftq} and in front of {@code word} */
-    public List<Word> at(List<String> before, String word) {
+    public List<Suggestion> at(List<String> before, String word) {
         List<String> statement = new ArrayList<>(before);
         // In a statement of the shell a dash in front of the first word means something else.
         statement.add(0, "ftq");
         return completions.at(statement, word).stream()
                 .filter(suggestion -> !before.isEmpty() || !LEAVE.contains(suggestion.word()))
-                .map(suggestion -> new Word(suggestion.word(), suggestion.note()))
                 .toList();
     }
 

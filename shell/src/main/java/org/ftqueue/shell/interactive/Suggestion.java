@@ -5,7 +5,7 @@ package org.ftqueue.shell.interactive;
  *
  * @param note what it is, in a few words; may be empty
  */
-record Suggestion(String word, String note) {
+public record Suggestion(String word, String note) {
 
     static Suggestion of(String word) {
         return new Suggestion(word, "");

@@ -23,9 +23,6 @@ import org.jline.utils.AttributedStyle;
 final class TerminalInputLine implements InputLine {
     private static final String STOP = "ftq-stop";
 
-    /** The value that switches a control character off. */
-    private static final int DISABLED = 0;
-
     private final Terminal terminal;
     private final boolean colour;
     private final Runnable afterwards;
@@ -73,10 +70,7 @@ final class TerminalInputLine implements InputLine {
      */
     @Override
     public Optional<String> read(String prompt) throws InterruptedIOException {
-        Attributes before = terminal.getAttributes();
-        Attributes typing = terminal.getAttributes();
-        typing.setControlChar(Attributes.ControlChar.VINTR, DISABLED);
-        terminal.setAttributes(typing);
+        Attributes before = Terminals.disable(terminal, Attributes.ControlChar.VINTR);
         try {
             return Optional.of(reader.readLine(prompt));
         } catch (UserInterruptException stopped) {

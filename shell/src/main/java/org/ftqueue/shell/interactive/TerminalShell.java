@@ -43,8 +43,6 @@ public final class TerminalShell {
     /** Longer than a command that was interrupted waits for its outcome. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    /** The value that switches a control character off. */
-    private static final int DISABLED = 0;
     /** The widget of Ctrl-C. */
     private static final String CLEAR = "clear-what-was-typed";
 
@@ -145,10 +143,7 @@ public final class TerminalShell {
      * comes after it. As a signal it would come when it likes, and the terminal would throw keys away.
      */
     private Optional<String> nextLine() {
-        Attributes before = terminal.getAttributes();
-        Attributes typing = terminal.getAttributes();
-        typing.setControlChar(Attributes.ControlChar.VINTR, DISABLED);
-        terminal.setAttributes(typing);
+        Attributes before = Terminals.disable(terminal, Attributes.ControlChar.VINTR);
         try {
             return readLine();
         } finally {

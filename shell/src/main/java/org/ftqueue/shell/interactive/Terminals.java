@@ -9,6 +9,7 @@ import java.util.logging.Logger;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.FullScreen;
 import org.ftqueue.shell.environment.InputLine;
+import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
@@ -16,6 +17,9 @@ import org.jline.terminal.TerminalBuilder;
 public final class Terminals {
     /** Held here, because a logger that nobody holds forgets its level. */
     private static final Logger LIBRARY = Logger.getLogger("org.jline");
+
+    /** The value that switches a control character off. */
+    private static final int DISABLED = 0;
 
     private Terminals() {}
 
@@ -28,22 +32,42 @@ public final class Terminals {
         return openSystem();
     }
 
-    /** The whole terminal, for one command that was started on it; empty in the same cases. */
+    /** The whole terminal for one command: that of the shell, or the one it was started on; empty in the same cases. */
     public static Optional<FullScreen> openScreen(Environment environment) {
-        return open(environment).map(terminal -> {
-            Thread drawing = Thread.currentThread();
-            terminal.handle(Terminal.Signal.INT, signal -> drawing.interrupt());
-            return new AlternateScreen(terminal, colour(environment), () -> close(terminal));
-        });
+        return environment
+                .screen()
+                .take()
+                .or(() -> openForCommand(environment)
+                        .map(terminal -> new AlternateScreen(terminal, colour(environment), () -> close(terminal))));
     }
 
-    /** A line of the terminal to type in, for one command that was started on it; empty in the same cases. */
+    /** Likewise, a line of it to type in. */
     public static Optional<InputLine> openInputLine(Environment environment, Supplier<List<String>> beginnings) {
-        return open(environment).map(terminal -> {
-            Thread reading = Thread.currentThread();
-            terminal.handle(Terminal.Signal.INT, signal -> reading.interrupt());
-            return new TerminalInputLine(terminal, colour(environment), beginnings, () -> close(terminal));
-        });
+        return environment
+                .screen()
+                .inputLine(beginnings)
+                .or(() -> openForCommand(environment)
+                        .map(terminal -> new TerminalInputLine(
+                                terminal, colour(environment), beginnings, () -> close(terminal))));
+    }
+
+    /** Ctrl-C interrupts the calling thread. */
+    private static Optional<Terminal> openForCommand(Environment environment) {
+        Optional<Terminal> terminal = open(environment);
+        if (terminal.isPresent()) {
+            Thread command = Thread.currentThread();
+            terminal.get().handle(Terminal.Signal.INT, signal -> command.interrupt());
+        }
+        return terminal;
+    }
+
+    /** Makes a control character a key like others; returns what sets the terminal back. */
+    static Attributes disable(Terminal terminal, Attributes.ControlChar character) {
+        Attributes before = terminal.getAttributes();
+        Attributes changed = terminal.getAttributes();
+        changed.setControlChar(character, DISABLED);
+        terminal.setAttributes(changed);
+        return before;
     }
 
     static boolean colour(Environment environment) {

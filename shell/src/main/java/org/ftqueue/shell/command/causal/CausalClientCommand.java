@@ -180,10 +180,7 @@ final class CausalClientCommand extends ShellCommand {
         if (!person) {
             return talk.runAll(() -> Optional.ofNullable(input.readLine()), shell.deadline());
         }
-        Optional<InputLine> screen = shell.environment()
-                .screen()
-                .inputLine(() -> Typed.BEGINNINGS)
-                .or(() -> Terminals.openInputLine(shell.environment(), () -> Typed.BEGINNINGS));
+        Optional<InputLine> screen = Terminals.openInputLine(shell.environment(), () -> Typed.BEGINNINGS);
         if (screen.isEmpty()) {
             return talk.run(
                     PromptLoop.plain(talk::prompt, input, shell.environment().out()));

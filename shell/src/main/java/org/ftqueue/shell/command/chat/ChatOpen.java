@@ -72,9 +72,6 @@ final class ChatOpen extends ShellCommand {
         if (shell.options().chosenFormat().isPresent()) {
             return Optional.empty();
         }
-        return shell.environment()
-                .screen()
-                .inputLine(user::beginnings)
-                .or(() -> Terminals.openInputLine(shell.environment(), user::beginnings));
+        return Terminals.openInputLine(shell.environment(), user::beginnings);
     }
 }

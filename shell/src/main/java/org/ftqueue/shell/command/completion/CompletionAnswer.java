@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.completion;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.shell.interactive.ShellCompletions;
-import org.ftqueue.shell.interactive.ShellCompletions.Word;
+import org.ftqueue.shell.interactive.Suggestion;
 
 /**
  * What the scripts of {@code ftq completion} read: a line that says what the others are, and a line for each word.
@@ -19,10 +19,12 @@ final class CompletionAnswer {
         if (words.isPath(typed.before())) {
             return List.of("files");
         }
-        List<Word> found = oneLined(words.at(typed.before(), typed.word()));
+        List<Suggestion> found = oneLined(words.at(typed.before(), typed.word()));
         return answer(
                 found,
-                found.stream().map(word -> typed.replacement(word.text())).toList());
+                found.stream()
+                        .map(suggestion -> typed.replacement(suggestion.word()))
+                        .toList());
     }
 
     /**
@@ -35,15 +37,15 @@ final class CompletionAnswer {
         if (words.isPath(before)) {
             return List.of("files");
         }
-        List<Word> found = oneLined(words.at(before, typed.get(typed.size() - 1)));
+        List<Suggestion> found = oneLined(words.at(before, typed.get(typed.size() - 1)));
         return answer(found, found.stream().map(CompletionAnswer::described).toList());
     }
 
     /** A line cannot carry a label with a line feed in it, nor would a terminal show it. */
-    private static List<Word> oneLined(List<Word> words) {
+    private static List<Suggestion> oneLined(List<Suggestion> words) {
         return words.stream()
-                .filter(word -> isOneLine(word.text()))
-                .map(word -> isOneLine(word.note()) ? word : new Word(word.text(), ""))
+                .filter(suggestion -> isOneLine(suggestion.word()))
+                .map(suggestion -> isOneLine(suggestion.note()) ? suggestion : new Suggestion(suggestion.word(), ""))
                 .toList();
     }
 
@@ -51,18 +53,18 @@ final class CompletionAnswer {
         return text.chars().noneMatch(Character::isISOControl);
     }
 
-    private static List<String> answer(List<Word> found, List<String> lines) {
+    private static List<String> answer(List<Suggestion> found, List<String> lines) {
         boolean parts = !found.isEmpty()
                 && found.stream()
-                        .allMatch(
-                                word -> word.text().endsWith("=") || word.text().endsWith("/"));
+                        .allMatch(suggestion -> suggestion.word().endsWith("=")
+                                || suggestion.word().endsWith("/"));
         List<String> answer = new ArrayList<>(List.of(parts ? "parts" : "words"));
         answer.addAll(lines);
         return answer;
     }
 
-    private static String described(Word word) {
-        String text = word.text().replace("\\", "\\\\").replace(":", "\\:");
-        return word.note().isEmpty() ? text : text + ":" + word.note();
+    private static String described(Suggestion suggestion) {
+        String text = suggestion.word().replace("\\", "\\\\").replace(":", "\\:");
+        return suggestion.note().isEmpty() ? text : text + ":" + suggestion.note();
     }
 }

@@ -113,6 +113,6 @@ public final class TopCommand extends ShellCommand {
                 || shell.inputUse() == Invocation.InputUse.SCRIPT) {
             return Optional.empty();
         }
-        return shell.environment().screen().take().or(() -> Terminals.openScreen(shell.environment()));
+        return Terminals.openScreen(shell.environment());
     }
 }
