@@ -5,7 +5,6 @@ import java.lang.annotation.Target;
 import java.util.List;
 import java.util.Map;
 import org.ftqueue.shell.command.local.LogsCommand;
-import org.ftqueue.shell.command.local.ProcessSignal;
 import org.ftqueue.shell.command.local.SignalCommand;
 import org.ftqueue.shell.command.local.StopCommand;
 import org.ftqueue.shell.environment.ExitCode;
@@ -14,6 +13,7 @@ import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
+import org.ftqueue.shell.local.LocalProcess.Signal;
 import org.ftqueue.shell.local.LocalRun;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
@@ -76,7 +76,7 @@ final class CausalLocal extends CommandGroup {
         @Mixin
         private DataCentreArgument dataCentre;
 
-        DataCentreSignal(ProcessSignal signal) {
+        DataCentreSignal(Signal signal) {
             super(signal);
         }
 
@@ -101,7 +101,7 @@ final class CausalLocal extends CommandGroup {
             footer = {"", "Examples:", "  ftq causal local kill 2"})
     static final class Kill extends DataCentreSignal {
         Kill() {
-            super(ProcessSignal.KILL);
+            super(Signal.KILL);
         }
     }
 
@@ -111,7 +111,7 @@ final class CausalLocal extends CommandGroup {
             footer = {"", "Examples:", "  ftq causal local pause 3"})
     static final class Pause extends DataCentreSignal {
         Pause() {
-            super(ProcessSignal.PAUSE);
+            super(Signal.STOP);
         }
     }
 
@@ -121,7 +121,7 @@ final class CausalLocal extends CommandGroup {
             footer = {"", "Examples:", "  ftq causal local resume 3"})
     static final class Resume extends DataCentreSignal {
         Resume() {
-            super(ProcessSignal.RESUME);
+            super(Signal.CONT);
         }
     }
 

@@ -17,6 +17,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
+import org.ftqueue.shell.local.LocalProcess.Signal;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
@@ -69,7 +70,7 @@ public final class LocalCommands extends CommandGroup {
         @Mixin
         private LocalArguments.NodeArgument node;
 
-        NodeSignal(ProcessSignal signal) {
+        NodeSignal(Signal signal) {
             super(signal);
         }
 
@@ -88,7 +89,7 @@ public final class LocalCommands extends CommandGroup {
             footer = {"", "Examples:", "  ftq local kill 2", "  ftq local kill leader"})
     static final class Kill extends NodeSignal {
         Kill() {
-            super(ProcessSignal.KILL);
+            super(Signal.KILL);
         }
     }
 
@@ -98,7 +99,7 @@ public final class LocalCommands extends CommandGroup {
             footer = {"", "Examples:", "  ftq local pause leader", "  ftq local pause 2"})
     static final class Pause extends NodeSignal {
         Pause() {
-            super(ProcessSignal.PAUSE);
+            super(Signal.STOP);
         }
     }
 
@@ -108,7 +109,7 @@ public final class LocalCommands extends CommandGroup {
             footer = {"", "Examples:", "  ftq local resume 2"})
     static final class Resume extends NodeSignal {
         Resume() {
-            super(ProcessSignal.RESUME);
+            super(Signal.CONT);
         }
     }
 

@@ -2,21 +2,27 @@ package org.ftqueue.shell.command.local;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.local.LocalProcess;
+import org.ftqueue.shell.local.LocalProcess.Signal;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 
 /** A signal to one process of this machine, and the id of whose process it is as answer. */
 public abstract class SignalCommand extends ShellCommand {
-    private final ProcessSignal processSignal;
+    /** As the answer tells it. */
+    private static final Map<Signal, String> DONE =
+            Map.of(Signal.STOP, "paused", Signal.CONT, "resumed", Signal.KILL, "killed");
 
-    protected SignalCommand(ProcessSignal processSignal) {
-        this.processSignal = processSignal;
+    private final Signal signal;
+
+    protected SignalCommand(Signal signal) {
+        this.signal = signal;
     }
 
     /**
@@ -37,16 +43,15 @@ public abstract class SignalCommand extends ShellCommand {
         long pid = process.pid()
                 .orElseThrow(
                         () -> new Failure(ExitCode.REJECTED, target.name() + " is not running; " + target.remedy()));
-        if (!process.send(processSignal.signal())) {
+        if (!process.send(signal)) {
             throw LocalProcess.notAllowed(List.of(process));
         }
-        if (processSignal == ProcessSignal.KILL
-                && !process.awaitDead(System.nanoTime() + LocalProcess.GRACE.toNanos())) {
+        if (signal == Signal.KILL && !process.awaitDead(System.nanoTime() + LocalProcess.GRACE.toNanos())) {
             throw new Failure(ExitCode.REJECTED, target.name() + " (pid " + pid + ") does not die");
         }
         return shell.print(Result.one(
                 Field.everywhere("id", target.id()),
                 Field.notPlain("pid", pid),
-                Field.notPlain("done", processSignal.done())));
+                Field.notPlain("done", DONE.get(signal))));
     }
 }

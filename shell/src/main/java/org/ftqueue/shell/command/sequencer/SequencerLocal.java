@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
 import org.ftqueue.shell.command.local.LogsCommand;
-import org.ftqueue.shell.command.local.ProcessSignal;
 import org.ftqueue.shell.command.local.SignalCommand;
 import org.ftqueue.shell.command.local.StopCommand;
 import org.ftqueue.shell.environment.ExitCode;
@@ -16,6 +15,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.local.LocalGroup;
+import org.ftqueue.shell.local.LocalProcess.Signal;
 import org.ftqueue.shell.render.Cell;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +93,7 @@ final class SequencerLocal extends CommandGroup {
         @Mixin
         private MemberArgument member;
 
-        MemberSignal(ProcessSignal signal) {
+        MemberSignal(Signal signal) {
             super(signal);
         }
 
@@ -115,7 +115,7 @@ final class SequencerLocal extends CommandGroup {
             footer = {"", "Examples:", "  ftq sequencer local pause 1"})
     static final class Pause extends MemberSignal {
         Pause() {
-            super(ProcessSignal.PAUSE);
+            super(Signal.STOP);
         }
     }
 
@@ -125,7 +125,7 @@ final class SequencerLocal extends CommandGroup {
             footer = {"", "Examples:", "  ftq sequencer local resume 1"})
     static final class Resume extends MemberSignal {
         Resume() {
-            super(ProcessSignal.RESUME);
+            super(Signal.CONT);
         }
     }
 
@@ -138,7 +138,7 @@ final class SequencerLocal extends CommandGroup {
             footer = {"", "Examples:", "  ftq sequencer local kill 2"})
     static final class Kill extends MemberSignal {
         Kill() {
-            super(ProcessSignal.KILL);
+            super(Signal.KILL);
         }
     }
 
