@@ -119,7 +119,7 @@ public final class Nearest {
     }
 
     /** How many letters are missing, too many, wrong, or exchanged with their neighbour; capitals do not count. */
-    static int distance(String typed, String meant) {
+    public static int distance(String typed, String meant) {
         String a = typed.toLowerCase(Locale.ROOT);
         String b = meant.toLowerCase(Locale.ROOT);
         int[][] steps = new int[a.length() + 1][b.length() + 1];

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import org.ftqueue.shell.invocation.Nearest;
 
 /**
  * Lines that are a slip away from a command. A person is asked rather than heard by everybody: saying it again costs a word,
@@ -29,23 +30,11 @@ final class Mistyped {
         boolean seconds = Typed.seconds(rest) instanceof Typed.Wait;
         return (alone ? ALONE : seconds ? List.of("wait") : WITH_WORDS)
                 .stream()
-                        .filter(command -> command.length() > 3 ? isSlip(first, command) : isSwapped(first, command))
+                        .filter(command -> command.length() > 3
+                                ? Nearest.distance(first, command) <= 1
+                                : isSwapped(first, command))
                         .findFirst()
                         .map(command -> "did you mean '" + command + "'? 'say " + line.strip() + "' posts the line");
-    }
-
-    /** One letter is wrong, missing or too many, or two have changed places. */
-    private static boolean isSlip(String typed, String meant) {
-        int same = 0;
-        while (same < Math.min(typed.length(), meant.length()) && typed.charAt(same) == meant.charAt(same)) {
-            same++;
-        }
-        String left = typed.substring(same);
-        String right = meant.substring(same);
-        return isSwapped(typed, meant)
-                || after(left).equals(after(right))
-                || after(left).equals(right)
-                || left.equals(after(right));
     }
 
     private static boolean isSwapped(String typed, String meant) {
@@ -56,9 +45,5 @@ final class Mistyped {
             }
         }
         return false;
-    }
-
-    private static String after(String text) {
-        return text.isEmpty() ? "" : text.substring(1);
     }
 }
