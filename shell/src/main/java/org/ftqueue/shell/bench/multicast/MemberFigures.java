@@ -13,16 +13,10 @@ import org.HdrHistogram.Histogram;
  * @param sentPerSecond      messages of its own
  * @param delivered          messages since the start
  * @param drained            whether everything that anybody sent was delivered in time after the load had ended
- * @param drainMillis        how long that took
  * @param ownNanos           from sending to own delivery, at low load
  */
 record MemberFigures(
-        double deliveredPerSecond,
-        double sentPerSecond,
-        long delivered,
-        boolean drained,
-        long drainMillis,
-        Histogram ownNanos) {
+        double deliveredPerSecond, double sentPerSecond, long delivered, boolean drained, Histogram ownNanos) {
 
     /** As a line for the process that started the member. */
     String line() {
@@ -34,7 +28,6 @@ record MemberFigures(
                 Double.toString(sentPerSecond),
                 Long.toString(delivered),
                 Boolean.toString(drained),
-                Long.toString(drainMillis),
                 Base64.getEncoder().encodeToString(Arrays.copyOf(histogram.array(), count)));
     }
 
@@ -46,9 +39,8 @@ record MemberFigures(
                     Double.parseDouble(words[1]),
                     Long.parseLong(words[2]),
                     Boolean.parseBoolean(words[3]),
-                    Long.parseLong(words[4]),
                     Histogram.decodeFromCompressedByteBuffer(
-                            ByteBuffer.wrap(Base64.getDecoder().decode(words[5])), 0));
+                            ByteBuffer.wrap(Base64.getDecoder().decode(words[4])), 0));
         } catch (DataFormatException e) {
             throw new IllegalArgumentException("these are no figures: " + line, e);
         }

@@ -85,8 +85,7 @@ final class MemberLoad {
         long deliveredBefore = meter.delivered();
         long sentBefore = sent;
         TimeUnit.SECONDS.sleep(plan.seconds());
-        long endNanos = System.nanoTime();
-        double seconds = (endNanos - startNanos) / 1e9;
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
         double deliveredPerSecond = (meter.delivered() - deliveredBefore) / seconds;
         double sentPerSecond = (sent - sentBefore) / seconds;
         stopping = true;
@@ -96,7 +95,6 @@ final class MemberLoad {
                 sentPerSecond,
                 meter.delivered(),
                 drained,
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - endNanos),
                 meter.ownNanos().copy());
     }
 

@@ -48,11 +48,13 @@ public final class BenchCommands extends CommandGroup {
                 .column(
                         Column.everywhere("operationsPerSecond").titled("ops/s"),
                         run -> new Cell.Real(run.operationsPerSecond(), 0))
-                .column(Column.everywhere("p50Micros").titled("p50 µs"), BenchRun::p50Micros)
-                .column(Column.onlyData("p90Micros"), BenchRun::p90Micros)
-                .column(Column.everywhere("p99Micros").titled("p99 µs"), BenchRun::p99Micros)
-                .column(Column.onlyData("p999Micros"), BenchRun::p999Micros)
-                .column(Column.notPlain("maxMicros").titled("max µs"), BenchRun::maxMicros)
+                .column(Column.everywhere("p50Micros").titled("p50 µs"), run -> run.micros(50))
+                .column(Column.onlyData("p90Micros"), run -> run.micros(90))
+                .column(Column.everywhere("p99Micros").titled("p99 µs"), run -> run.micros(99))
+                .column(Column.onlyData("p999Micros"), run -> run.micros(99.9))
+                .column(
+                        Column.notPlain("maxMicros").titled("max µs"),
+                        run -> run.latencyMicros().getMaxValue())
                 .column(Column.everywhere("errors"), BenchRun::errors)
                 .column(Column.onlyData("mainError"), BenchRun::mainError);
 
@@ -110,8 +112,9 @@ public final class BenchCommands extends CommandGroup {
         }
 
         private long prefillItems() {
-            long planned = prefill != null ? prefill : PREFILL_PER_SECOND * Math.max(1L, (long) seconds + warmup);
-            return prefill != null ? planned : Math.min(PREFILL_MAX, planned);
+            return prefill != null
+                    ? prefill
+                    : Math.min(PREFILL_MAX, PREFILL_PER_SECOND * Math.max(1L, (long) seconds + warmup));
         }
     }
 }

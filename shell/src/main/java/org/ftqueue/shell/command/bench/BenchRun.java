@@ -9,35 +9,28 @@ import org.HdrHistogram.Histogram;
  * @param mainError the most frequent reason of errors, empty without errors
  */
 record BenchRun(
-        Workload workload,
-        BenchPlan plan,
-        double seconds,
-        long operations,
-        double operationsPerSecond,
-        long p50Micros,
-        long p90Micros,
-        long p99Micros,
-        long p999Micros,
-        long maxMicros,
-        long errors,
-        String mainError) {
+        Workload workload, BenchPlan plan, double seconds, Histogram latencyMicros, long errors, String mainError) {
 
     static BenchRun of(Workload workload, BenchPlan plan, Measurement measurement) {
-        Histogram latency = measurement.histogram();
-        double seconds = measurement.seconds();
         return new BenchRun(
                 workload,
                 plan,
-                seconds,
-                latency.getTotalCount(),
-                seconds == 0 ? 0 : latency.getTotalCount() / seconds,
-                latency.getValueAtPercentile(50),
-                latency.getValueAtPercentile(90),
-                latency.getValueAtPercentile(99),
-                latency.getValueAtPercentile(99.9),
-                latency.getMaxValue(),
+                measurement.seconds(),
+                measurement.histogram(),
                 measurement.errors(),
                 measurement.mainError());
+    }
+
+    long operations() {
+        return latencyMicros.getTotalCount();
+    }
+
+    double operationsPerSecond() {
+        return seconds == 0 ? 0 : operations() / seconds;
+    }
+
+    long micros(double percentile) {
+        return latencyMicros.getValueAtPercentile(percentile);
     }
 
     /** The queue was empty before the time was up. */

@@ -27,7 +27,7 @@ class MemberWordsTest {
     void figuresAreReadAsTheyWereWritten() {
         Histogram nanos = new Histogram(1_000_000, 3);
         nanos.recordValue(17_000);
-        MemberFigures figures = new MemberFigures(1.5e6, 5e5, 12, true, 8, nanos);
+        MemberFigures figures = new MemberFigures(1.5e6, 5e5, 12, true, nanos);
         assertThat(MemberFigures.of(figures.line())).isEqualTo(figures);
     }
 
