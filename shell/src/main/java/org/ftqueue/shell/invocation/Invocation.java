@@ -1,6 +1,7 @@
 package org.ftqueue.shell.invocation;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,6 +213,14 @@ public record Invocation(
         String answer =
                 ask("This will " + deed + ". Go on? [y/N] ").orElse("").strip().toLowerCase(Locale.ROOT);
         return Set.of("y", "yes").contains(answer);
+    }
+
+    /** Standard input, for {@code --file -}. */
+    public InputStream dataInput() {
+        if (inputUse != InputUse.COMMAND) {
+            throw Failure.usage("--file - reads standard input, which is where the commands come from; name a file");
+        }
+        return environment.in();
     }
 
     /** Whether a person is there to answer. */

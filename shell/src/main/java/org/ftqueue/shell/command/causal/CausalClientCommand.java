@@ -157,9 +157,7 @@ final class CausalClientCommand extends ShellCommand {
         if (HOMES.containsKey(client)) {
             return HOMES.get(client);
         }
-        List<String> ids = config.dataCentres().stream()
-                .map(dataCentre -> Integer.toString(dataCentre.id()))
-                .toList();
+        List<String> ids = RunOption.ids(config);
         return Choice.ask("Which data centre is " + client + " at home in?", ids, shell)
                 .orElseThrow(() -> Failure.usage("where is '" + client + "' at home? --home " + String.join(", ", ids)
                         + "; alice is at home in 1 and bob in 2"));

@@ -71,9 +71,7 @@ final class CausalStart extends ShellCommand {
     }
 
     private static String asked(CausalConfig config, Invocation shell) throws IOException {
-        List<String> ids = config.dataCentres().stream()
-                .map(dataCentre -> Integer.toString(dataCentre.id()))
-                .toList();
+        List<String> ids = RunOption.ids(config);
         return Choice.ask("Which data centre is this?", ids, shell)
                 .orElseThrow(() -> Failure.usage("which data centre is this? --dc " + String.join(", ", ids)));
     }

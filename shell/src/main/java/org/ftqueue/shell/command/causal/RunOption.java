@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.causal;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.shell.environment.Failure;
@@ -48,6 +49,13 @@ final class RunOption {
             throw Failure.usage("--connect is for queues and chat; data centres are named by --config FILE, or by --dir"
                     + " DIR of 'ftq causal local start'");
         }
+    }
+
+    /** The words that name data centres. */
+    static List<String> ids(CausalConfig config) {
+        return config.dataCentres().stream()
+                .map(dataCentre -> Integer.toString(dataCentre.id()))
+                .toList();
     }
 
     /** The data centre that this word names. */

@@ -87,10 +87,7 @@ final class ChatSend extends ShellCommand implements DashedWords {
                 return read(file.toString(), in);
             }
         }
-        if (shell.inputUse() != Invocation.InputUse.COMMAND) {
-            throw Failure.usage("--file - reads standard input, which is where the commands come from; name a file");
-        }
-        return read("standard input", shell.environment().in());
+        return read("standard input", shell.dataInput());
     }
 
     /** What ends the last line is no part of the text. */

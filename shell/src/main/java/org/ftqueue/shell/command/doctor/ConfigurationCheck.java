@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.doctor;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
@@ -24,10 +23,8 @@ record ConfigurationCheck(Path file) implements Check {
     public List<Finding> examine() {
         try {
             ClusterConfig config = ClusterConfigFile.read(file);
-            List<Finding> findings = new ArrayList<>();
-            findings.add(ok("cluster " + config.name() + " of "
+            return List.of(ok("cluster " + config.name() + " of "
                     + Words.count(config.nodes().size(), "node")));
-            return findings;
         } catch (ConfigException e) {
             return e.mistakes().stream()
                     .map(mistake -> failed(mistake, "correct the file on every node"))

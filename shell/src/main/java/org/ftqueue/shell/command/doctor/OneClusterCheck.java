@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
@@ -34,9 +33,7 @@ record OneClusterCheck(Supplier<ClusterView> look) implements Check {
         if (nodes.isEmpty()) {
             return List.of();
         }
-        String found = nodes.entrySet().stream()
-                .map(entry -> entry.getKey() + ": " + Words.list(entry.getValue()))
-                .collect(Collectors.joining("; "));
+        String found = Words.groups(nodes);
         long founded =
                 nodes.keySet().stream().filter(id -> !id.endsWith(NOT_FOUNDED)).count();
         if (founded > 1) {

@@ -33,13 +33,14 @@ public final class SubjectOptions {
                 : Subject.ofFile(shell.environment(), file, node, named);
     }
 
-    /** Whether the cluster is one that {@code ftq local} runs. */
-    public boolean isLocal(Invocation shell) throws IOException {
-        return file == null && directory(shell).isPresent();
+    /** Empty unless the cluster is one that {@code ftq local} runs. */
+    public Optional<LocalDirectory> local(Invocation shell) throws IOException {
+        Optional<Path> root = file == null ? directory(shell) : Optional.empty();
+        return root.isPresent() ? Optional.of(LocalDirectory.at(root.get())) : Optional.empty();
     }
 
     /** Of the local cluster that is meant, if it is one. */
-    public static Optional<Path> directory(Invocation shell) throws IOException {
+    private static Optional<Path> directory(Invocation shell) throws IOException {
         Optional<Path> chosen = shell.options().directory();
         if (shell.options().connect().isPresent()) {
             return Optional.empty();

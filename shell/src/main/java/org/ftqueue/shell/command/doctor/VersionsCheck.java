@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.shell.environment.ClusterView;
 
@@ -30,9 +29,7 @@ record VersionsCheck(String own, Supplier<ClusterView> look) implements Check {
                     .add(status.id().value());
         }
         nodes.computeIfAbsent(own, version -> new TreeSet<>()).add("this ftq");
-        String found = nodes.entrySet().stream()
-                .map(entry -> entry.getKey() + ": " + Words.list(entry.getValue()))
-                .collect(Collectors.joining("; "));
+        String found = Words.groups(nodes);
         return List.of(
                 nodes.size() == 1 ? ok(found) : warning(found, "install one version everywhere, a node at a time"));
     }

@@ -1,9 +1,7 @@
 package org.ftqueue.shell.command.queue;
 
-import org.ftqueue.api.Label;
+import java.util.List;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.shell.environment.Failure;
-import org.ftqueue.shell.invocation.Invocation;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,16 +14,8 @@ final class QueueArgument {
     private Integer id;
 
     QueueRef queue() {
-        if (label != null && id != null) {
-            throw Failure.usage("a label ('" + label + "') and --id " + id + " are given; one of them names the queue");
-        }
-        if (id != null) {
-            return QueueRef.of(id);
-        }
-        if (label == null) {
-            throw Failure.usage("which queue? Give its label or --id N; 'ftq queue list' shows both");
-        }
-        return QueueRef.of(Invocation.checked(() -> Label.of(label)));
+        return QueueCommands.queues(label == null ? List.of() : List.of(label), id)
+                .get(0);
     }
 
     /** As the person named it. */

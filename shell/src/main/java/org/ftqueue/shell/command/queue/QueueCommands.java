@@ -1,8 +1,11 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -42,6 +45,25 @@ import picocli.CommandLine.Parameters;
     QueueLimitsCommand.class
 })
 public final class QueueCommands extends CommandGroup {
+
+    /** The queues that labels or {@code --id} name, at least one. */
+    static List<QueueRef> queues(List<String> labels, Integer id) {
+        if (!labels.isEmpty() && id != null) {
+            throw Failure.usage(
+                    "a label ('" + labels.get(0) + "') and --id " + id + " are given; one of them names the queue");
+        }
+        if (id != null) {
+            return List.of(QueueRef.of(id));
+        }
+        if (labels.isEmpty()) {
+            throw Failure.usage("which queue? Give its label or --id N; 'ftq queue list' shows both");
+        }
+        List<QueueRef> queues = new ArrayList<>();
+        for (String label : labels) {
+            queues.add(QueueRef.of(Invocation.checked(() -> Label.of(label))));
+        }
+        return queues;
+    }
 
     /** {@code --stale}, on commands that read. */
     static final class ReadOptions {

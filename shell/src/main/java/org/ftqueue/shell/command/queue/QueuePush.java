@@ -170,7 +170,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (toLine != null && toLine < fromLine) {
             throw Failure.usage("--to-line " + toLine + " is before the first line to push, " + fromLine);
         }
-        ItemBatches batches = file.equals(STANDARD_INPUT) ? ofInput(shell) : ofFile(file);
+        ItemBatches batches = file.equals(STANDARD_INPUT) ? items("standard input", shell.dataInput()) : ofFile(file);
         batches.skip(fromLine - 1);
         if (toLine != null) {
             batches.end(toLine - fromLine + 1);
@@ -179,13 +179,6 @@ final class QueuePush extends ShellCommand implements DashedWords {
             batches.holdBack();
         }
         return batches;
-    }
-
-    private ItemBatches ofInput(Invocation shell) {
-        if (shell.inputUse() != Invocation.InputUse.COMMAND) {
-            throw Failure.usage("--file - reads standard input, which is where the commands come from; name a file");
-        }
-        return items("standard input", shell.environment().in());
     }
 
     /** Looked through before anything is pushed: half of a file would be in the way when the whole is pushed. */

@@ -88,12 +88,7 @@ final class SequencerStart extends ShellCommand {
                             : "the ids of " + config.members().size() + " members are 0 to "
                                     + (config.members().size() - 1)));
         }
-        MemberConfig member = config.members().get(self);
-        Foreground.requireLoopback(
-                insecure,
-                "member " + member.id(),
-                member.bind(),
-                "encryption and authentication, which it does not have");
+        requireLoopback(config.members().get(self));
         SequencerNode node = SequencerNode.start(config, self, faults.of(self));
         return Foreground.run(node::close, node::awaitStopped);
     }
@@ -103,10 +98,14 @@ final class SequencerStart extends ShellCommand {
         if (overrides.isGiven()) {
             throw Failure.usage("--set goes with --config; beside --port stand --group, --datagram and --strict");
         }
-        Foreground.requireLoopback(
-                insecure, "member " + self.id(), self.bind(), "encryption and authentication, which it does not have");
+        requireLoopback(self);
         SequencerNode node = entry.start(self, Optional.ofNullable(group), shape, shell, faults.of(self.id()));
         return Foreground.run(node::close, node::awaitStopped);
+    }
+
+    private void requireLoopback(MemberConfig self) {
+        Foreground.requireLoopback(
+                insecure, "member " + self.id(), self.bind(), "encryption and authentication, which it does not have");
     }
 
     private int memberId() {

@@ -14,9 +14,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.function.Function;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfigFile;
+import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.doctor.Doctor;
 import org.ftqueue.shell.command.doctor.LocalPorts;
 import org.ftqueue.shell.command.doctor.Report;
@@ -38,18 +38,11 @@ import org.ftqueue.shell.render.Table;
  * Gathers everything and writes it. What cannot be had is a part that says why.
  *
  * @param local    the directory of the local cluster that is meant, if it is one
- * @param nodes    makes the table of nodes
  * @param labels   whether labels of queues may be told
  * @param logLines at most so many of each node's log
  * @param deadline for all of it
  */
-record SupportDump(
-        Subject subject,
-        Optional<LocalDirectory> local,
-        Function<ClusterView, Result> nodes,
-        boolean labels,
-        int logLines,
-        Duration deadline) {
+record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labels, int logLines, Duration deadline) {
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(1);
     private static final Table<Archive.Entry> TABLE = new Table<Archive.Entry>()
             .column(Column.everywhere("part"), Archive.Entry::name)
@@ -90,7 +83,7 @@ record SupportDump(
         parts.add(new Part("configuration.yaml", this::configuration));
         parts.addAll(doctor());
         parts.add(new Part(
-                "nodes.json", () -> rendered(nodes.apply(view.orElseThrow(SupportDump::noCluster)), Format.JSON)));
+                "nodes.json", () -> rendered(NodeTable.of(view.orElseThrow(SupportDump::noCluster)), Format.JSON)));
         parts.add(new Part("queues.json", () -> queues(view)));
         view.stream()
                 .flatMap(seen -> seen.members().stream())

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.shell.command.cluster.NodeTable;
 import org.ftqueue.shell.command.doctor.Subject;
 import org.ftqueue.shell.command.doctor.SubjectOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
-import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Result;
@@ -62,12 +60,7 @@ public final class SupportDumpCommand extends ShellCommand {
         Subject subject = subjectOptions.of(shell);
         Path file = Optional.ofNullable(out).orElseGet(() -> Path.of(name(subject)));
         requireWritable(file);
-        Optional<LocalDirectory> local = Optional.empty();
-        if (subjectOptions.isLocal(shell)) {
-            local = Optional.of(
-                    LocalDirectory.at(SubjectOptions.directory(shell).orElseThrow()));
-        }
-        SupportDump dump = new SupportDump(subject, local, NodeTable::of, labels, logLines, shell.deadline());
+        SupportDump dump = new SupportDump(subject, subjectOptions.local(shell), labels, logLines, shell.deadline());
         Result contents = dump.writeTo(file);
         if (shell.output().format() == Format.PLAIN) {
             shell.print(Result.one(Field.everywhere("file", file)));

@@ -21,7 +21,6 @@ import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.NewCluster;
-import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Result;
 import org.junit.jupiter.api.Test;
@@ -58,7 +57,9 @@ class SupportDumpTest {
         assertThat(texts.get("configuration.yaml")).startsWith("cluster: local\n");
         assertThat(texts.get("doctor.txt")).contains("no answer at").contains("\nfailed: node n1: no answer at");
         assertThat(texts.get("doctor.json")).startsWith("{\"checks\":[").contains("\"verdict\":\"failed\"");
-        assertThat(texts.get("nodes.json")).isEqualTo("{\"members\":3}\n");
+        assertThat(texts.get("nodes.json"))
+                .startsWith("{\"nodes\":[{\"id\":\"n1\",\"role\":\"none\",\"state\":\"unreachable\",")
+                .contains("{\"id\":\"n2\",", "{\"id\":\"n3\",");
         assertThat(texts.get("queues.json")).isEqualTo("missing: no node answers\n");
         assertThat(texts.get("environment.txt")).isEqualTo("FTQ_CONNECT=h:1\nFTQ_TOKEN=[redacted]\n");
         assertThat(texts.values()).noneMatch(text -> text.contains("hunter"));
@@ -87,14 +88,7 @@ class SupportDumpTest {
 
     private Map<String, String> dump(Subject subject, Optional<LocalDirectory> local, int logLines) throws Exception {
         Path file = directory.resolve("dump.zip");
-        SupportDump dump = new SupportDump(
-                subject,
-                local,
-                view -> Result.one(Field.everywhere("members", view.members().size())),
-                false,
-                logLines,
-                LONG);
-        dump.writeTo(file);
+        new SupportDump(subject, local, false, logLines, LONG).writeTo(file);
         return Unzipped.of(file);
     }
 
