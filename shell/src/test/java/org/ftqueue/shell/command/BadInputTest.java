@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever is typed wrong gets one line on standard error, and nothing on standard output. None needs a cluster. */
 class BadInputTest {
-    private static final String GROUP = "../conf/sequencer-3.yaml";
 
     @TempDir
     private Path state;
@@ -310,7 +309,7 @@ class BadInputTest {
                         bad(2, "-e, line 1: the ' in column 6 is not closed", "-e", "help 'x"),
                         bad(2, "a word of the command line is not UTF-8 text", "queue", "push", "q", "\uFFFD"),
                         bad(7, "there is no sequencer group in ", "sequencer", "local", "status"),
-                        bad(7, "there are no data centres in ", causal("status"))));
+                        bad(7, "there are no data centres in ", "causal", "status")));
     }
 
     private static String[] words(String line) {
@@ -319,19 +318,6 @@ class BadInputTest {
                 .results()
                 .map(word -> word.group(1) != null ? word.group(1) : word.group())
                 .toArray(String[]::new);
-    }
-
-    private static String[] member(String... words) {
-        return Stream.concat(Stream.of("sequencer", "start"), Stream.of(words)).toArray(String[]::new);
-    }
-
-    private static String[] causal(String... words) {
-        return Stream.concat(Stream.of("causal"), Stream.of(words)).toArray(String[]::new);
-    }
-
-    private static String[] group(String... words) {
-        return member(
-                Stream.concat(Stream.of("--config", GROUP), Stream.of(words)).toArray(String[]::new));
     }
 
     private static Arguments bad(int code, String message, String... arguments) {
@@ -355,14 +341,14 @@ class BadInputTest {
     @Test
     void debugShowsWhere() {
         TestEnvironment world = new TestEnvironment(state);
-        FtqRoot.run(world.build(), List.of("queue", "list", "--debug"));
+        world.run("queue", "list", "--debug");
         assertThat(world.err()).contains("    at org.ftqueue.shell.");
     }
 
     @Test
     void aGroupAloneShowsItsCommands() {
         TestEnvironment world = new TestEnvironment(state);
-        assertThat(FtqRoot.run(world.build(), List.of("queue"))).isEqualTo(2);
+        assertThat(world.run("queue")).isEqualTo(2);
         assertThat(world.err()).contains("create", "destroy");
         assertThat(world.out()).isEmpty();
     }

@@ -28,8 +28,7 @@ class CommandTreeTest {
 
     /** What the last command of the line gets. */
     private List<String> words(String... line) {
-        ParseResult parsed =
-                FtqRoot.tree(new TestEnvironment(directory).build()).parseArgs(line);
+        ParseResult parsed = TestEnvironment.tree().parseArgs(line);
         while (parsed.hasSubcommand()) {
             parsed = parsed.subcommand();
         }

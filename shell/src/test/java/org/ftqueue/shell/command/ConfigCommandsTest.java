@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands around a file, from the arguments to the exit code. */
 class ConfigCommandsTest {
@@ -57,9 +60,10 @@ class ConfigCommandsTest {
                 .containsExactly("cluster\tother\t--set cluster", "cluster\tdemo\t../conf/raft-3.yaml:5");
     }
 
-    @Test
-    void theExampleIsAFileThatCheckAccepts() throws Exception {
-        assertThat(world.run("config", "example", "--nodes", "5", "-o", "json")).isZero();
+    @ParameterizedTest
+    @ValueSource(strings = {"--output=json", "--sequencer", "--causal"})
+    void theExampleIsAFileThatCheckAccepts(String option) throws Exception {
+        assertThat(world.run("config", "example", "--nodes", "5", option)).isZero();
         Path file = Files.writeString(directory.resolve("five.yaml"), world.out());
         assertThat(world.run("config", "check", file.toString(), "-o", "csv")).isZero();
         assertThat(world.out()).contains("five.yaml,demo,5,", ",good\r\n");
@@ -67,15 +71,11 @@ class ConfigCommandsTest {
 
     @Test
     void checkTellsEveryMistakeAndTheExitCodeSaysSo() throws Exception {
-        Path file =
-                Files.writeString(directory.resolve("bad.yaml"), "clutser: c\nnodes: [{id: n1, raft: 0, binary: 2}]\n");
-        assertThat(world.run("config", "check", file.toString())).isEqualTo(7);
-        assertThat(world.err().lines())
+        assertThat(mistakesIn("clutser: c\nnodes: [{id: n1, raft: 0, binary: 2}]\n"))
                 .containsExactlyInAnyOrder(
-                        "ftq: " + file + ":1: unknown key 'clutser'; did you mean 'cluster'?",
-                        "ftq: " + file + ":1: key 'cluster' is missing",
-                        "ftq: " + file + ":2: 'nodes.n1.raft' must be a number from 1 to 65535, not '0'");
-        assertThat(world.out()).isEmpty();
+                        "1: unknown key 'clutser'; did you mean 'cluster'?",
+                        "1: key 'cluster' is missing",
+                        "2: 'nodes.n1.raft' must be a number from 1 to 65535, not '0'");
     }
 
     /** What stops it then is the next thing that is wrong: nothing is there, and nobody said that this is all right. */
@@ -119,28 +119,13 @@ class ConfigCommandsTest {
     }
 
     @Test
-    void theExampleOfAGroupIsGoodToo() throws Exception {
-        assertThat(world.run("config", "example", "--sequencer", "--nodes", "5"))
-                .isZero();
-        Path file = Files.writeString(directory.resolve("group.yaml"), world.out());
-        assertThat(world.run("config", "check", file.toString(), "-o", "csv")).isZero();
-        assertThat(world.out()).contains("group.yaml,demo,5,", ",good\r\n");
-    }
-
-    @Test
     void everyMistakeInAGroupsFileIsTold() throws Exception {
-        Path file = Files.writeString(
-                directory.resolve("bad.yaml"),
-                "group: g\nmembres: []\nmembers: [{id: 0, prot: 1}, {id: 2, port: 2}]\n");
-        assertThat(world.run("config", "check", file.toString())).isEqualTo(7);
-        assertThat(world.err().lines())
+        assertThat(mistakesIn("group: g\nmembres: []\nmembers: [{id: 0, prot: 1}, {id: 2, port: 2}]\n"))
                 .containsExactlyInAnyOrder(
-                        "ftq: " + file + ":2: unknown key 'membres'; did you mean 'members'?",
-                        "ftq: " + file + ":3: unknown key 'members[0].prot'; did you mean 'port'?",
-                        "ftq: " + file + ":3: key 'members.0.port' is missing",
-                        "ftq: " + file + ":3: 'members.2.id' cannot be 2: the ids of 2 members are 0 to 1, and member 1"
-                                + " is missing");
-        assertThat(world.out()).isEmpty();
+                        "2: unknown key 'membres'; did you mean 'members'?",
+                        "3: unknown key 'members[0].prot'; did you mean 'port'?",
+                        "3: key 'members.0.port' is missing",
+                        "3: 'members.2.id' cannot be 2: the ids of 2 members are 0 to 1, and member 1 is missing");
     }
 
     @Test
@@ -155,28 +140,30 @@ class ConfigCommandsTest {
     }
 
     @Test
-    void theExampleOfARunIsGoodToo() throws Exception {
-        assertThat(world.run("config", "example", "--causal", "--nodes", "5")).isZero();
-        Path file = Files.writeString(directory.resolve("run.yaml"), world.out());
-        assertThat(world.run("config", "check", file.toString(), "-o", "csv")).isZero();
-        assertThat(world.out()).contains("run.yaml,demo,5,", ",good\r\n");
+    void anExampleIsOfOneKind() {
         assertThat(world.run("config", "example", "--causal", "--sequencer")).isEqualTo(2);
         assertThat(world.err()).contains("--sequencer", "--causal", "mutually exclusive");
     }
 
     @Test
     void everyMistakeInTheFileOfARunIsTold() throws Exception {
-        Path file = Files.writeString(
-                directory.resolve("bad.yaml"),
-                "run: r\ndataCenters: []\ndataCentres: [{id: 1, prot: 1}, {id: 2, port: 2}]\nlinks: {1->2: 5}\n");
-        assertThat(world.run("config", "check", file.toString())).isEqualTo(7);
-        assertThat(world.err().lines())
+        assertThat(
+                        mistakesIn(
+                                "run: r\ndataCenters: []\ndataCentres: [{id: 1, prot: 1}, {id: 2, port: 2}]\nlinks: {1->2: 5}\n"))
                 .containsExactlyInAnyOrder(
-                        "ftq: " + file + ":2: unknown key 'dataCenters'; did you mean 'dataCentres'?",
-                        "ftq: " + file + ":3: unknown key 'dataCentres[0].prot'; did you mean 'port'?",
-                        "ftq: " + file + ":3: key 'dataCentres.1.port' is missing",
-                        "ftq: " + file + ":4: 'links.1->2' must be a delay up to an hour such as 250ms, 5s or 1s..5s,"
-                                + " not '5'");
+                        "2: unknown key 'dataCenters'; did you mean 'dataCentres'?",
+                        "3: unknown key 'dataCentres[0].prot'; did you mean 'port'?",
+                        "3: key 'dataCentres.1.port' is missing",
+                        "4: 'links.1->2' must be a delay up to an hour such as 250ms, 5s or 1s..5s, not '5'");
+    }
+
+    /** What 'config check' says of a file with this text, each line from the number of the line in the file on. */
+    private List<String> mistakesIn(String text) throws Exception {
+        Path file = Files.writeString(directory.resolve("bad.yaml"), text);
+        assertThat(world.run("config", "check", file.toString())).isEqualTo(7);
         assertThat(world.out()).isEmpty();
+        String place = "ftq: " + file + ":";
+        assertThat(world.err().lines()).allMatch(line -> line.startsWith(place));
+        return world.err().replace(place, "").lines().toList();
     }
 }

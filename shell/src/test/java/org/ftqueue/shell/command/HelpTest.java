@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class HelpTest {
-    private final CommandLine tree = FtqRoot.tree(new TestEnvironment(Path.of("unused")).build());
+    private final CommandLine tree = TestEnvironment.tree();
 
     private static List<CommandLine> all(CommandLine command) {
         List<CommandLine> commands = new ArrayList<>(List.of(command));

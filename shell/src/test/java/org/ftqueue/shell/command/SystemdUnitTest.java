@@ -11,7 +11,6 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.ParseResult;
 
 /** What the systemd unit says about {@code ftq} is true of this {@code ftq}. */
@@ -24,9 +23,6 @@ class SystemdUnitTest {
 
     /** What the comment proposes to write elsewhere, each on a line of its own that is indented. */
     private static List<String> proposed;
-
-    @TempDir
-    private Path state;
 
     @BeforeAll
     static void read() throws Exception {
@@ -65,7 +61,7 @@ class SystemdUnitTest {
                 .forEach(line ->
                         words.addAll(List.of(line.substring(variable.length()).split(" "))));
 
-        ParseResult parsed = FtqRoot.tree(new TestEnvironment(state).build()).parseArgs(words.toArray(String[]::new));
+        ParseResult parsed = TestEnvironment.tree().parseArgs(words.toArray(String[]::new));
         ParseResult start = parsed.subcommand().subcommand();
         assertThat(start.commandSpec().qualifiedName()).isEqualTo("ftq node start");
         assertThat(start.matchedOptionValue("--id", "")).isEqualTo("n1");

@@ -16,7 +16,6 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.node.FtqNode;
-import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +51,8 @@ class ContainerFilesTest {
         return tree instanceof List<?> list ? list.stream().flatMap(element -> values(element, key)) : Stream.empty();
     }
 
-    private void assertIsCommand(String... words) {
-        FtqRoot.tree(new TestEnvironment(directory).build()).parseArgs(words);
+    private static void assertIsCommand(String... words) {
+        TestEnvironment.tree().parseArgs(words);
     }
 
     /** What a shell script would run, which has a stand-in for {@code ftq}. */

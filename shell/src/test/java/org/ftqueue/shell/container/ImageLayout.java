@@ -118,12 +118,7 @@ record ImageLayout(Path directory) {
 
     private static String sha256(InputStream bytes) throws IOException {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] part = new byte[1 << 16];
-            for (int count = bytes.read(part); count >= 0; count = bytes.read(part)) {
-                digest.update(part, 0, count);
-            }
-            return HexFormat.of().formatHex(digest.digest());
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes.readAllBytes()));
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError(e);
         }

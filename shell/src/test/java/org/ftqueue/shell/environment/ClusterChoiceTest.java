@@ -32,7 +32,7 @@ class ClusterChoiceTest {
 
     @Test
     void connectComesFirst() {
-        world.variable("FTQ_CONNECT", "h:7203").build().state().makeCurrent(ClusterPlace.of(current), "current");
+        withCurrentAndVariable("h:7203");
         ClusterChoice choice =
                 ClusterChoice.choose(Optional.of("h:7201,[::1]:7299"), Optional.of(directory), world.build());
         assertThat(choice.source()).isEqualTo(Source.CONNECT_OPTION);
@@ -42,7 +42,7 @@ class ClusterChoiceTest {
 
     @Test
     void thenTheDirectory() {
-        world.variable("FTQ_CONNECT", "h:7203").build().state().makeCurrent(ClusterPlace.of(current), "current");
+        withCurrentAndVariable("h:7203");
         ClusterChoice choice = ClusterChoice.choose(Optional.empty(), Optional.of(directory), world.build());
         assertThat(choice.source()).isEqualTo(Source.DIR_OPTION);
         assertThat(choice.nodes()).containsExactly(new NodeAddress("127.0.0.1", 7202));
@@ -52,23 +52,21 @@ class ClusterChoiceTest {
     @Test
     void aVariableMayComeFromAFileOfWindows() {
         world.variable("FTQ_CONNECT", "h:7203\r");
-        assertThat(ClusterChoice.choose(Optional.empty(), Optional.empty(), world.build())
-                        .nodes())
-                .isEqualTo(List.of(new NodeAddress("h", 7203)));
+        assertThat(unnamed(world.build()).nodes()).isEqualTo(List.of(new NodeAddress("h", 7203)));
     }
 
     @Test
     void thenTheVariable() {
-        world.variable("FTQ_CONNECT", "h:7203").build().state().makeCurrent(ClusterPlace.of(current), "current");
-        ClusterChoice choice = ClusterChoice.choose(Optional.empty(), Optional.empty(), world.build());
+        withCurrentAndVariable("h:7203");
+        ClusterChoice choice = unnamed(world.build());
         assertThat(choice.source()).isEqualTo(Source.CONNECT_VARIABLE);
         assertThat(choice.nodes()).isEqualTo(List.of(new NodeAddress("h", 7203)));
     }
 
     @Test
     void thenTheCurrentOne() {
-        world.variable("FTQ_CONNECT", " ").build().state().makeCurrent(ClusterPlace.of(current), "current");
-        ClusterChoice choice = ClusterChoice.choose(Optional.empty(), Optional.empty(), world.build());
+        withCurrentAndVariable(" ");
+        ClusterChoice choice = unnamed(world.build());
         assertThat(choice.source()).isEqualTo(Source.CURRENT);
         assertThat(choice.nodes()).containsExactly(new NodeAddress("127.0.0.1", 7204));
     }
@@ -76,7 +74,7 @@ class ClusterChoiceTest {
     @Test
     void otherwiseThereIsNone() {
         Environment environment = world.build();
-        assertThatThrownBy(() -> ClusterChoice.choose(Optional.empty(), Optional.empty(), environment))
+        assertThatThrownBy(() -> unnamed(environment))
                 .isInstanceOfSatisfying(
                         Failure.class, failure -> assertThat(failure.code()).isEqualTo(ExitCode.CONFIGURATION))
                 .hasMessageContaining("ftq local start")
@@ -93,21 +91,17 @@ class ClusterChoiceTest {
 
     @Test
     void whatWasChosenInThisShellCountsMoreThanTheVariable() {
-        world.variable("FTQ_CONNECT", "h:7203").build().state().makeCurrent(ClusterPlace.of(current), "current");
+        withCurrentAndVariable("h:7203");
         Environment here = world.build();
         here.state().chooseHere();
-        assertThat(ClusterChoice.choose(Optional.empty(), Optional.empty(), here)
-                        .source())
-                .isEqualTo(Source.CURRENT);
-        assertThat(ClusterChoice.choose(Optional.empty(), Optional.empty(), world.build())
-                        .source())
-                .isEqualTo(Source.CONNECT_VARIABLE);
+        assertThat(unnamed(here).source()).isEqualTo(Source.CURRENT);
+        assertThat(unnamed(world.build()).source()).isEqualTo(Source.CONNECT_VARIABLE);
     }
 
     @Test
     void theCurrentOneMayBeAddresses() {
         world.build().state().makeCurrent(new ClusterPlace("h:7203, h:7204"), "office");
-        ClusterChoice choice = ClusterChoice.choose(Optional.empty(), Optional.empty(), world.build());
+        ClusterChoice choice = unnamed(world.build());
         assertThat(choice.nodes()).containsExactly(new NodeAddress("h", 7203), new NodeAddress("h", 7204));
     }
 
@@ -130,6 +124,15 @@ class ClusterChoiceTest {
         assertThat(choice.title(Optional.of("office"))).isEqualTo("office");
         assertThat(choice.title(Optional.of("local"))).isEqualTo("h:7201");
         assertThat(choice.title(Optional.empty())).isEqualTo("h:7201");
+    }
+
+    private void withCurrentAndVariable(String addresses) {
+        world.variable("FTQ_CONNECT", addresses).build().state().makeCurrent(ClusterPlace.of(current), "current");
+    }
+
+    /** Where a command goes that names no cluster. */
+    private static ClusterChoice unnamed(Environment environment) {
+        return ClusterChoice.choose(Optional.empty(), Optional.empty(), environment);
     }
 
     private String title(Path cluster) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.text.TextLines;
+import picocli.CommandLine;
 
 /** A world in memory: no terminal, no variables but those given, and everything printed can be read. */
 public final class TestEnvironment {
@@ -23,6 +24,11 @@ public final class TestEnvironment {
     /** @param state where the shell keeps its state */
     public TestEnvironment(Path state) {
         variables.put("XDG_STATE_HOME", state.toString());
+    }
+
+    /** All commands, for tests that run none. */
+    public static CommandLine tree() {
+        return FtqRoot.tree(new TestEnvironment(Path.of("unused")).build());
     }
 
     public TestEnvironment variable(String name, String value) {

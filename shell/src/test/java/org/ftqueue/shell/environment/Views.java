@@ -67,10 +67,13 @@ public final class Views {
         private long term = 7;
         private Optional<NodeId> leader = Optional.of(id(1));
         private long applied = 100;
+        private long pid;
+        private int pending;
         private long[] heard = {1, 1, 1};
 
         private Node(int number) {
             this.number = number;
+            this.pid = 4_000 + number;
         }
 
         public static Node of(int number) {
@@ -106,6 +109,16 @@ public final class Views {
             return this;
         }
 
+        public Node pid(long newPid) {
+            pid = newPid;
+            return this;
+        }
+
+        public Node pending(int requests) {
+            pending = requests;
+            return this;
+        }
+
         public Node version(String newVersion) {
             version = newVersion;
             return this;
@@ -129,7 +142,7 @@ public final class Views {
                     "demo",
                     clusterId,
                     id(number),
-                    4_000 + number,
+                    pid,
                     version,
                     state,
                     role,
@@ -140,8 +153,8 @@ public final class Views {
                     -1,
                     0,
                     2,
-                    5,
-                    0,
+                    40,
+                    pending,
                     60_000,
                     peers,
                     NodeLevels.FIRST);

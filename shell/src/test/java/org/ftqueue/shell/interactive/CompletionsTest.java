@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.repl.LineParser;
@@ -32,8 +31,7 @@ class CompletionsTest {
                     new ClusterSnapshot.Queue(3, "-42")),
             List.of("alice", "Alice B."));
 
-    private final Completions completions =
-            new Completions(FtqRoot.tree(new TestEnvironment(Path.of("unused")).build()), () -> GLANCE);
+    private final Completions completions = new Completions(TestEnvironment.tree(), () -> GLANCE);
 
     @ParameterizedTest
     @CsvSource(
@@ -157,7 +155,7 @@ class CompletionsTest {
                 .toList();
         ClusterSnapshot large = new ClusterSnapshot(
                 Optional.of("demo"), Optional.empty(), Availability.NO_LEADER, List.of(), List.of(), many, List.of());
-        Completions slow = new Completions(FtqRoot.tree(new TestEnvironment(Path.of("unused")).build()), () -> large);
+        Completions slow = new Completions(TestEnvironment.tree(), () -> large);
         assertThat(slow.at(List.of("queue", "size"), "label-99")).hasSize(111);
     }
 }

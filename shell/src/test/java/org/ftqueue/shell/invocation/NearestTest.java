@@ -2,8 +2,6 @@ package org.ftqueue.shell.invocation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class NearestTest {
-    private final CommandLine tree = FtqRoot.tree(new TestEnvironment(Path.of("unused")).build());
+    private final CommandLine tree = TestEnvironment.tree();
 
     @ParameterizedTest
     @CsvSource(

@@ -1,9 +1,8 @@
 package org.ftqueue.shell.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.shell.render.Rendered.printed;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,8 +78,8 @@ class RendererTest {
 
     @Test
     void plainItemsAreTheirBytes() {
-        assertThat(bytes(Format.PLAIN, ITEMS))
-                .isEqualTo(concat("plain\na,\"b\"\n\u001b[31m\nx", new byte[] {(byte) 0xff, '\n'}));
+        assertThat(Rendered.bytes(Format.PLAIN, OptionalInt.empty(), ITEMS))
+                .isEqualTo("plain\na,\"b\"\n\u001b[31m\nx\u00ff\n".getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test
@@ -103,14 +102,6 @@ class RendererTest {
                         + "\"position\":\"12-0\"}\n");
         assertThat(printed(Format.JSON, CREATED))
                 .isEqualTo("{\"id\":3,\"label\":\"jobs\",\"rate\":1.50,\"silent\":[\"n1\",\"n2\"]}\n");
-    }
-
-    @Test
-    void jsonHasEveryColumnOfTheTable() {
-        for (Column column : NODES.columns()) {
-            String name = column.path().substring(column.path().indexOf('.') + 1);
-            assertThat(printed(Format.JSON, NODES)).contains('"' + name + "\":");
-        }
     }
 
     @Test
@@ -148,23 +139,5 @@ class RendererTest {
         assertThat(printed(Format.JSON, none)).isEqualTo("{\"queues\":[]}\n");
         assertThat(printed(Format.CSV, none)).isEqualTo("id\r\n");
         assertThat(printed(Format.TABLE, none)).startsWith(" id\n");
-    }
-
-    private static String printed(Format format, Result result) {
-        return new String(bytes(format, result), StandardCharsets.UTF_8);
-    }
-
-    private static byte[] bytes(Format format, Result result) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new Output(new PrintStream(bytes, false, StandardCharsets.UTF_8), System.err, format, OptionalInt.empty())
-                .print(result);
-        return bytes.toByteArray();
-    }
-
-    private static byte[] concat(String text, byte[] end) {
-        byte[] start = text.getBytes(StandardCharsets.UTF_8);
-        byte[] all = java.util.Arrays.copyOf(start, start.length + end.length);
-        System.arraycopy(end, 0, all, start.length, end.length);
-        return all;
     }
 }

@@ -2,9 +2,6 @@ package org.ftqueue.shell.command.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +13,7 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.render.Format;
-import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.render.Rendered;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,10 +48,7 @@ class NodeTableTest {
         ClusterView view = new ClusterView(List.of(
                 new ClusterView.Member(Optional.of(id), Optional.of(endpoints), address, Optional.of(status)),
                 new ClusterView.Member(Optional.of(new NodeId("n2")), Optional.empty(), address, Optional.empty())));
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8);
-        new Output(out, out, format, columns).print(NodeTable.of(view));
-        return bytes.toString(StandardCharsets.UTF_8);
+        return Rendered.printed(format, columns, NodeTable.of(view));
     }
 
     private static List<String> titles(OptionalInt columns) {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.interactive.ClusterSnapshot;
@@ -34,8 +33,7 @@ class CompletionScriptTest {
                     new ClusterSnapshot.Queue(4, "two\nlines")),
             List.of());
 
-    private final ShellCompletions words =
-            new ShellCompletions(FtqRoot.tree(new TestEnvironment(Path.of("unused")).build()), () -> GLANCE);
+    private final ShellCompletions words = new ShellCompletions(TestEnvironment.tree(), () -> GLANCE);
 
     @TempDir
     private Path directory;

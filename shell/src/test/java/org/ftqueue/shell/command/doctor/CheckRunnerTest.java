@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.ftqueue.shell.environment.TestEnvironment;
@@ -22,11 +23,11 @@ class CheckRunnerTest {
     @Test
     void rowsComeInTheOrderOfTheChecks() throws InterruptedException {
         CountDownLatch secondIsDone = new CountDownLatch(1);
-        Check first = check("first", () -> {
+        Check first = new Fake("first", () -> {
             secondIsDone.await();
             return List.of(new Finding("first", "s", Verdict.OK, "waited for the second", ""));
         });
-        Check second = check("second", () -> {
+        Check second = new Fake("second", () -> {
             secondIsDone.countDown();
             return List.of(
                     new Finding("second", "s", Verdict.OK, "a", ""), new Finding("second", "s", Verdict.OK, "b", ""));
@@ -39,11 +40,11 @@ class CheckRunnerTest {
     @Test
     void aCheckThatHangsIsARowAndHoldsUpNobody() throws InterruptedException {
         CountDownLatch never = new CountDownLatch(1);
-        Check hangs = check("hangs", () -> {
+        Check hangs = new Fake("hangs", () -> {
             never.await();
             return List.of();
         });
-        Check works = check("works", () -> List.of(new Finding("works", "s", Verdict.OK, "f", "")));
+        Check works = new Fake("works", () -> List.of(new Finding("works", "s", Verdict.OK, "f", "")));
         List<Finding> findings = CheckRunner.of(List.of(works, hangs), Duration.ofMillis(200));
         assertThat(findings).hasSize(2);
         assertThat(findings.get(1).verdict()).isEqualTo(Verdict.WARNING);
@@ -52,7 +53,7 @@ class CheckRunnerTest {
 
     @Test
     void aCheckThatThrowsIsARow() throws InterruptedException {
-        Check throwing = check("throws", () -> {
+        Check throwing = new Fake("throws", () -> {
             throw new IOException("bad disk");
         });
         assertThat(CheckRunner.of(List.of(throwing), LONG))
@@ -82,29 +83,21 @@ class CheckRunnerTest {
 
     @Test
     void withoutAClusterTheMachineIsLookedAt() throws InterruptedException {
-        Subject machine =
-                Subject.of(new TestEnvironment(state).build(), java.util.Optional.empty(), java.util.Optional.empty());
+        Subject machine = Subject.of(new TestEnvironment(state).build(), Optional.empty(), Optional.empty());
         assertThat(Doctor.examine(machine, LONG).findings())
                 .extracting(Finding::check)
                 .containsExactly("java", "java", "open files", "clock", "state", "disk", "disk", "fsync");
     }
 
-    private static Check check(String name, Callable<List<Finding>> work) {
-        return new Check() {
-            @Override
-            public String name() {
-                return name;
-            }
+    private record Fake(String name, Callable<List<Finding>> work) implements Check {
+        @Override
+        public String subject() {
+            return "s";
+        }
 
-            @Override
-            public String subject() {
-                return "s";
-            }
-
-            @Override
-            public List<Finding> examine() throws Exception {
-                return work.call();
-            }
-        };
+        @Override
+        public List<Finding> examine() throws Exception {
+            return work.call();
+        }
     }
 }

@@ -1,6 +1,9 @@
 package org.ftqueue.shell.command.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.shell.command.doctor.Verdict.FAILED;
+import static org.ftqueue.shell.command.doctor.Verdict.OK;
+import static org.ftqueue.shell.command.doctor.Verdict.WARNING;
 import static org.ftqueue.shell.environment.Views.dead;
 import static org.ftqueue.shell.environment.Views.healthy;
 import static org.ftqueue.shell.environment.Views.id;
@@ -30,28 +33,25 @@ class ClusterChecksTest {
                 new LagCheck(Views::healthy));
         assertThat(checks).allSatisfy(check -> {
             assertThat(check.examine()).isNotEmpty();
-            assertThat(check.examine()).extracting(Finding::verdict).containsOnly(Verdict.OK);
+            assertThat(verdicts(check.examine())).containsOnly(OK);
         });
     }
 
     @Test
     void aDeadNodeIsARow() {
         ClusterView view = Views.of(member(Node.of(1).leads()), member(Node.of(2)), dead(3));
-        assertThat(doors(Optional.empty(), view))
-                .extracting(Finding::verdict)
-                .containsExactly(Verdict.OK, Verdict.OK, Verdict.FAILED);
-        assertThat(doors(Optional.of(id(3)), view))
+        assertThat(verdicts(doors(Optional.empty(), view))).containsExactly(OK, OK, FAILED);
+        assertThat(verdicts(doors(Optional.of(id(3)), view)))
                 .as("nobody expects the node that is to be started")
-                .extracting(Finding::verdict)
-                .containsExactly(Verdict.OK, Verdict.OK, Verdict.WARNING);
-        assertThat(doors(Optional.of(id(2)), view).get(2).verdict()).isEqualTo(Verdict.FAILED);
+                .containsExactly(OK, OK, WARNING);
+        assertThat(doors(Optional.of(id(2)), view).get(2).verdict()).isEqualTo(FAILED);
     }
 
     @Test
     void beforeTheFirstStartNobodyNeedsToAnswer() {
         ClusterView view = Views.of(dead(1), dead(2), dead(3));
-        assertThat(doors(Optional.of(id(1)), view)).extracting(Finding::verdict).containsOnly(Verdict.WARNING);
-        assertThat(doors(Optional.empty(), view)).extracting(Finding::verdict).containsOnly(Verdict.FAILED);
+        assertThat(verdicts(doors(Optional.of(id(1)), view))).containsOnly(WARNING);
+        assertThat(verdicts(doors(Optional.empty(), view))).containsOnly(FAILED);
         assertThat(new OneClusterCheck(() -> view).examine()).isEmpty();
         assertThat(new LeaderCheck(() -> view, () -> view).examine()).isEmpty();
     }
@@ -62,9 +62,7 @@ class ClusterChecksTest {
                 member(Node.of(1).leads()),
                 member(Node.of(2).candidate()),
                 member(Node.of(3).state("closed")));
-        assertThat(doors(Optional.empty(), view))
-                .extracting(Finding::verdict)
-                .containsExactly(Verdict.OK, Verdict.WARNING, Verdict.FAILED);
+        assertThat(verdicts(doors(Optional.empty(), view))).containsExactly(OK, WARNING, FAILED);
     }
 
     @Test
@@ -72,11 +70,11 @@ class ClusterChecksTest {
         ClusterView two =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).clusterId(Optional.of(new UUID(9, 9)))));
         Finding finding = only(new OneClusterCheck(() -> two));
-        assertThat(finding.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(finding.verdict()).isEqualTo(FAILED);
         assertThat(finding.finding()).contains("-000000000002: n1", "-000000000009: n2");
         ClusterView young =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).clusterId(Optional.empty())));
-        assertThat(only(new OneClusterCheck(() -> young)).verdict()).isEqualTo(Verdict.WARNING);
+        assertThat(only(new OneClusterCheck(() -> young)).verdict()).isEqualTo(WARNING);
     }
 
     @Test
@@ -84,16 +82,16 @@ class ClusterChecksTest {
         ClusterView mixed =
                 Views.of(member(Node.of(1).leads()), member(Node.of(2).version("0.0.9")));
         Finding finding = only(new VersionsCheck("0.1.0", () -> mixed));
-        assertThat(finding.verdict()).isEqualTo(Verdict.WARNING);
+        assertThat(finding.verdict()).isEqualTo(WARNING);
         assertThat(finding.finding()).isEqualTo("0.0.9: n2; 0.1.0: n1, this ftq");
-        assertThat(only(new VersionsCheck("0.2.0", Views::healthy)).verdict()).isEqualTo(Verdict.WARNING);
+        assertThat(only(new VersionsCheck("0.2.0", Views::healthy)).verdict()).isEqualTo(WARNING);
     }
 
     @Test
     void noLeaderTellsHowManyNodesAreMissing() {
         ClusterView one = Views.of(member(Node.of(1).candidate()), dead(2), dead(3));
         Finding finding = only(new LeaderCheck(() -> one, () -> one));
-        assertThat(finding.verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(finding.verdict()).isEqualTo(FAILED);
         assertThat(finding.remedy()).startsWith("start 1 more");
         ClusterView two =
                 Views.of(member(Node.of(1).candidate()), member(Node.of(2).candidate()), dead(3));
@@ -105,7 +103,7 @@ class ClusterChecksTest {
         ClusterView later =
                 Views.of(member(Node.of(1).leads().inTerm(9)), member(Node.of(2).inTerm(9)));
         Finding finding = only(new LeaderCheck(Views::healthy, () -> later));
-        assertThat(finding.verdict()).isEqualTo(Verdict.WARNING);
+        assertThat(finding.verdict()).isEqualTo(WARNING);
         assertThat(finding.finding()).contains("term 7", "the term was 9");
     }
 
@@ -124,7 +122,7 @@ class ClusterChecksTest {
                 member(Node.of(3).hears(6, -1, 0)));
         List<Finding> failed = new PairsCheck(1_000, () -> view)
                 .examine().stream()
-                        .filter(finding -> finding.verdict() == Verdict.FAILED)
+                        .filter(finding -> finding.verdict() == FAILED)
                         .toList();
         assertThat(failed).hasSize(1);
         assertThat(failed.get(0).subject()).isEqualTo("n3 -> n1");
@@ -144,7 +142,7 @@ class ClusterChecksTest {
         ClusterView view = Views.of(
                 member(Node.of(1).leads().hears(0, -1, 8)), member(Node.of(2).hears(-1, 0, -1)), dead(3));
         assertThat(new PairsCheck(1_000, () -> view).examine())
-                .filteredOn(finding -> finding.verdict() == Verdict.FAILED)
+                .filteredOn(finding -> finding.verdict() == FAILED)
                 .extracting(Finding::subject)
                 .containsExactly("n2 -> n1", "n1 -> n2");
     }
@@ -156,7 +154,7 @@ class ClusterChecksTest {
                 member(Node.of(2)),
                 member(Node.of(3).candidate().hears(-1, -1, 0)));
         assertThat(new PairsCheck(1_000, () -> view).examine())
-                .filteredOn(finding -> finding.verdict() == Verdict.WARNING)
+                .filteredOn(finding -> finding.verdict() == WARNING)
                 .extracting(Finding::finding)
                 .containsExactly("it is candidate and hears nobody");
     }
@@ -165,32 +163,25 @@ class ClusterChecksTest {
     void aNodeFarBehindIsWarnedOf() {
         ClusterView view = Views.of(
                 member(Node.of(1).leads().applied(100)), member(Node.of(2).applied(-900)), dead(3));
-        assertThat(new LagCheck(() -> view).examine())
-                .extracting(Finding::verdict)
-                .containsExactly(Verdict.OK, Verdict.OK);
+        assertThat(verdicts(new LagCheck(() -> view).examine())).containsExactly(OK, OK);
         ClusterView far = Views.of(member(Node.of(1).leads()), member(Node.of(2).applied(-901)));
-        assertThat(new LagCheck(() -> far).examine())
-                .extracting(Finding::verdict)
-                .containsExactly(Verdict.OK, Verdict.WARNING);
+        assertThat(verdicts(new LagCheck(() -> far).examine())).containsExactly(OK, WARNING);
     }
 
     @Test
     void aPortIsFreeOrTheNodesOwn() {
-        assertThat(ports(PortsCheck.Use.FREE, Views.of(dead(1))))
-                .extracting(Finding::verdict)
-                .containsOnly(Verdict.OK);
+        assertThat(verdicts(ports(PortsCheck.Use.FREE, Views.of(dead(1))))).containsOnly(OK);
         assertThat(ports(PortsCheck.Use.TAKEN, healthy()))
                 .extracting(Finding::finding)
                 .containsExactly(
                         "127.0.0.1:7101 is in use by n1 itself (pid 4001)",
                         "127.0.0.1:7201 is in use by n1 itself (pid 4001)");
-        assertThat(ports(PortsCheck.Use.TAKEN, Views.of(dead(1), member(Node.of(2)))))
-                .extracting(Finding::verdict)
-                .containsOnly(Verdict.FAILED);
-        assertThat(new PortsCheck("other", N1, (host, port) -> PortsCheck.Use.TAKEN, Views::healthy).examine())
+        assertThat(verdicts(ports(PortsCheck.Use.TAKEN, Views.of(dead(1), member(Node.of(2))))))
+                .containsOnly(FAILED);
+        assertThat(verdicts(
+                        new PortsCheck("other", N1, (host, port) -> PortsCheck.Use.TAKEN, Views::healthy).examine()))
                 .as("an n1 of another cluster")
-                .extracting(Finding::verdict)
-                .containsOnly(Verdict.FAILED);
+                .containsOnly(FAILED);
     }
 
     @Test
@@ -198,7 +189,7 @@ class ClusterChecksTest {
         assertThat(ports(PortsCheck.Use.ELSEWHERE, healthy()).get(0).finding())
                 .isEqualTo("127.0.0.1 is no address of this machine");
         assertThat(ports(PortsCheck.Use.UNKNOWN_HOST, healthy()).get(0).verdict())
-                .isEqualTo(Verdict.FAILED);
+                .isEqualTo(FAILED);
     }
 
     private static List<Finding> ports(PortsCheck.Use use, ClusterView view) {
@@ -207,6 +198,10 @@ class ClusterChecksTest {
 
     private static List<Finding> doors(Optional<org.ftqueue.api.NodeId> toStart, ClusterView view) {
         return new ReachabilityCheck(toStart, () -> view).examine();
+    }
+
+    private static List<Verdict> verdicts(List<Finding> findings) {
+        return findings.stream().map(Finding::verdict).toList();
     }
 
     private static Finding only(Check check) {

@@ -3,10 +3,8 @@ package org.ftqueue.shell.command.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +15,7 @@ import picocli.CommandLine.ParseResult;
 /** What stands behind {@code --wait} may be its duration or a label. */
 class WaitOptionTest {
     private static ParseResult parsed(String line) {
-        CommandLine tree = FtqRoot.tree(new TestEnvironment(Path.of("unused")).build());
+        CommandLine tree = TestEnvironment.tree();
         return tree.parseArgs(line.split(" ")).subcommand().subcommand();
     }
 

@@ -2,9 +2,6 @@ package org.ftqueue.shell.command.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +9,7 @@ import java.util.OptionalInt;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.shell.environment.GroupView;
 import org.ftqueue.shell.render.Format;
-import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.render.Rendered;
 import org.ftqueue.wire.datagram.Drop;
 import org.ftqueue.wire.datagram.MemberReport;
 import org.ftqueue.wire.datagram.Phase;
@@ -38,10 +35,7 @@ class MemberTableTest {
             new GroupView.Member(OptionalInt.of(1), NodeAddress.parse("udp://127.0.0.1:17602"), Optional.empty())));
 
     private static String printed(Format format, OptionalInt columns) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8);
-        new Output(out, out, format, columns).print(MemberTable.of(VIEW));
-        return bytes.toString(StandardCharsets.UTF_8);
+        return Rendered.printed(format, columns, MemberTable.of(VIEW));
     }
 
     @Test

@@ -2,17 +2,14 @@ package org.ftqueue.shell.command.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ftqueue.shell.render.Rendered.printed;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueuePage.QueueSummary;
@@ -22,7 +19,6 @@ import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.NewCluster;
 import org.ftqueue.shell.render.Format;
-import org.ftqueue.shell.render.Result;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,11 +93,12 @@ class SupportDumpTest {
         List<QueueSummary> queues = List.of(
                 new QueueSummary(1, Label.of("mail-of-ann"), 2, 30, 5, 3),
                 new QueueSummary(2, Label.of("jobs"), 0, 0, 0, 0));
-        assertThat(json(QueueFigures.result(queues, false, false)))
+        assertThat(printed(Format.JSON, QueueFigures.result(queues, false, false)))
                 .isEqualTo("{\"queues\":[{\"id\":1,\"label\":null,\"size\":2,\"bytes\":30,\"pushed\":5,\"popped\":3},"
                         + "{\"id\":2,\"label\":null,\"size\":0,\"bytes\":0,\"pushed\":0,\"popped\":0}],"
                         + "\"count\":2,\"thereAreMore\":false,\"items\":2,\"bytes\":30}\n");
-        assertThat(json(QueueFigures.result(queues, true, true))).contains("mail-of-ann", "\"thereAreMore\":true");
+        assertThat(printed(Format.JSON, QueueFigures.result(queues, true, true)))
+                .contains("mail-of-ann", "\"thereAreMore\":true");
     }
 
     @Test
@@ -113,11 +110,5 @@ class SupportDumpTest {
         assertThatThrownBy(() -> ThreadDump.of(Integer.MAX_VALUE, LONG))
                 .isInstanceOf(Part.Missing.class)
                 .hasMessage("there is no process " + Integer.MAX_VALUE + " on this machine");
-    }
-
-    private static String json(Result result) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        Format.JSON.render(result, OptionalInt.empty(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8);
     }
 }

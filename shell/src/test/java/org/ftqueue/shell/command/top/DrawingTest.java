@@ -59,12 +59,11 @@ class DrawingTest {
             for (int rows = 1; rows <= 40; rows++) {
                 List<Line> lines = new Drawing(OVERVIEW, BUSY, columns, rows).lines();
                 assertThat(lines).as("%s x %s", columns, rows).hasSizeBetween(1, rows);
-                int width = columns;
-                assertThat(lines)
-                        .as("%s x %s", columns, rows)
-                        .allSatisfy(line -> assertThat(line.text()
-                                        .codePointCount(0, line.text().length()))
-                                .isLessThanOrEqualTo(width));
+                long widest = lines.stream()
+                        .mapToLong(line -> line.text().codePoints().count())
+                        .max()
+                        .orElseThrow();
+                assertThat(widest).as("%s x %s", columns, rows).isLessThanOrEqualTo(columns);
             }
         }
     }

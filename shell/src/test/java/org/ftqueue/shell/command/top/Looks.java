@@ -3,17 +3,14 @@ package org.ftqueue.shell.command.top;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeLevels;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.client.NodeAddress;
 import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.shell.environment.Views;
+import org.ftqueue.shell.environment.Views.Node;
 
 /** A cluster that never was, of nodes n1, n2 …, each with the index it has applied; -1 is a node that is silent. */
 final class Looks {
@@ -26,49 +23,38 @@ final class Looks {
     }
 
     static Look of(long second, String leader, long pid, long... applied) {
-        List<ClusterView.Member> members = new ArrayList<>();
-        List<NodeStatus.Peer> peers = new ArrayList<>();
+        long[] heard = new long[applied.length];
         for (int i = 1; i <= applied.length; i++) {
-            long heard = applied[i - 1] < 0 ? 41_200 : 20L * i;
-            peers.add(new NodeStatus.Peer(new NodeId("n" + i), endpoints(i), ("n" + i).equals(leader) ? 0 : heard));
+            heard[i - 1] = leader.equals("n" + i) ? 0 : applied[i - 1] < 0 ? 41_200 : 20L * i;
         }
+        List<ClusterView.Member> members = new ArrayList<>();
         for (int i = 1; i <= applied.length; i++) {
-            NodeId id = new NodeId("n" + i);
-            Optional<NodeStatus> status = applied[i - 1] < 0
-                    ? Optional.empty()
-                    : Optional.of(status(id, leader, pid + i, applied[i - 1], peers));
-            members.add(new ClusterView.Member(
-                    Optional.of(id), Optional.of(endpoints(i)), new NodeAddress("h", 7200 + i), status));
+            Node node = Node.of(i).pid(pid + i).applied(applied[i - 1]).hears(heard);
+            if (leader.equals("n" + i)) {
+                node.leads().pending(12);
+            }
+            members.add(applied[i - 1] < 0 ? Views.dead(i) : Views.member(node));
         }
         return new Look(TimeUnit.SECONDS.toNanos(second), Optional.of("demo"), new ClusterView(members));
     }
 
-    private static Endpoints endpoints(int number) {
-        return new Endpoints("h:710" + number, "h:720" + number, Optional.empty(), Optional.empty(), Optional.empty());
+    /** A queue of which the node tells no details. */
+    static QueueRow row(int id, String label, long size, double pushes, double pops, double growth) {
+        return new QueueRow(
+                id,
+                label,
+                size,
+                10 * size,
+                OptionalDouble.of(pushes),
+                OptionalDouble.of(pops),
+                OptionalDouble.of(growth),
+                Optional.empty());
     }
 
-    private static NodeStatus status(NodeId id, String leader, long pid, long applied, List<NodeStatus.Peer> peers) {
-        boolean leads = id.value().equals(leader);
-        return new NodeStatus(
-                "demo",
-                Optional.of(new UUID(1, 2)),
-                id,
-                pid,
-                "0.1.0",
-                "running",
-                leads ? "leader" : "follower",
-                7,
-                leader.isEmpty() ? Optional.empty() : Optional.of(new NodeId(leader)),
-                applied,
-                applied + 1,
-                -1,
-                3,
-                2,
-                40,
-                leads ? 12 : 0,
-                60_000,
-                peers,
-                NodeLevels.FIRST);
+    /** The same when it is listed for the first time. */
+    static QueueRow row(int id, String label, long size) {
+        OptionalDouble none = OptionalDouble.empty();
+        return new QueueRow(id, label, size, 10 * size, none, none, none, Optional.empty());
     }
 
     static ListedQueues page(boolean more, QueueSummary... queues) {

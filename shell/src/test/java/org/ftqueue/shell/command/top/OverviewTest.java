@@ -63,17 +63,8 @@ class OverviewTest {
 
     @Test
     void totalsAreTheSumsOfWhatIsKnown() {
-        QueueRow known = new QueueRow(
-                1, "a", 1, 10, OptionalDouble.of(3), OptionalDouble.of(1), OptionalDouble.of(2), Optional.empty());
-        QueueRow fresh = new QueueRow(
-                2,
-                "b",
-                1,
-                10,
-                OptionalDouble.empty(),
-                OptionalDouble.empty(),
-                OptionalDouble.empty(),
-                Optional.empty());
+        QueueRow known = Looks.row(1, "a", 1, 3, 1, 2);
+        QueueRow fresh = Looks.row(2, "b", 1);
         Look now = Looks.at(1, "n1", 1, 1, 1);
         OptionalLong none = OptionalLong.empty();
         Overview both = Overview.of(Optional.empty(), now, none, List.of(known, fresh), none);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.shell.command.top.Looks.page;
 import static org.ftqueue.shell.command.top.Looks.queue;
 
-import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -20,29 +18,11 @@ class QueueTableTest {
     void twoListingsTellRates() {
         assertThat(table.observe(0, page(false, queue(1, "jobs", 10, 100, 90)), second(1)))
                 .isFalse();
-        assertThat(table.rows())
-                .containsExactly(new QueueRow(
-                        1,
-                        "jobs",
-                        10,
-                        100,
-                        OptionalDouble.empty(),
-                        OptionalDouble.empty(),
-                        OptionalDouble.empty(),
-                        Optional.empty()));
+        assertThat(table.rows()).containsExactly(Looks.row(1, "jobs", 10));
         assertThat(table.observe(0, page(false, queue(1, "jobs", 4, 130, 110)), second(3)))
                 .isTrue();
         // 16 of the 20 that would be left were purged: they show in the growth only.
-        assertThat(table.rows())
-                .containsExactly(new QueueRow(
-                        1,
-                        "jobs",
-                        4,
-                        40,
-                        OptionalDouble.of(15),
-                        OptionalDouble.of(10),
-                        OptionalDouble.of(-3),
-                        Optional.empty()));
+        assertThat(table.rows()).containsExactly(Looks.row(1, "jobs", 4, 15, 10, -3));
     }
 
     @Test

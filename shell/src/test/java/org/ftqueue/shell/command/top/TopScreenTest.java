@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.ftqueue.shell.environment.FullScreen;
@@ -54,15 +53,7 @@ class TopScreenTest {
 
     private static Overview overview(int queues) {
         List<QueueRow> rows = IntStream.rangeClosed(1, queues)
-                .mapToObj(i -> new QueueRow(
-                        i,
-                        "q" + i,
-                        i,
-                        i,
-                        OptionalDouble.of(0),
-                        OptionalDouble.of(0),
-                        OptionalDouble.of(0),
-                        Optional.empty()))
+                .mapToObj(i -> Looks.row(i, "q" + i, i, 0, 0, 0))
                 .toList();
         return Overview.of(
                 Optional.empty(), Looks.at(1, "n1", 1, 1, 1), OptionalLong.empty(), rows, OptionalLong.empty());
