@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class HelpTest {
-    private final CommandLine tree = TestEnvironment.tree();
+    private static final CommandLine TREE = TestEnvironment.tree();
 
     private static List<CommandLine> all(CommandLine command) {
         List<CommandLine> commands = new ArrayList<>(List.of(command));
@@ -21,7 +21,7 @@ class HelpTest {
 
     @Test
     void everyCommandShowsAnExampleOfItself() {
-        List<String> without = all(tree).stream()
+        List<String> without = all(TREE).stream()
                 .filter(command -> command.getSubcommands().isEmpty())
                 .filter(command -> {
                     String name = command.getCommandSpec().qualifiedName().substring("ftq ".length());
@@ -35,7 +35,7 @@ class HelpTest {
 
     @Test
     void everyCommandSaysWhatItDoesInOneSentenceFirst() {
-        assertThat(all(tree)).allSatisfy(command -> {
+        assertThat(all(TREE)).allSatisfy(command -> {
             String[] description = command.getCommandSpec().usageMessage().description();
             assertThat(description).as(command.getCommandName()).isNotEmpty();
             assertThat(description[0]).as(command.getCommandName()).matches("[A-Z].*");
@@ -47,7 +47,7 @@ class HelpTest {
     /** The library would break them, and leave a word or two on a line of their own. */
     @Test
     void linesOfADescriptionFitTheHelp() {
-        List<String> broken = all(tree).stream()
+        List<String> broken = all(TREE).stream()
                 .flatMap(command -> Stream.of(
                                 command.getCommandSpec().usageMessage().description())
                         .filter(line -> !command.getUsageMessage().contains(line + "\n")))
@@ -57,9 +57,9 @@ class HelpTest {
 
     @Test
     void theListOfCommandsNamesEachOnceUnderItsGroup() {
-        String help = tree.getUsageMessage();
+        String help = TREE.getUsageMessage();
         assertThat(help).contains("\n Look at a cluster\n", "\n Use queues\n", "\n Run nodes\n");
-        tree.getSubcommands().forEach((name, command) -> {
+        TREE.getSubcommands().forEach((name, command) -> {
             boolean hidden = command.getCommandSpec().usageMessage().hidden();
             assertThat(help.lines().filter(line -> line.startsWith("   " + name + " ")))
                     .as(name)
@@ -69,7 +69,7 @@ class HelpTest {
 
     @Test
     void theNamesByWhichCommandsAreFoundAreTheirOwn() {
-        assertThat(tree.getSubcommands().keySet()).containsExactlyElementsOf(CommandTree.names());
+        assertThat(TREE.getSubcommands().keySet()).containsExactlyElementsOf(CommandTree.names());
     }
 
     /** Also where a value is called like one of them. */
@@ -77,23 +77,23 @@ class HelpTest {
     void aGroupListsAllOfItsCommands() {
         TestEnvironment world = new TestEnvironment(Path.of("unused"));
         assertThat(world.run("local", "--dir", "start")).isEqualTo(2);
-        CommandLine local = tree.getSubcommands().get("local");
+        CommandLine local = TREE.getSubcommands().get("local");
         assertThat(world.err().lines().map(line -> line.strip().split(" ")[0]))
                 .containsAll(local.getSubcommands().keySet());
     }
 
     @Test
     void aCommandNamesTheOptionsThatAllTake() {
-        CommandLine stop = tree.getSubcommands().get("local").getSubcommands().get("stop");
+        CommandLine stop = TREE.getSubcommands().get("local").getSubcommands().get("stop");
         assertThat(stop.getUsageMessage()).contains("--dir DIR", "--yes").doesNotContain("--connect");
-        CommandLine pop = tree.getSubcommands().get("queue").getSubcommands().get("pop");
+        CommandLine pop = TREE.getSubcommands().get("queue").getSubcommands().get("pop");
         assertThat(pop.getUsageMessage()).contains("--wait", "--dir DIR, --connect");
     }
 
     /** What stands behind the line break of a description belongs to its first sentence. */
     @Test
     void theListOfAGroupHasWholeSentences() {
-        String backup = tree.getSubcommands().get("backup").getUsageMessage().replaceAll("\\s+", " ");
+        String backup = TREE.getSubcommands().get("backup").getUsageMessage().replaceAll("\\s+", " ");
         assertThat(backup).contains("everything that was answered before this command was given");
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Lines up to the cursor, and the words that can stand there. */
 class CompletionsTest {
@@ -31,7 +32,9 @@ class CompletionsTest {
                     new ClusterSnapshot.Queue(3, "-42")),
             List.of("alice", "Alice B."));
 
-    private final Completions completions = new Completions(TestEnvironment.tree(), () -> GLANCE);
+    private static final CommandLine TREE = TestEnvironment.tree();
+
+    private final Completions completions = new Completions(TREE, () -> GLANCE);
 
     @ParameterizedTest
     @CsvSource(
@@ -155,7 +158,7 @@ class CompletionsTest {
                 .toList();
         ClusterSnapshot large = new ClusterSnapshot(
                 Optional.of("demo"), Optional.empty(), Availability.NO_LEADER, List.of(), List.of(), many, List.of());
-        Completions slow = new Completions(TestEnvironment.tree(), () -> large);
+        Completions slow = new Completions(TREE, () -> large);
         assertThat(slow.at(List.of("queue", "size"), "label-99")).hasSize(111);
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class NearestTest {
-    private final CommandLine tree = TestEnvironment.tree();
+    private static final CommandLine TREE = TestEnvironment.tree();
 
     @ParameterizedTest
     @CsvSource(
@@ -33,18 +33,18 @@ class NearestTest {
                 "ls       | 'queue list'",
             })
     void aCommandThatWasMeant(String typed, String meant) {
-        assertThat(Nearest.command(tree, typed)).contains("did you mean " + meant + "?");
+        assertThat(Nearest.command(TREE, typed)).contains("did you mean " + meant + "?");
     }
 
     @ParameterizedTest
     @CsvSource({"xyzzy", "a", "-"})
     void nothingIsGuessedFromNothing(String typed) {
-        assertThat(Nearest.command(tree, typed)).isEmpty();
+        assertThat(Nearest.command(TREE, typed)).isEmpty();
     }
 
     @Test
     void anOptionThatWasMeant() {
-        CommandLine pop = tree.getSubcommands().get("queue").getSubcommands().get("pop");
+        CommandLine pop = TREE.getSubcommands().get("queue").getSubcommands().get("pop");
         assertThat(Nearest.option(pop, "--coutn=3")).contains("did you mean '--count'?");
         assertThat(Nearest.option(pop, "--nonsense")).isEmpty();
     }
