@@ -1,6 +1,5 @@
 package org.ftqueue.wire;
 
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -63,45 +62,43 @@ public final class AccessCodec {
     }
 
     public static AccessCommand decodeCommand(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("access command", AccessCodec::command);
+    }
+
+    private static AccessCommand command(WireReader in) {
         int opcode = in.u8("opcode");
-        try {
-            AccessCommand command = switch (opcode) {
-                case ENABLE -> new AccessCommand.Enable();
-                case DISABLE -> new AccessCommand.Disable();
-                case GRANT -> new AccessCommand.Grant(grant(in));
-                case REVOKE ->
-                    new AccessCommand.Revoke(
-                            in.text8("name"),
-                            new Rights(in.u8("rights")),
-                            Optional.of(in.text8("pattern")).filter(pattern -> !pattern.isEmpty()));
-                case ADD_KEY ->
-                    new AccessCommand.AddKey(
-                            in.text8("id"),
-                            in.text8("name"),
-                            HexFormat.of().formatHex(in.raw(HASH_BYTES, "hash")),
-                            in.count64("made"),
-                            in.count64("lifetime"));
-                case REVOKE_KEY -> new AccessCommand.RevokeKey(in.text8("id"));
-                default -> throw new WireException("opcode " + opcode + " is no access command");
-            };
-            in.expectEnd("access command");
-            return command;
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return switch (opcode) {
+            case ENABLE -> new AccessCommand.Enable();
+            case DISABLE -> new AccessCommand.Disable();
+            case GRANT -> new AccessCommand.Grant(grant(in));
+            case REVOKE ->
+                new AccessCommand.Revoke(
+                        in.text8("name"),
+                        new Rights(in.u8("rights")),
+                        Optional.of(in.text8("pattern")).filter(pattern -> !pattern.isEmpty()));
+            case ADD_KEY ->
+                new AccessCommand.AddKey(
+                        in.text8("id"),
+                        in.text8("name"),
+                        HexFormat.of().formatHex(in.raw(HASH_BYTES, "hash")),
+                        in.count64("made"),
+                        in.count64("lifetime"));
+            case REVOKE_KEY -> new AccessCommand.RevokeKey(in.text8("id"));
+            default -> throw new WireException("opcode " + opcode + " is no access command");
+        };
     }
 
     public static AccessCommand.Query decodeQuery(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("access query", AccessCodec::query);
+    }
+
+    private static AccessCommand.Query query(WireReader in) {
         int opcode = in.u8("opcode");
-        AccessCommand.Query query = switch (opcode) {
+        return switch (opcode) {
             case SHOW -> new AccessCommand.Query.Show();
             case KEYS -> new AccessCommand.Query.Keys();
             default -> throw new WireException("opcode " + opcode + " is no access query");
         };
-        in.expectEnd("access query");
-        return query;
     }
 
     /** Whether access control is to be on from there on. */
@@ -129,25 +126,16 @@ public final class AccessCodec {
 
     public static byte[] rules(AccessRules rules) {
         WireWriter out = new WireWriter(256);
-        out.u8(rules.enabled() ? 1 : 0).u16(rules.grants().size());
+        out.flag(rules.enabled()).u16(rules.grants().size());
         rules.grants().forEach(grant -> grant(out, grant));
         return out.toByteArray();
     }
 
     public static AccessRules decodeRules(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        boolean enabled = QueueCodec.flag(in, "enabled");
-        int count = in.u16("grants");
-        List<AccessGrant> grants = new ArrayList<>(Math.min(count, AccessRules.MAX_GRANTS));
-        try {
-            for (int i = 0; i < count; i++) {
-                grants.add(grant(in));
-            }
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
-        in.expectEnd("access rules");
-        return new AccessRules(enabled, grants);
+        return new WireReader(reply).whole("access rules", in -> {
+            boolean enabled = in.flag("enabled");
+            return new AccessRules(enabled, in.list(in.u16("grants"), AccessCodec::grant));
+        });
     }
 
     public static byte[] keys(List<KeyInfo> keys) {
@@ -161,18 +149,15 @@ public final class AccessCodec {
     }
 
     public static List<KeyInfo> decodeKeys(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        int count = in.u16("keys");
-        List<KeyInfo> keys = new ArrayList<>(Math.min(count, KeyInfo.MAX_KEYS));
-        for (int i = 0; i < count; i++) {
-            String id = in.text8("id");
-            String name = in.text8("name");
-            long made = in.count64("made");
-            long left = in.i64("left");
-            keys.add(new KeyInfo(id, name, made, left == FOR_EVER ? OptionalLong.empty() : OptionalLong.of(left)));
-        }
-        in.expectEnd("access keys");
-        return keys;
+        return new WireReader(reply).whole("access keys", in -> in.list(in.u16("keys"), AccessCodec::key));
+    }
+
+    private static KeyInfo key(WireReader in) {
+        String id = in.text8("id");
+        String name = in.text8("name");
+        long made = in.count64("made");
+        long left = in.i64("left");
+        return new KeyInfo(id, name, made, left == FOR_EVER ? OptionalLong.empty() : OptionalLong.of(left));
     }
 
     private static void grant(WireWriter out, AccessGrant grant) {

@@ -1,9 +1,6 @@
 package org.ftqueue.wire;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.NodeId;
 
@@ -18,14 +15,14 @@ final class ChangeCodec {
 
     static void write(WireWriter out, ClusterChange change) {
         if (change instanceof ClusterChange.Members members) {
-            out.u8(MEMBERS).u8(members.force() ? 1 : 0).u16(members.before().size());
+            out.u8(MEMBERS).flag(members.force()).u16(members.before().size());
             members.before().forEach(out::text8);
             out.u16(members.after().size());
             members.after().forEach(member -> StatusCodec.member(out, member));
         } else if (change instanceof ClusterChange.HandOver handOver) {
             out.u8(HAND_OVER).text8(handOver.to().map(NodeId::value).orElse(""));
         } else if (change instanceof ClusterChange.Drain drain) {
-            out.u8(DRAIN).text8(drain.node().value()).u8(drain.drained() ? 1 : 0);
+            out.u8(DRAIN).text8(drain.node().value()).flag(drain.drained());
         } else if (change instanceof ClusterChange.Upgrade) {
             out.u8(UPGRADE);
         }
@@ -35,26 +32,14 @@ final class ChangeCodec {
         int kind = in.u8("change");
         return switch (kind) {
             case MEMBERS -> {
-                boolean force = QueueCodec.flag(in, "force");
-                List<String> before = list(in, () -> in.text8("member"));
-                yield new ClusterChange.Members(before, list(in, () -> StatusCodec.member(in)), force);
+                boolean force = in.flag("force");
+                List<String> before = in.list(StatusCodec.peerCount(in), each -> each.text8("member"));
+                yield new ClusterChange.Members(before, in.list(StatusCodec.peerCount(in), StatusCodec::member), force);
             }
-            case HAND_OVER -> {
-                String to = in.text8("node");
-                yield new ClusterChange.HandOver(to.isEmpty() ? Optional.empty() : Optional.of(StatusCodec.node(to)));
-            }
-            case DRAIN -> new ClusterChange.Drain(StatusCodec.node(in.text8("node")), QueueCodec.flag(in, "drained"));
+            case HAND_OVER -> new ClusterChange.HandOver(StatusCodec.nodeOrNone(in, "node"));
+            case DRAIN -> new ClusterChange.Drain(StatusCodec.node(in.text8("node")), in.flag("drained"));
             case UPGRADE -> new ClusterChange.Upgrade();
             default -> throw new WireException("change " + kind + " does not exist");
         };
-    }
-
-    private static <T> List<T> list(WireReader in, Supplier<T> next) {
-        int count = StatusCodec.peerCount(in);
-        List<T> all = new ArrayList<>(count);
-        while (all.size() < count) {
-            all.add(next.get());
-        }
-        return all;
     }
 }

@@ -1,8 +1,5 @@
 package org.ftqueue.wire;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.AccountInfo;
 import org.ftqueue.api.AccountPage;
@@ -20,7 +17,6 @@ import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.PasswordRecipe;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.Sent;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserKey;
@@ -47,20 +43,19 @@ public final class ChatCodec {
         WireWriter out = new WireWriter(64);
         if (command instanceof CreateAccount create) {
             out.u8(CREATE_ACCOUNT).text16(create.name().text());
-            key(out, create.name().key()).u8(create.password().isPresent() ? 1 : 0);
+            key(out, create.name().key()).flag(create.password().isPresent());
             create.password()
                     .ifPresent(password -> recipe(out, password.recipe()).raw(password.hash()));
         } else if (command instanceof LogIn logIn) {
             out.u8(LOG_IN).u64(logIn.accountId()).u64(logIn.secret());
-            out.u8(logIn.hash().isPresent() ? 1 : 0);
+            out.flag(logIn.hash().isPresent());
             logIn.hash().ifPresent(out::raw);
         } else if (command instanceof LogOut logOut) {
             login(out.u8(LOG_OUT), logOut.login());
         } else if (command instanceof DeleteAccount delete) {
-            login(out.u8(DELETE_ACCOUNT), delete.login()).u8(delete.forced() ? 1 : 0);
+            login(out.u8(DELETE_ACCOUNT), delete.login()).flag(delete.forced());
         } else if (command instanceof Send send) {
-            key(login(out.u8(SEND), send.login()), send.recipient())
-                    .bytes32(send.text().getBytes(StandardCharsets.UTF_8));
+            key(login(out.u8(SEND), send.login()), send.recipient()).text32(send.text());
         } else if (command instanceof Acknowledge acknowledge) {
             login(out.u8(ACKNOWLEDGE), acknowledge.login()).u64(acknowledge.through());
         } else if (command instanceof Renew renew) {
@@ -83,41 +78,35 @@ public final class ChatCodec {
     }
 
     public static ChatCommand decodeCommand(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("chat command", ChatCodec::command);
+    }
+
+    private static ChatCommand command(WireReader in) {
         int opcode = in.u8("opcode");
-        try {
-            ChatCommand command = switch (opcode) {
-                case CREATE_ACCOUNT -> new CreateAccount(new UserName(in.text16("name"), key(in)), password(in));
-                case LOG_IN -> new LogIn(in.count64("account"), in.i64("secret"), hash(in));
-                case LOG_OUT -> new LogOut(login(in));
-                case DELETE_ACCOUNT -> new DeleteAccount(login(in), QueueCodec.flag(in, "forced"));
-                case SEND -> new Send(login(in), key(in), text(in));
-                case ACKNOWLEDGE -> new Acknowledge(login(in), in.count64("through"));
-                case RENEW -> new Renew(login(in));
-                default -> throw new WireException("opcode " + opcode + " is no chat command");
-            };
-            in.expectEnd("chat command");
-            return command;
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return switch (opcode) {
+            case CREATE_ACCOUNT -> new CreateAccount(new UserName(in.text16("name"), key(in)), password(in));
+            case LOG_IN -> new LogIn(in.count64("account"), in.i64("secret"), hash(in));
+            case LOG_OUT -> new LogOut(login(in));
+            case DELETE_ACCOUNT -> new DeleteAccount(login(in), in.flag("forced"));
+            case SEND -> new Send(login(in), key(in), text(in));
+            case ACKNOWLEDGE -> new Acknowledge(login(in), in.count64("through"));
+            case RENEW -> new Renew(login(in));
+            default -> throw new WireException("opcode " + opcode + " is no chat command");
+        };
     }
 
     public static Query decodeQuery(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("chat query", ChatCodec::query);
+    }
+
+    private static Query query(WireReader in) {
         int opcode = in.u8("opcode");
-        try {
-            Query query = switch (opcode) {
-                case ACCOUNT -> new Query.Account(key(in));
-                case LIST -> listAccounts(in);
-                case INBOX -> new Query.Inbox(login(in), in.count64("after"), in.u16("rows"));
-                default -> throw new WireException("opcode " + opcode + " is no chat query");
-            };
-            in.expectEnd("chat query");
-            return query;
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return switch (opcode) {
+            case ACCOUNT -> new Query.Account(key(in));
+            case LIST -> listAccounts(in);
+            case INBOX -> new Query.Inbox(login(in), in.count64("after"), in.u16("rows"));
+            default -> throw new WireException("opcode " + opcode + " is no chat query");
+        };
     }
 
     private static Query.ListAccounts listAccounts(WireReader in) {
@@ -162,65 +151,55 @@ public final class ChatCodec {
     public static byte[] sent(Sent sent) {
         return new WireWriter(9)
                 .u64(sent.messageId())
-                .u8(sent.recipientLoggedIn() ? 1 : 0)
+                .flag(sent.recipientLoggedIn())
                 .toByteArray();
     }
 
     public static Sent decodeSent(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        Sent sent = new Sent(in.count64("message id"), QueueCodec.flag(in, "logged in"));
-        in.expectEnd("sent");
-        return sent;
+        return new WireReader(reply).whole("sent", in -> new Sent(in.count64("message id"), in.flag("logged in")));
     }
 
     public static byte[] accountInfo(AccountInfo account) {
         WireWriter out = new WireWriter(64);
-        out.u64(account.id()).text16(account.name()).u8(account.loggedIn() ? 1 : 0);
-        out.u8(account.recipe().isPresent() ? 1 : 0);
+        out.u64(account.id()).text16(account.name()).flag(account.loggedIn());
+        out.flag(account.recipe().isPresent());
         account.recipe().ifPresent(recipe -> recipe(out, recipe));
         return out.toByteArray();
     }
 
     public static AccountInfo decodeAccountInfo(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        long id = in.count64("id");
-        String name = in.text16("name");
-        boolean loggedIn = QueueCodec.flag(in, "logged in");
-        Optional<PasswordRecipe> recipe = QueueCodec.flag(in, "password") ? Optional.of(recipe(in)) : Optional.empty();
-        in.expectEnd("account");
-        return new AccountInfo(id, name, loggedIn, recipe);
+        return new WireReader(reply).whole("account", in -> {
+            AccountSummary account = summary(in);
+            Optional<PasswordRecipe> recipe = in.flag("password") ? Optional.of(recipe(in)) : Optional.empty();
+            return new AccountInfo(account.id(), account.name(), account.loggedIn(), recipe);
+        });
     }
 
     public static byte[] accountPage(AccountPage page) {
         WireWriter out = new WireWriter(1024);
-        keyOrNone(out, page.lastKey()).u8(page.more() ? 1 : 0);
+        keyOrNone(out, page.lastKey()).flag(page.more());
         out.u16(page.accounts().size());
         for (AccountSummary account : page.accounts()) {
-            out.u64(account.id()).text16(account.name()).u8(account.loggedIn() ? 1 : 0);
+            out.u64(account.id()).text16(account.name()).flag(account.loggedIn());
         }
         return out.toByteArray();
     }
 
     public static AccountPage decodeAccountPage(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        Optional<UserKey> lastKey = keyOrNone(in);
-        boolean more = QueueCodec.flag(in, "more");
-        int count = in.u16("rows");
-        List<AccountSummary> accounts = new ArrayList<>(Math.min(count, Query.MAX_ROWS));
-        for (int i = 0; i < count; i++) {
-            accounts.add(new AccountSummary(in.count64("id"), in.text16("name"), QueueCodec.flag(in, "logged in")));
-        }
-        in.expectEnd("account page");
-        try {
-            return new AccountPage(accounts, lastKey, more);
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return new WireReader(reply).whole("account page", in -> {
+            Optional<UserKey> lastKey = keyOrNone(in);
+            boolean more = in.flag("more");
+            return new AccountPage(in.list(in.u16("rows"), ChatCodec::summary), lastKey, more);
+        });
+    }
+
+    private static AccountSummary summary(WireReader in) {
+        return new AccountSummary(in.count64("id"), in.text16("name"), in.flag("logged in"));
     }
 
     public static byte[] inboxPage(InboxPage page) {
         WireWriter out = new WireWriter(1024);
-        out.u64(page.held()).u8(page.more() ? 1 : 0).u16(page.messages().size());
+        out.u64(page.held()).flag(page.more()).u16(page.messages().size());
         for (InboxPage.Message message : page.messages()) {
             message(out, message);
         }
@@ -228,16 +207,11 @@ public final class ChatCodec {
     }
 
     public static InboxPage decodeInboxPage(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        long held = in.count64("held");
-        boolean more = QueueCodec.flag(in, "more");
-        int count = in.u16("rows");
-        List<InboxPage.Message> messages = new ArrayList<>(Math.min(count, Query.MAX_ROWS));
-        for (int i = 0; i < count; i++) {
-            messages.add(message(in));
-        }
-        in.expectEnd("inbox page");
-        return new InboxPage(messages, held, more);
+        return new WireReader(reply).whole("inbox page", in -> {
+            long held = in.count64("held");
+            boolean more = in.flag("more");
+            return new InboxPage(in.list(in.u16("rows"), ChatCodec::message), held, more);
+        });
     }
 
     // ---- logins by themselves
@@ -247,18 +221,15 @@ public final class ChatCodec {
     }
 
     public static LoginId decodeLogin(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
-        LoginId login = login(in);
-        in.expectEnd("login");
-        return login;
+        return new WireReader(bytes).whole("login", ChatCodec::login);
     }
 
     // ---- shared parts
 
     static void message(WireWriter out, InboxPage.Message message) {
         out.u64(message.id()).u64(message.senderId()).text16(message.sender());
-        out.u8(message.senderDeleted() ? 1 : 0).u64(message.ageSeconds());
-        out.bytes32(message.text().getBytes(StandardCharsets.UTF_8));
+        out.flag(message.senderDeleted()).u64(message.ageSeconds());
+        out.text32(message.text());
     }
 
     static InboxPage.Message message(WireReader in) {
@@ -266,26 +237,17 @@ public final class ChatCodec {
                 in.count64("id"),
                 in.count64("sender"),
                 in.text16("sender's name"),
-                QueueCodec.flag(in, "sender deleted"),
+                in.flag("sender deleted"),
                 in.count64("age"),
                 text(in));
     }
 
     static WireWriter login(WireWriter out, LoginId login) {
-        return out.u64(login.accountId())
-                .u64(login.at().index())
-                .u32(login.at().ordinal())
-                .u64(login.secret());
+        return out.u64(login.accountId()).position(login.at()).u64(login.secret());
     }
 
     static LoginId login(WireReader in) {
-        long account = in.count64("account");
-        Position at = new Position(in.count64("login index"), in.count32("login ordinal", Integer.MAX_VALUE));
-        try {
-            return new LoginId(account, at, in.i64("secret"));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return new LoginId(in.count64("account"), in.position("login index", "login ordinal"), in.i64("secret"));
     }
 
     private static WireWriter key(WireWriter out, UserKey key) {
@@ -293,15 +255,7 @@ public final class ChatCodec {
     }
 
     private static UserKey key(WireReader in) {
-        return key(in.bytes16("key"));
-    }
-
-    private static UserKey key(byte[] bytes) {
-        try {
-            return UserKey.of(bytes);
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return UserKey.of(in.bytes16("key"));
     }
 
     private static WireWriter keyOrNone(WireWriter out, Optional<UserKey> key) {
@@ -310,7 +264,7 @@ public final class ChatCodec {
 
     private static Optional<UserKey> keyOrNone(WireReader in) {
         byte[] bytes = in.bytes16("key");
-        return bytes.length == 0 ? Optional.empty() : Optional.of(key(bytes));
+        return bytes.length == 0 ? Optional.empty() : Optional.of(UserKey.of(bytes));
     }
 
     private static WireWriter recipe(WireWriter out, PasswordRecipe recipe) {
@@ -318,27 +272,20 @@ public final class ChatCodec {
     }
 
     private static PasswordRecipe recipe(WireReader in) {
-        try {
-            return new PasswordRecipe(in.i32("iterations"), in.bytes8("salt"));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return new PasswordRecipe(in.i32("iterations"), in.bytes8("salt"));
     }
 
     private static Optional<StoredPassword> password(WireReader in) {
-        return QueueCodec.flag(in, "password")
+        return in.flag("password")
                 ? Optional.of(new StoredPassword(recipe(in), in.raw(StoredPassword.HASH_BYTES, "hash")))
                 : Optional.empty();
     }
 
     private static Optional<byte[]> hash(WireReader in) {
-        return QueueCodec.flag(in, "password")
-                ? Optional.of(in.raw(StoredPassword.HASH_BYTES, "hash"))
-                : Optional.empty();
+        return in.flag("password") ? Optional.of(in.raw(StoredPassword.HASH_BYTES, "hash")) : Optional.empty();
     }
 
     private static String text(WireReader in) {
-        byte[] utf8 = in.bytes32("message", ChatCommand.MAX_MESSAGE_BYTES);
-        return new WireReader(utf8).restAsText("message");
+        return in.text32("message", ChatCommand.MAX_MESSAGE_BYTES);
     }
 }

@@ -7,15 +7,11 @@ import org.ftqueue.api.QueueLimits;
 public record Founding(UUID clusterId, QueueLimits limits) {
 
     public byte[] encode() {
-        WireWriter out = new WireWriter(36);
-        out.u64(clusterId.getMostSignificantBits()).u64(clusterId.getLeastSignificantBits());
-        return QueueCodec.limits(out, limits).toByteArray();
+        return QueueCodec.limits(new WireWriter(36).uuid(clusterId), limits).toByteArray();
     }
 
     public static Founding decode(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
-        Founding founding = new Founding(new UUID(in.i64("cluster id"), in.i64("cluster id")), QueueCodec.limits(in));
-        in.expectEnd("founding");
-        return founding;
+        return new WireReader(bytes)
+                .whole("founding", in -> new Founding(in.uuid("cluster id"), QueueCodec.limits(in)));
     }
 }

@@ -66,76 +66,57 @@ public final class FrameCodec {
 
     /** Appends the frame to {@code out}. */
     public static void encode(WireWriter out, ClientFrame frame) {
+        int mark = out.length();
         if (frame instanceof ClientFrame.Submit submit) {
-            int mark = begin(out, SUBMIT);
             Envelope envelope = submit.envelope();
-            out.u64(submit.correlation());
+            header(out, SUBMIT).u64(submit.correlation());
             ids(out.u8(envelope.kind().code()).u8(envelope.machine().code()), envelope);
-            end(out, mark);
         } else if (frame instanceof ClientFrame.Forward forward) {
-            int mark = begin(out, FORWARD);
-            out.u64(forward.correlation()).u64(forward.envelope().fingerprint());
-            EnvelopeCodec.kindAndCaller(out, forward.envelope());
-            ids(out, forward.envelope());
-            end(out, mark);
+            Envelope envelope = forward.envelope();
+            header(out, FORWARD).u64(forward.correlation()).u64(envelope.fingerprint());
+            EnvelopeCodec.kindAndCaller(out, envelope);
+            ids(out, envelope);
         } else if (frame instanceof ClientFrame.Hello hello) {
-            int mark = begin(out, HELLO);
-            out.u32(MAGIC).u16(hello.version()).u8(hello.nodeLink() ? 1 : 0);
-            uuid(out, hello.clusterId()).text8(hello.name());
+            header(out, HELLO).u32(MAGIC).u16(hello.version()).flag(hello.nodeLink());
+            StatusCodec.clusterId(out, hello.clusterId()).text8(hello.name());
             if (!hello.key().isEmpty()) {
                 out.text8(hello.key());
             }
-            end(out, mark);
         } else if (frame instanceof ClientFrame.StaleRead read) {
-            int mark = begin(out, STALE_READ);
-            out.u64(read.correlation()).u8(read.machine().code()).raw(read.query());
-            end(out, mark);
+            header(out, STALE_READ).u64(read.correlation());
+            out.u8(read.machine().code()).raw(read.query());
         } else if (frame instanceof ClientFrame.Await await) {
-            int mark = begin(out, AWAIT);
-            out.u64(await.correlation()).u64(await.afterIndex()).u64(await.ticket());
+            header(out, AWAIT).u64(await.correlation()).u64(await.afterIndex()).u64(await.ticket());
             QueueCodec.ref(out, await.queue());
-            end(out, mark);
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
-            int mark = begin(out, CANCEL_AWAIT);
-            out.u64(cancel.correlation());
-            end(out, mark);
+            header(out, CANCEL_AWAIT).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.AskStatus ask) {
-            int mark = begin(out, ASK_STATUS);
-            out.u64(ask.correlation());
-            end(out, mark);
+            header(out, ASK_STATUS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskMembers ask) {
-            int mark = begin(out, ASK_MEMBERS);
-            out.u64(ask.correlation());
-            end(out, mark);
+            header(out, ASK_MEMBERS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.Change change) {
-            int mark = begin(out, CHANGE);
-            ChangeCodec.write(out.u64(change.correlation()), change.change());
-            end(out, mark);
+            ChangeCodec.write(header(out, CHANGE).u64(change.correlation()), change.change());
         } else if (frame instanceof ClientFrame.AskDigest ask) {
-            int mark = begin(out, ASK_DIGEST);
-            out.u64(ask.correlation()).u64(ask.index());
-            end(out, mark);
+            header(out, ASK_DIGEST).u64(ask.correlation()).u64(ask.index());
         } else if (frame instanceof ClientFrame.Watch watch) {
-            int mark = begin(out, WATCH);
-            ChatCodec.login(out.u64(watch.correlation()), watch.login()).u64(watch.afterId());
-            end(out, mark);
+            header(out, WATCH).u64(watch.correlation());
+            ChatCodec.login(out, watch.login()).u64(watch.afterId());
         } else if (frame instanceof ClientFrame.CancelWatch cancel) {
-            int mark = begin(out, CANCEL_WATCH);
-            out.u64(cancel.correlation());
-            end(out, mark);
+            header(out, CANCEL_WATCH).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.AskCopy ask) {
-            int mark = begin(out, ASK_COPY);
-            out.u64(ask.correlation()).u64(ask.index());
-            end(out, mark);
+            header(out, ASK_COPY).u64(ask.correlation()).u64(ask.index());
         } else if (frame instanceof ClientFrame.ReadCopy read) {
-            int mark = begin(out, READ_COPY);
-            out.u64(read.correlation()).u64(read.offset());
-            end(out, mark);
+            header(out, READ_COPY).u64(read.correlation()).u64(read.offset());
         }
+        end(out, mark);
     }
 
     /** Decodes type and body of one frame whose CRC32C was right. */
     public static ClientFrame decodeClient(WireReader in) {
+        return in.whole("frame", FrameCodec::clientFrame);
+    }
+
+    private static ClientFrame clientFrame(WireReader in) {
         int type = in.u8("type");
         return switch (type) {
             case SUBMIT -> new ClientFrame.Submit(in.i64("correlation"), envelope(in, null));
@@ -146,16 +127,15 @@ public final class FrameCodec {
             case HELLO -> hello(in);
             case STALE_READ -> new ClientFrame.StaleRead(in.i64("correlation"), EnvelopeCodec.machine(in), in.rest());
             case AWAIT -> await(in);
-            case CANCEL_AWAIT -> new ClientFrame.CancelAwait(last(in, in.i64("correlation")));
-            case ASK_STATUS -> new ClientFrame.AskStatus(last(in, in.i64("correlation")));
-            case ASK_MEMBERS -> new ClientFrame.AskMembers(last(in, in.i64("correlation")));
-            case CHANGE -> new ClientFrame.Change(in.i64("correlation"), last(in, ChangeCodec.read(in)));
-            case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), last(in, in.count64("index")));
-            case WATCH ->
-                new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), last(in, in.count64("after")));
-            case CANCEL_WATCH -> new ClientFrame.CancelWatch(last(in, in.i64("correlation")));
-            case ASK_COPY -> new ClientFrame.AskCopy(in.i64("correlation"), last(in, in.count64("index")));
-            case READ_COPY -> new ClientFrame.ReadCopy(in.i64("correlation"), last(in, in.count64("offset")));
+            case CANCEL_AWAIT -> new ClientFrame.CancelAwait(in.i64("correlation"));
+            case ASK_STATUS -> new ClientFrame.AskStatus(in.i64("correlation"));
+            case ASK_MEMBERS -> new ClientFrame.AskMembers(in.i64("correlation"));
+            case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
+            case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));
+            case WATCH -> new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), in.count64("after"));
+            case CANCEL_WATCH -> new ClientFrame.CancelWatch(in.i64("correlation"));
+            case ASK_COPY -> new ClientFrame.AskCopy(in.i64("correlation"), in.count64("index"));
+            case READ_COPY -> new ClientFrame.ReadCopy(in.i64("correlation"), in.count64("offset"));
             default -> throw new WireException("frame type " + type + " is not one that a client sends");
         };
     }
@@ -168,10 +148,11 @@ public final class FrameCodec {
         int version = in.u16("version");
         if (!speaks(version)) {
             // What follows belongs to that version, so nothing can be wrong with it here.
+            in.rest();
             return new ClientFrame.Hello(version, false, Optional.empty(), "");
         }
-        boolean nodeLink = QueueCodec.flag(in, "node link");
-        Optional<UUID> clusterId = uuid(in);
+        boolean nodeLink = in.flag("node link");
+        Optional<UUID> clusterId = StatusCodec.clusterId(in);
         String name = in.text8("name");
         String key = version > FIRST_VERSION && in.remaining() > 0 ? in.text8("key") : "";
         in.expectEnd("hello");
@@ -192,8 +173,7 @@ public final class FrameCodec {
 
     /** What follows kind and machine. */
     private static void ids(WireWriter out, Envelope envelope) {
-        Position opened = envelope.session().opened();
-        out.u64(opened.index()).u32(opened.ordinal());
+        out.position(envelope.session().opened());
         out.u64(envelope.number()).u64(envelope.acknowledgedThrough());
         out.raw(envelope.command());
     }
@@ -205,8 +185,7 @@ public final class FrameCodec {
         Envelope.Kind kind = EnvelopeCodec.kind(named ? EnvelopeCodec.unnamed(first) : first);
         Machine machine = EnvelopeCodec.machine(in);
         Optional<Identity> caller = named ? Optional.of(EnvelopeCodec.caller(in)) : Optional.empty();
-        SessionId session = new SessionId(
-                new Position(in.count64("session index"), in.count32("session ordinal", Integer.MAX_VALUE)));
+        SessionId session = new SessionId(in.position("session index", "session ordinal"));
         long number = in.count64("number");
         long acknowledgedThrough = in.count64("acknowledged through");
         byte[] command = in.rest();
@@ -221,39 +200,28 @@ public final class FrameCodec {
     public static void encode(WireWriter out, NodeFrame frame) {
         if (frame instanceof NodeFrame.Answer answer) {
             answer(out, answer.correlation(), answer.outcome());
-        } else if (frame instanceof NodeFrame.Welcome welcome) {
-            int mark = begin(out, WELCOME);
-            uuid(out.u16(welcome.version()), welcome.clusterId());
+            return;
+        }
+        int mark = out.length();
+        if (frame instanceof NodeFrame.Welcome welcome) {
+            StatusCodec.clusterId(header(out, WELCOME).u16(welcome.version()), welcome.clusterId());
             out.text8(welcome.node().value()).text8(welcome.cluster());
             if (welcome.version() > FIRST_VERSION) {
-                LevelCodec.write(
-                        LevelCodec.write(out, welcome.levels().cluster()),
-                        welcome.levels().node());
+                LevelCodec.write(out, welcome.levels());
             }
-            end(out, mark);
         } else if (frame instanceof NodeFrame.Leader leader) {
-            int mark = begin(out, LEADER);
-            out.u64(leader.term())
-                    .text8(leader.leader().map(NodeId::value).orElse(""))
-                    .text8(leader.address());
-            end(out, mark);
+            header(out, LEADER).u64(leader.term());
+            out.text8(leader.leader().map(NodeId::value).orElse("")).text8(leader.address());
         } else if (frame instanceof NodeFrame.Ready ready) {
-            int mark = begin(out, READY);
-            out.u64(ready.correlation()).u64(ready.ticket());
-            end(out, mark);
+            header(out, READY).u64(ready.correlation()).u64(ready.ticket());
         } else if (frame instanceof NodeFrame.Goodbye goodbye) {
-            int mark = begin(out, GOODBYE);
-            out.u16(goodbye.reason().code()).textCut(goodbye.hint(), MAX_HINT_BYTES);
-            end(out, mark);
+            header(out, GOODBYE).u16(goodbye.reason().code()).textCut(goodbye.hint(), MAX_HINT_BYTES);
         } else if (frame instanceof NodeFrame.Message message) {
-            int mark = begin(out, MESSAGE);
-            ChatCodec.message(out.u64(message.correlation()), message.message());
-            end(out, mark);
+            ChatCodec.message(header(out, MESSAGE).u64(message.correlation()), message.message());
         } else if (frame instanceof NodeFrame.LoginEnded ended) {
-            int mark = begin(out, LOGIN_ENDED);
-            out.u64(ended.correlation()).u16(ended.why().code());
-            end(out, mark);
+            header(out, LOGIN_ENDED).u64(ended.correlation()).u16(ended.why().code());
         }
+        end(out, mark);
     }
 
     /** Appends an {@link NodeFrame.Answer}. */
@@ -261,45 +229,50 @@ public final class FrameCodec {
         int mark = begin(out, ANSWER);
         out.u64(correlation);
         if (outcome instanceof Outcome.Applied applied) {
-            position(out.u8(APPLIED), applied.position()).raw(applied.reply());
+            out.u8(APPLIED).position(applied.position()).raw(applied.reply());
         } else if (outcome instanceof Outcome.Rejected rejected) {
-            position(out.u8(REJECTED), rejected.position().orElse(Position.NONE))
+            out.u8(REJECTED)
+                    .position(rejected.position().orElse(Position.NONE))
                     .u16(rejected.reason().code())
                     .textCut(rejected.hint(), MAX_HINT_BYTES);
         } else if (outcome instanceof Outcome.Unknown unknown) {
-            position(out.u8(UNKNOWN), Position.NONE).textCut(unknown.cause(), MAX_HINT_BYTES);
+            out.u8(UNKNOWN).position(Position.NONE).textCut(unknown.cause(), MAX_HINT_BYTES);
         }
         end(out, mark);
     }
 
     /** Decodes type and body of one frame whose CRC32C was right. */
     public static NodeFrame decodeNode(WireReader in) {
+        return in.whole("frame", FrameCodec::nodeFrame);
+    }
+
+    private static NodeFrame nodeFrame(WireReader in) {
         int type = in.u8("type");
         return switch (type) {
             case ANSWER -> new NodeFrame.Answer(in.i64("correlation"), outcome(in));
             case WELCOME -> welcome(in);
-            case LEADER -> new NodeFrame.Leader(in.count64("term"), nodeOrNone(in), last(in, in.text8("address")));
-            case READY -> new NodeFrame.Ready(in.i64("correlation"), last(in, in.count64("ticket")));
+            case LEADER ->
+                new NodeFrame.Leader(in.count64("term"), StatusCodec.nodeOrNone(in, "node"), in.text8("address"));
+            case READY -> new NodeFrame.Ready(in.i64("correlation"), in.count64("ticket"));
             case GOODBYE -> new NodeFrame.Goodbye(reason(in), in.restAsText("hint"));
-            case MESSAGE -> new NodeFrame.Message(in.i64("correlation"), last(in, ChatCodec.message(in)));
-            case LOGIN_ENDED -> new NodeFrame.LoginEnded(in.i64("correlation"), last(in, reason(in)));
+            case MESSAGE -> new NodeFrame.Message(in.i64("correlation"), ChatCodec.message(in));
+            case LOGIN_ENDED -> new NodeFrame.LoginEnded(in.i64("correlation"), reason(in));
             default -> throw new WireException("frame type " + type + " is not one that a node sends");
         };
     }
 
     private static NodeFrame.Welcome welcome(WireReader in) {
         int version = in.u16("version");
-        Optional<UUID> clusterId = uuid(in);
-        NodeId node = nodeOrNone(in).orElseThrow(() -> new WireException("welcome names no node"));
+        Optional<UUID> clusterId = StatusCodec.clusterId(in);
+        NodeId node = StatusCodec.nodeOrNone(in, "node").orElseThrow(() -> new WireException("welcome names no node"));
         String cluster = in.text8("cluster");
-        NodeLevels levels =
-                version == FIRST_VERSION ? NodeLevels.FIRST : new NodeLevels(LevelCodec.read(in), LevelCodec.read(in));
-        return new NodeFrame.Welcome(version, node, clusterId, cluster, last(in, levels));
+        NodeLevels levels = version == FIRST_VERSION ? NodeLevels.FIRST : LevelCodec.readNodeLevels(in);
+        return new NodeFrame.Welcome(version, node, clusterId, cluster, levels);
     }
 
     private static Outcome outcome(WireReader in) {
         int status = in.u8("status");
-        Position position = new Position(in.count64("index"), in.count32("ordinal", Integer.MAX_VALUE));
+        Position position = in.position("index", "ordinal");
         return switch (status) {
             case APPLIED -> new Outcome.Applied(position, in.rest());
             case REJECTED ->
@@ -317,18 +290,18 @@ public final class FrameCodec {
         return Reason.ofCode(code).orElseThrow(() -> new WireException("reason " + code + " does not exist"));
     }
 
-    private static Optional<NodeId> nodeOrNone(WireReader in) {
-        String name = in.text8("node");
-        return name.isEmpty() ? Optional.empty() : Optional.of(StatusCodec.node(name));
-    }
-
     // ---- shared parts
 
     /** Begins a frame; its body is written next, then {@link #end} with what this returns. */
     public static int begin(WireWriter out, int type) {
         int mark = out.length();
-        out.u32(0).u32(0).u8(type);
+        header(out, type);
         return mark;
+    }
+
+    /** With room for the length and the CRC32C, which {@link #end} fills in. */
+    private static WireWriter header(WireWriter out, int type) {
+        return out.u32(0).u32(0).u8(type);
     }
 
     /** @throws WireException if the frame is too long; nothing of it is in {@code out} then */
@@ -340,26 +313,5 @@ public final class FrameCodec {
         }
         out.patch32(mark, length);
         out.patch32(mark + 4, out.crcFrom(mark + 8));
-    }
-
-    private static WireWriter position(WireWriter out, Position position) {
-        return out.u64(position.index()).u32(position.ordinal());
-    }
-
-    private static WireWriter uuid(WireWriter out, Optional<UUID> id) {
-        return out.u64(id.map(UUID::getMostSignificantBits).orElse(0L))
-                .u64(id.map(UUID::getLeastSignificantBits).orElse(0L));
-    }
-
-    private static Optional<UUID> uuid(WireReader in) {
-        UUID id = new UUID(in.i64("cluster id"), in.i64("cluster id"));
-        return id.getMostSignificantBits() == 0 && id.getLeastSignificantBits() == 0
-                ? Optional.empty()
-                : Optional.of(id);
-    }
-
-    private static <T> T last(WireReader in, T value) {
-        in.expectEnd("frame");
-        return value;
     }
 }

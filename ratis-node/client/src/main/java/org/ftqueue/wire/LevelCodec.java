@@ -1,6 +1,7 @@
 package org.ftqueue.wire;
 
 import org.ftqueue.api.Level;
+import org.ftqueue.api.NodeLevels;
 
 /** A {@link Level} as bytes. Alike in all versions, so that each can tell which one is needed. */
 public final class LevelCodec {
@@ -13,21 +14,22 @@ public final class LevelCodec {
 
     /** @throws WireException if it is none */
     public static Level decode(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
-        Level level = read(in);
-        in.expectEnd("level");
-        return level;
+        return new WireReader(bytes).whole("level", LevelCodec::read);
     }
 
-    static WireWriter write(WireWriter out, Level level) {
+    static void write(WireWriter out, NodeLevels levels) {
+        write(write(out, levels.cluster()), levels.node());
+    }
+
+    static NodeLevels readNodeLevels(WireReader in) {
+        return new NodeLevels(read(in), read(in));
+    }
+
+    private static WireWriter write(WireWriter out, Level level) {
         return out.u16(level.number()).text8(level.since());
     }
 
-    static Level read(WireReader in) {
-        try {
-            return new Level(in.u16("level"), in.text8("version"));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+    private static Level read(WireReader in) {
+        return new Level(in.u16("level"), in.text8("version"));
     }
 }

@@ -92,11 +92,7 @@ public final class LogEntryCodec {
             throw new WireException("log entry has version " + version + ", this build reads up to " + VERSION);
         }
         long stampNanos = in.count64("stamp");
-        int count = in.count32("envelope count", MAX_ENVELOPES);
-        List<Envelope> envelopes = new ArrayList<>(Math.min(count, in.remaining()));
-        for (int i = 0; i < count; i++) {
-            envelopes.add(EnvelopeCodec.decode(in));
-        }
+        List<Envelope> envelopes = in.list(in.count32("envelope count", MAX_ENVELOPES), EnvelopeCodec::decode);
         in.expectEnd("log entry");
         return new LogEntry(stampNanos, envelopes, stored);
     }

@@ -50,11 +50,11 @@ public final class QueueCodec {
         if (command instanceof Create create) {
             out.u8(CREATE).bytes8(create.label().utf8());
         } else if (command instanceof Destroy destroy) {
-            ref(out.u8(DESTROY), destroy.queue()).u8(destroy.onlyIfEmpty() ? 1 : 0);
+            ref(out.u8(DESTROY), destroy.queue()).flag(destroy.onlyIfEmpty());
         } else if (command instanceof Push push && push.options().equals(PushOptions.NONE)) {
             items(ref(out.u8(PUSH), push.queue()), push.items());
         } else if (command instanceof Pop pop) {
-            ref(out.u8(POP), pop.queue()).u16(pop.count()).u8(pop.intOnly() ? 1 : 0);
+            ref(out.u8(POP), pop.queue()).u16(pop.count()).flag(pop.intOnly());
         } else if (command instanceof Purge purge) {
             ref(out.u8(PURGE), purge.queue());
         } else if (command instanceof SetLimits set) {
@@ -72,7 +72,7 @@ public final class QueueCodec {
         if (query instanceof Query.Id id) {
             out.u8(ID).bytes8(id.label().utf8());
         } else if (query instanceof Query.Top top) {
-            ref(out.u8(TOP), top.queue()).u8(top.intOnly() ? 1 : 0);
+            ref(out.u8(TOP), top.queue()).flag(top.intOnly());
         } else if (query instanceof Query.Size size) {
             ref(out.u8(SIZE), size.queue());
         } else if (query instanceof Query.ListQueues list) {
@@ -86,45 +86,39 @@ public final class QueueCodec {
     }
 
     public static QueueCommand decodeCommand(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("queue command", QueueCodec::command);
+    }
+
+    private static QueueCommand command(WireReader in) {
         int opcode = in.u8("opcode");
-        try {
-            QueueCommand command = switch (opcode) {
-                case CREATE -> new Create(label(in));
-                case DESTROY -> new Destroy(ref(in), flag(in, "only-if-empty"));
-                case PUSH -> new Push(ref(in), items(in));
-                case POP -> new Pop(ref(in), in.u16("count"), flag(in, "int-only"));
-                case PURGE -> new Purge(ref(in));
-                case SET_LIMITS -> new SetLimits(limits(in));
-                case MOVE -> new Move(ref(in), ref(in), in.u16("count"));
-                default -> WorkCodec.decode(opcode, in);
-            };
-            in.expectEnd("queue command");
-            return command;
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return switch (opcode) {
+            case CREATE -> new Create(label(in));
+            case DESTROY -> new Destroy(ref(in), in.flag("only-if-empty"));
+            case PUSH -> new Push(ref(in), items(in));
+            case POP -> new Pop(ref(in), in.u16("count"), in.flag("int-only"));
+            case PURGE -> new Purge(ref(in));
+            case SET_LIMITS -> new SetLimits(limits(in));
+            case MOVE -> new Move(ref(in), ref(in), in.u16("count"));
+            default -> WorkCodec.decode(opcode, in);
+        };
     }
 
     public static Query decodeQuery(byte[] bytes) {
-        WireReader in = new WireReader(bytes);
+        return new WireReader(bytes).whole("queue query", QueueCodec::query);
+    }
+
+    private static Query query(WireReader in) {
         int opcode = in.u8("opcode");
-        try {
-            Query query = switch (opcode) {
-                case ID -> new Query.Id(label(in));
-                case TOP -> new Query.Top(ref(in), flag(in, "int-only"));
-                case SIZE -> new Query.Size(ref(in));
-                case LIST -> listQueues(in);
-                case LIMITS -> new Query.Limits();
-                case WorkCodec.LIST_DETAILS -> new Query.ListDetails(listQueues(in));
-                case WorkCodec.DETAILS -> new Query.Details(ref(in));
-                default -> throw new WireException("opcode " + opcode + " is no queue query");
-            };
-            in.expectEnd("queue query");
-            return query;
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return switch (opcode) {
+            case ID -> new Query.Id(label(in));
+            case TOP -> new Query.Top(ref(in), in.flag("int-only"));
+            case SIZE -> new Query.Size(ref(in));
+            case LIST -> listQueues(in);
+            case LIMITS -> new Query.Limits();
+            case WorkCodec.LIST_DETAILS -> new Query.ListDetails(listQueues(in));
+            case WorkCodec.DETAILS -> new Query.Details(ref(in));
+            default -> throw new WireException("opcode " + opcode + " is no queue query");
+        };
     }
 
     static WireWriter listQueues(WireWriter out, Query.ListQueues list) {
@@ -212,15 +206,12 @@ public final class QueueCodec {
     }
 
     public static List<byte[]> decodeItems(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        List<byte[]> items = items(in);
-        in.expectEnd("items");
-        return items;
+        return new WireReader(reply).whole("items", QueueCodec::items);
     }
 
     public static byte[] page(QueuePage page) {
         WireWriter out = new WireWriter(1024);
-        out.u32(page.lastId()).u8(page.more() ? 1 : 0).u16(page.queues().size());
+        out.u32(page.lastId()).flag(page.more()).u16(page.queues().size());
         for (QueueSummary queue : page.queues()) {
             summary(out, queue);
         }
@@ -228,16 +219,11 @@ public final class QueueCodec {
     }
 
     public static QueuePage decodePage(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        int lastId = in.i32("last id");
-        boolean more = flag(in, "more");
-        int count = in.u16("rows");
-        List<QueueSummary> queues = new ArrayList<>(Math.min(count, Query.MAX_PAGE));
-        for (int i = 0; i < count; i++) {
-            queues.add(summary(in));
-        }
-        in.expectEnd("page");
-        return new QueuePage(queues, lastId, more);
+        return new WireReader(reply).whole("page", in -> {
+            int lastId = in.i32("last id");
+            boolean more = in.flag("more");
+            return new QueuePage(in.list(in.u16("rows"), QueueCodec::summary), lastId, more);
+        });
     }
 
     static void summary(WireWriter out, QueueSummary queue) {
@@ -255,10 +241,7 @@ public final class QueueCodec {
     }
 
     public static QueueLimits decodeLimits(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        QueueLimits limits = limits(in);
-        in.expectEnd("limits");
-        return limits;
+        return new WireReader(reply).whole("limits", QueueCodec::limits);
     }
 
     // ---- shared parts
@@ -284,27 +267,11 @@ public final class QueueCodec {
     }
 
     static QueueLimits limits(WireReader in) {
-        try {
-            return new QueueLimits(in.i32("max queues"), in.i64("max items"), in.i64("max bytes"));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return new QueueLimits(in.i32("max queues"), in.i64("max items"), in.i64("max bytes"));
     }
 
     private static Label label(WireReader in) {
-        try {
-            return Label.ofUtf8(in.bytes8("label"));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
-    }
-
-    static boolean flag(WireReader in, String field) {
-        int value = in.u8(field);
-        if (value > 1) {
-            throw new WireException(field + " is " + value + ", 0 or 1 is allowed");
-        }
-        return value == 1;
+        return Label.ofUtf8(in.bytes8("label"));
     }
 
     static WireWriter items(WireWriter out, List<byte[]> items) {

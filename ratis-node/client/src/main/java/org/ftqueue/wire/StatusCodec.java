@@ -19,15 +19,14 @@ import org.ftqueue.api.StateCopy;
 /** Replies to {@link ClientFrame.AskStatus}, {@link ClientFrame.AskMembers} and {@link ClientFrame.AskDigest}. */
 public final class StatusCodec {
     private static final int MAX_PEERS = 256;
+    private static final UUID NO_CLUSTER = new UUID(0, 0);
 
     private StatusCodec() {}
 
     /** @param version of the protocol: clients of the first one do not expect levels */
     public static byte[] encode(NodeStatus status, int version) {
         WireWriter out = new WireWriter(512);
-        UUID clusterId = status.clusterId().orElse(new UUID(0, 0));
-        out.text8(status.cluster());
-        out.u64(clusterId.getMostSignificantBits()).u64(clusterId.getLeastSignificantBits());
+        clusterId(out.text8(status.cluster()), status.clusterId());
         out.text8(status.id().value()).u64(status.pid()).text8(status.version());
         out.text8(status.state()).text8(status.role()).u64(status.term());
         out.text8(status.leader().map(NodeId::value).orElse(""));
@@ -39,9 +38,7 @@ public final class StatusCodec {
             endpoints(out.text8(peer.id().value()), peer.endpoints()).u64(peer.lastHeardMillis());
         }
         if (version > FrameCodec.FIRST_VERSION) {
-            LevelCodec.write(
-                    LevelCodec.write(out, status.levels().cluster()),
-                    status.levels().node());
+            LevelCodec.write(out, status.levels());
         }
         return out.toByteArray();
     }
@@ -55,53 +52,43 @@ public final class StatusCodec {
     }
 
     public static NodeStatus decodeStatus(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        String cluster = in.text8("cluster");
-        UUID clusterId = new UUID(in.i64("cluster id"), in.i64("cluster id"));
-        NodeId id = node(in.text8("id"));
-        long pid = in.i64("pid");
-        String version = in.text8("version");
-        String state = in.text8("state");
-        String role = in.text8("role");
-        long term = in.i64("term");
-        String leader = in.text8("leader");
-        long applied = in.i64("applied");
-        long committed = in.i64("committed");
-        long snapshot = in.i64("snapshot");
-        long sessions = in.i64("sessions");
-        long queues = in.i64("queues");
-        long items = in.i64("items");
-        long pending = in.i64("pending");
-        long uptime = in.i64("uptime");
-        int count = peerCount(in);
-        List<NodeStatus.Peer> peers = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            peers.add(new NodeStatus.Peer(node(in.text8("peer id")), endpoints(in), in.i64("last heard")));
-        }
-        // A node of the first release, or one that was asked in its words, ends here.
-        NodeLevels levels =
-                in.remaining() == 0 ? NodeLevels.FIRST : new NodeLevels(LevelCodec.read(in), LevelCodec.read(in));
-        in.expectEnd("status");
+        return new WireReader(reply).whole("status", StatusCodec::status);
+    }
+
+    private static NodeStatus status(WireReader in) {
         return new NodeStatus(
-                cluster,
-                clusterId.equals(new UUID(0, 0)) ? Optional.empty() : Optional.of(clusterId),
-                id,
-                pid,
-                version,
-                state,
-                role,
-                term,
-                leader.isEmpty() ? Optional.empty() : Optional.of(node(leader)),
-                applied,
-                committed,
-                snapshot,
-                sessions,
-                queues,
-                items,
-                pending,
-                uptime,
-                peers,
-                levels);
+                in.text8("cluster"),
+                clusterId(in),
+                node(in.text8("id")),
+                in.i64("pid"),
+                in.text8("version"),
+                in.text8("state"),
+                in.text8("role"),
+                in.i64("term"),
+                nodeOrNone(in, "leader"),
+                in.i64("applied"),
+                in.i64("committed"),
+                in.i64("snapshot"),
+                in.i64("sessions"),
+                in.i64("queues"),
+                in.i64("items"),
+                in.i64("pending"),
+                in.i64("uptime"),
+                in.list(peerCount(in), StatusCodec::peer),
+                // A node of the first release, or one that was asked in its words, ends here.
+                in.remaining() == 0 ? NodeLevels.FIRST : LevelCodec.readNodeLevels(in));
+    }
+
+    private static NodeStatus.Peer peer(WireReader in) {
+        return new NodeStatus.Peer(node(in.text8("peer id")), endpoints(in), in.i64("last heard"));
+    }
+
+    static WireWriter clusterId(WireWriter out, Optional<UUID> id) {
+        return out.uuid(id.orElse(NO_CLUSTER));
+    }
+
+    static Optional<UUID> clusterId(WireReader in) {
+        return Optional.of(in.uuid("cluster id")).filter(id -> !id.equals(NO_CLUSTER));
     }
 
     private static Endpoints endpoints(WireReader in) {
@@ -126,6 +113,10 @@ public final class StatusCodec {
         }
     }
 
+    static Optional<NodeId> nodeOrNone(WireReader in, String field) {
+        return ifAny(in.text8(field)).map(StatusCodec::node);
+    }
+
     static int peerCount(WireReader in) {
         int count = in.u16("nodes");
         if (count > MAX_PEERS) {
@@ -136,28 +127,26 @@ public final class StatusCodec {
 
     public static byte[] encode(Membership membership) {
         WireWriter out = new WireWriter(256);
-        UUID group = membership.group();
-        out.u64(group.getMostSignificantBits()).u64(group.getLeastSignificantBits());
-        out.u64(membership.index()).u8(membership.changing() ? 1 : 0);
+        out.uuid(membership.group()).u64(membership.index()).flag(membership.changing());
         out.u16(membership.members().size());
         for (Member member : membership.members()) {
-            member(out, member).u8(membership.awaited().contains(member.id()) ? 1 : 0);
+            member(out, member).flag(membership.awaited().contains(member.id()));
         }
         return out.toByteArray();
     }
 
     public static Membership decodeMembership(byte[] reply) {
         WireReader in = new WireReader(reply);
-        UUID group = new UUID(in.i64("group"), in.i64("group"));
+        UUID group = in.uuid("group");
         long index = in.i64("index");
-        boolean changing = QueueCodec.flag(in, "changing");
+        boolean changing = in.flag("changing");
         int count = peerCount(in);
         List<Member> members = new ArrayList<>(count);
         Set<NodeId> awaited = new HashSet<>();
         for (int i = 0; i < count; i++) {
             Member member = member(in);
             members.add(member);
-            if (QueueCodec.flag(in, "awaited")) {
+            if (in.flag("awaited")) {
                 awaited.add(member.id());
             }
         }
@@ -180,23 +169,22 @@ public final class StatusCodec {
 
     public static byte[] encode(Digest digest) {
         WireWriter out = new WireWriter(80);
-        out.u64(digest.position().index()).u32(digest.position().ordinal());
-        return out.raw(digest.chain()).raw(digest.content()).toByteArray();
+        return out.position(digest.position())
+                .raw(digest.chain())
+                .raw(digest.content())
+                .toByteArray();
     }
 
     public static Digest decodeDigest(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        Digest digest = new Digest(
-                new Position(in.count64("index"), in.count32("ordinal", Integer.MAX_VALUE)),
-                in.raw(Digest.BYTES, "chain"),
-                in.raw(Digest.BYTES, "content"));
-        in.expectEnd("digest");
-        return digest;
+        return new WireReader(reply).whole("digest", in -> {
+            Position position = in.position("index", "ordinal");
+            return new Digest(position, in.raw(Digest.BYTES, "chain"), in.raw(Digest.BYTES, "content"));
+        });
     }
 
     public static byte[] encode(StateCopy copy) {
         WireWriter out = new WireWriter(57);
-        out.u64(copy.index()).u64(copy.stampNanos()).u64(copy.bytes()).u8(copy.complete() ? 1 : 0);
+        out.u64(copy.index()).u64(copy.stampNanos()).u64(copy.bytes()).flag(copy.complete());
         copy.content().ifPresent(out::raw);
         return out.toByteArray();
     }
@@ -207,7 +195,7 @@ public final class StatusCodec {
         long stampNanos = in.count64("replicated time");
         long bytes = in.count64("bytes");
         Optional<byte[]> content =
-                QueueCodec.flag(in, "complete") ? Optional.of(in.raw(Digest.BYTES, "content")) : Optional.empty();
+                in.flag("complete") ? Optional.of(in.raw(Digest.BYTES, "content")) : Optional.empty();
         in.expectEnd("state copy");
         return new StateCopy(index, stampNanos, bytes, content);
     }

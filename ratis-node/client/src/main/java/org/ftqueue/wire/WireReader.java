@@ -6,7 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.ftqueue.api.Position;
 
 /**
  * Reads big-endian fields from a range of a byte array. Every read is checked against the end of the range; what does
@@ -49,6 +54,22 @@ public final class WireReader {
 
     public long i64(String field) {
         return (long) LONG.get(bytes, advance(8, field));
+    }
+
+    public boolean flag(String field) {
+        int value = u8(field);
+        if (value > 1) {
+            throw new WireException(field + " is " + value + ", 0 or 1 is allowed");
+        }
+        return value == 1;
+    }
+
+    public UUID uuid(String field) {
+        return new UUID(i64(field), i64(field));
+    }
+
+    public Position position(String indexField, String ordinalField) {
+        return new Position(count64(indexField), count32(ordinalField, Integer.MAX_VALUE));
     }
 
     /** An eight-byte number that must not be negative. */
@@ -118,6 +139,30 @@ public final class WireReader {
 
     public String restAsText(String field) {
         return text(rest(), field);
+    }
+
+    /** A count that lies takes no memory: there is room for no more elements than bytes are left. */
+    public <T> List<T> list(int count, Function<WireReader, T> element) {
+        List<T> elements = new ArrayList<>(Math.min(count, remaining()));
+        for (int i = 0; i < count; i++) {
+            elements.add(element.apply(this));
+        }
+        return elements;
+    }
+
+    /**
+     * Reads one value of all that is left.
+     *
+     * @throws WireException also if bytes are left over, or a constructor refuses what was read
+     */
+    public <T> T whole(String what, Function<WireReader, T> read) {
+        try {
+            T value = read.apply(this);
+            expectEnd(what);
+            return value;
+        } catch (IllegalArgumentException outOfBounds) {
+            throw new WireException(outOfBounds.getMessage());
+        }
     }
 
     /** @throws WireException if bytes are left over */

@@ -5,7 +5,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.ftqueue.api.Position;
 
 /**
  * Appends big-endian fields to a byte array that grows and is reused. Not safe for use by two threads.
@@ -85,6 +87,18 @@ public final class WireWriter {
         int at = advance(8);
         LONG.set(bytes, at, value);
         return this;
+    }
+
+    public WireWriter flag(boolean value) {
+        return u8(value ? 1 : 0);
+    }
+
+    public WireWriter uuid(UUID value) {
+        return u64(value.getMostSignificantBits()).u64(value.getLeastSignificantBits());
+    }
+
+    public WireWriter position(Position value) {
+        return u64(value.index()).u32(value.ordinal());
     }
 
     /** 1 to 10 bytes, seven bits each, lowest first (LEB128). */

@@ -1,6 +1,5 @@
 package org.ftqueue.wire;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -94,7 +93,7 @@ public final class WorkCodec {
             case RELEASE -> new Release(lease(in), in.i64("delay"));
             case EXTEND -> new Extend(lease(in), in.i64("lease length"));
             case REJECT -> new Reject(lease(in));
-            case TRANSACTION -> transaction(in);
+            case TRANSACTION -> new Transaction(in.list(in.u16("operation count"), WorkCodec::operation));
             case SET_OPTIONS -> new SetOptions(QueueCodec.ref(in), options(in));
             default -> throw new WireException("opcode " + opcode + " is no queue command");
         };
@@ -112,24 +111,15 @@ public final class WorkCodec {
     private static Take take(WireReader in) {
         int count = in.u16("count");
         long leaseMillis = in.i64("lease length");
-        List<QueueRef> queues = new ArrayList<>();
-        for (int left = in.u8("queue count"); left > 0; left--) {
-            queues.add(QueueCodec.ref(in));
-        }
-        return new Take(queues, count, leaseMillis);
+        return new Take(in.list(in.u8("queue count"), QueueCodec::ref), count, leaseMillis);
     }
 
-    private static Transaction transaction(WireReader in) {
-        int count = in.u16("operation count");
-        List<QueueCommand> operations = new ArrayList<>(Math.min(count, Transaction.MAX_OPERATIONS));
-        for (int i = 0; i < count; i++) {
-            byte[] operation = in.bytes32("operation", in.remaining());
-            if (operation.length > 0 && operation[0] == TRANSACTION) {
-                throw new WireException("a transaction stands in a transaction");
-            }
-            operations.add(QueueCodec.decodeCommand(operation));
+    private static QueueCommand operation(WireReader in) {
+        byte[] operation = in.bytes32("operation", in.remaining());
+        if (operation.length > 0 && operation[0] == TRANSACTION) {
+            throw new WireException("a transaction stands in a transaction");
         }
-        return new Transaction(operations);
+        return QueueCodec.decodeCommand(operation);
     }
 
     /** Whether a push is among the commands in the bytes of a transaction; bytes that are none are refused elsewhere. */
@@ -159,14 +149,11 @@ public final class WorkCodec {
     }
 
     public static List<LeasedItem> decodeLeasedItems(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        int count = in.u16("item count");
-        List<LeasedItem> items = new ArrayList<>(Math.min(count, in.remaining() / Long.BYTES + 1));
-        for (int i = 0; i < count; i++) {
-            items.add(new LeasedItem(lease(in), in.bytes32("item", Item.MAX_BYTES)));
-        }
-        in.expectEnd("items");
-        return items;
+        return new WireReader(reply).whole("items", in -> in.list(in.u16("item count"), WorkCodec::leasedItem));
+    }
+
+    private static LeasedItem leasedItem(WireReader in) {
+        return new LeasedItem(lease(in), in.bytes32("item", Item.MAX_BYTES));
     }
 
     public static byte[] replies(List<byte[]> replies) {
@@ -178,14 +165,8 @@ public final class WorkCodec {
 
     /** Answers to the operations of a transaction, in their order. */
     public static List<byte[]> decodeReplies(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        int count = in.u16("reply count");
-        List<byte[]> replies = new ArrayList<>(Math.min(count, Transaction.MAX_OPERATIONS));
-        for (int i = 0; i < count; i++) {
-            replies.add(in.bytes32("reply", MAX_REPLY_BYTES));
-        }
-        in.expectEnd("replies");
-        return replies;
+        return new WireReader(reply)
+                .whole("replies", in -> in.list(in.u16("reply count"), each -> each.bytes32("reply", MAX_REPLY_BYTES)));
     }
 
     // ---- queries
@@ -203,30 +184,22 @@ public final class WorkCodec {
     }
 
     public static QueueDetails decodeDetails(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        QueueDetails details = details(in);
-        in.expectEnd("queue");
-        return details;
+        return new WireReader(reply).whole("queue", WorkCodec::details);
     }
 
     public static byte[] page(QueueDetails.Page page) {
         WireWriter out = new WireWriter(1024);
-        out.u32(page.lastId()).u8(page.more() ? 1 : 0).u16(page.queues().size());
+        out.u32(page.lastId()).flag(page.more()).u16(page.queues().size());
         page.queues().forEach(queue -> details(out, queue));
         return out.toByteArray();
     }
 
     public static QueueDetails.Page decodePage(byte[] reply) {
-        WireReader in = new WireReader(reply);
-        int lastId = in.i32("last id");
-        boolean more = QueueCodec.flag(in, "more");
-        int count = in.u16("rows");
-        List<QueueDetails> queues = new ArrayList<>(Math.min(count, Query.MAX_PAGE));
-        for (int i = 0; i < count; i++) {
-            queues.add(details(in));
-        }
-        in.expectEnd("page");
-        return new QueueDetails.Page(queues, lastId, more);
+        return new WireReader(reply).whole("page", in -> {
+            int lastId = in.i32("last id");
+            boolean more = in.flag("more");
+            return new QueueDetails.Page(in.list(in.u16("rows"), WorkCodec::details), lastId, more);
+        });
     }
 
     private static WireWriter details(WireWriter out, QueueDetails queue) {
@@ -267,11 +240,7 @@ public final class WorkCodec {
     }
 
     private static Lease lease(WireReader in) {
-        try {
-            return new Lease(in.i32("queue id"), in.i64("item number"), in.i32("delivery"));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return new Lease(in.i32("queue id"), in.i64("item number"), in.i32("delivery"));
     }
 
     private static WireWriter options(WireWriter out, QueueOptions options) {
@@ -279,11 +248,7 @@ public final class WorkCodec {
     }
 
     private static QueueOptions options(WireReader in) {
-        try {
-            return new QueueOptions(in.i32("most deliveries"), optionalLabel(in));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return new QueueOptions(in.i32("most deliveries"), optionalLabel(in));
     }
 
     /** No label is an empty one. */
@@ -293,10 +258,6 @@ public final class WorkCodec {
 
     private static Optional<Label> optionalLabel(WireReader in) {
         byte[] utf8 = in.bytes8("label");
-        try {
-            return utf8.length == 0 ? Optional.empty() : Optional.of(Label.ofUtf8(utf8));
-        } catch (IllegalArgumentException outOfBounds) {
-            throw new WireException(outOfBounds.getMessage());
-        }
+        return utf8.length == 0 ? Optional.empty() : Optional.of(Label.ofUtf8(utf8));
     }
 }

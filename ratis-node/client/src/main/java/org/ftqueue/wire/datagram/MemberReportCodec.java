@@ -1,6 +1,5 @@
 package org.ftqueue.wire.datagram;
 
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -101,10 +100,6 @@ final class MemberReportCodec {
         if (count > Header.MAX_MEMBERS) {
             throw new WireException(count + " silent members");
         }
-        List<MemberReport.Silent> silent = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            silent.add(new MemberReport.Silent(in.u8("member"), in.i64("silence")));
-        }
-        return silent;
+        return in.list(count, each -> new MemberReport.Silent(each.u8("member"), each.i64("silence")));
     }
 }

@@ -1,6 +1,5 @@
 package org.ftqueue.wire.datagram;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.ftqueue.api.Machine;
@@ -121,11 +120,7 @@ final class PacketBodies {
 
     private static List<Packet.Range> ranges(WireReader in) {
         int count = believable(in, in.u16("ranges"), PacketCodec.RANGE_BYTES);
-        List<Packet.Range> ranges = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            ranges.add(new Packet.Range(in.count64("from"), in.count32("count", Integer.MAX_VALUE)));
-        }
-        return ranges;
+        return in.list(count, each -> new Packet.Range(each.count64("from"), each.count32("count", Integer.MAX_VALUE)));
     }
 
     private static void status(WireWriter out, Packet.Status status) {
@@ -145,10 +140,7 @@ final class PacketBodies {
         long configuration = in.i64("configuration");
         long incarnation = in.i64("incarnation");
         int members = believable(in, in.u8("members"), Long.BYTES);
-        List<Long> heard = new ArrayList<>(members);
-        for (int i = 0; i < members; i++) {
-            heard.add(in.i64("heard"));
-        }
+        List<Long> heard = in.list(members, each -> each.i64("heard"));
         return new Packet.Hello(group, members, configuration, incarnation, heard);
     }
 
@@ -170,11 +162,7 @@ final class PacketBodies {
         String group = name(in, "group");
         Phase phase = phase(in);
         int datagramBytes = in.count32("datagram bytes", PacketCodec.MAX_DATAGRAM_BYTES);
-        int count = believable(in, in.u8("members"), 1);
-        List<String> members = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            members.add(name(in, "member"));
-        }
+        List<String> members = in.list(believable(in, in.u8("members"), 1), each -> name(each, "member"));
         return new Packet.Welcome(group, phase, datagramBytes, members, hint(in));
     }
 
@@ -222,7 +210,7 @@ final class PacketBodies {
 
     private static void joinOffer(WireWriter out, Packet.JoinOffer offer) {
         out.u64(offer.correlation()).text8(offer.group());
-        out.u32(offer.datagramBytes()).u8(offer.strict() ? 1 : 0);
+        out.u32(offer.datagramBytes()).flag(offer.strict());
     }
 
     private static void stateQuery(WireWriter out, Packet.StateQuery query) {

@@ -53,10 +53,7 @@ public final class ReplyList {
         if (count > in.remaining() / SHORTEST_OUTCOME_BYTES) {
             throw new WireException(count + " outcomes in " + in.remaining() + " bytes");
         }
-        List<Outcome> outcomes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            outcomes.add(outcome(in));
-        }
+        List<Outcome> outcomes = in.list(count, ReplyList::outcome);
         in.expectEnd("list of outcomes");
         return outcomes;
     }

@@ -1,6 +1,5 @@
 package org.ftqueue.wire.datagram;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.wire.EnvelopeCodec;
@@ -79,10 +78,7 @@ public final class RequestList {
         if (count > in.remaining() / SHORTEST_REQUEST_BYTES) {
             throw new WireException(count + " requests in " + in.remaining() + " bytes");
         }
-        List<Envelope> requests = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            requests.add(EnvelopeCodec.decodeWithoutFingerprint(in));
-        }
+        List<Envelope> requests = in.list(count, EnvelopeCodec::decodeWithoutFingerprint);
         in.expectEnd("list of requests");
         return requests;
     }
