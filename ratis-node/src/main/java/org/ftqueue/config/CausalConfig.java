@@ -52,11 +52,6 @@ public record CausalConfig(
         }
     }
 
-    /** The ring of Alice and Bob, without delays. */
-    public static CausalConfig of(String name, List<DataCentreConfig> dataCentres) {
-        return new CausalConfig(name, dataCentres, List.of(), RING, USUAL_SEED);
-    }
-
     /** @throws IllegalArgumentException if there is no such data centre, with a line that says which there are */
     public DataCentreConfig dataCentre(int id) {
         if (id < 1 || id > dataCentres.size()) {

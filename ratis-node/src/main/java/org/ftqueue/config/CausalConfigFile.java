@@ -1,5 +1,9 @@
 package org.ftqueue.config;
 
+import static org.ftqueue.config.ConfigText.host;
+import static org.ftqueue.config.ConfigText.line;
+import static org.ftqueue.config.ConfigText.quoted;
+
 import java.nio.file.Path;
 
 /** Reads and writes the YAML file of a run of causal data centres. */
@@ -31,49 +35,32 @@ public final class CausalConfigFile {
      * @throws ConfigException if it cannot be read or is no YAML
      */
     public static boolean describesDataCentres(Path file) {
-        return describesDataCentres(file.toString(), ConfigText.read(file));
-    }
-
-    static boolean describesDataCentres(String file, String yaml) {
-        return CausalKeys.FILE.isOf(FileSettings.topKeys(file, yaml));
+        return CausalKeys.FILE.isOf(file.toString(), ConfigText.read(file));
     }
 
     static EffectiveCausal parse(String file, String yaml, Overrides overrides) {
-        ConfigErrors errors = new ConfigErrors();
-        Settings settings = new Settings(errors);
-        FileSettings.add(CausalKeys.FILE, file, yaml, settings, errors);
-        overrides.apply(CausalKeys.FILE, settings, errors);
-        return CausalRecords.of(settings, errors);
+        return new CausalRecords(Settings.parse(CausalKeys.FILE, file, yaml, overrides)).make();
     }
 
     /** The file's text; reading it gives the same configuration again. */
     public static String write(CausalConfig config) {
         StringBuilder out = new StringBuilder();
-        out.append(CausalKeys.RUN.name()).append(": ").append(config.name()).append('\n');
-        out.append(CausalKeys.SEED.name()).append(": ").append(config.seed()).append('\n');
+        line(out, "", CausalKeys.RUN, config.name());
+        line(out, "", CausalKeys.SEED, config.seed());
         out.append("dataCentres:\n");
         for (DataCentreConfig dataCentre : config.dataCentres()) {
             out.append("  - {id: ").append(dataCentre.id());
-            out.append(ConfigText.host(dataCentre.host(), dataCentre.bind()));
+            out.append(host(dataCentre.host(), dataCentre.bind()));
             out.append(", port: ").append(dataCentre.port()).append("}\n");
         }
         if (!config.links().isEmpty()) {
             out.append("links:\n");
-            config.links()
-                    .forEach(link -> out.append("  ")
-                            .append(link.name())
-                            .append(": ")
-                            .append(link.delay())
-                            .append('\n'));
+            config.links().forEach(link -> out.append("  " + link.name() + ": " + link.delay() + "\n"));
         }
         if (!config.prerequisites().isEmpty()) {
             out.append("prerequisites:\n");
             config.prerequisites()
-                    .forEach((key, needed) -> out.append("  ")
-                            .append(ConfigText.quoted(key))
-                            .append(": ")
-                            .append(ConfigText.quoted(needed))
-                            .append('\n'));
+                    .forEach((key, needed) -> out.append("  " + quoted(key) + ": " + quoted(needed) + "\n"));
         }
         return out.toString();
     }

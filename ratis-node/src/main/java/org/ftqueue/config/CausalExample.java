@@ -1,7 +1,6 @@
 package org.ftqueue.config;
 
-import java.util.Map;
-import org.ftqueue.config.ConfigKey.Section;
+import java.util.TreeMap;
 
 /** The file of a run to begin with: every key is in it with what it means; what can be left out is a comment. */
 public final class CausalExample {
@@ -23,8 +22,7 @@ public final class CausalExample {
         out.append("\n");
         out.key("", CausalKeys.RUN, "demo");
         out.leftOut("", CausalKeys.SEED, CausalConfig.USUAL_SEED);
-        out.append("\ndataCentres:\n");
-        CausalKeys.FILE.of(Section.DATA_CENTRES).forEach(key -> out.comment("  ", key.name() + ": " + key.meaning()));
+        out.entries(CausalKeys.FILE);
         for (int id = 1; id <= dataCentres; id++) {
             out.append("  - {id: ").append(id).append(", host: 127.0.0.1, port: ");
             out.append(FIRST_PORT + id - 1).append("}\n");
@@ -34,13 +32,7 @@ public final class CausalExample {
         out.append("  #1->").append(Math.max(2, dataCentres)).append(": 1s..5s\n");
         out.append("\nprerequisites:\n");
         out.comment("  ", CausalKeys.PREREQUISITE.meaning());
-        CausalConfig.RING.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .forEach(need -> out.append("  ")
-                        .append(need.getKey())
-                        .append(": ")
-                        .append(need.getValue())
-                        .append("\n"));
+        new TreeMap<>(CausalConfig.RING).forEach((key, needed) -> out.append("  " + key + ": " + needed + "\n"));
         return out.toString();
     }
 }

@@ -61,5 +61,7 @@ final class CausalKeys {
     static final ConfigSchema FILE = new ConfigSchema(
             List.of(RUN, SEED, ID, HOST, BIND, PORT, DELAY, PREREQUISITE), Section.DATA_CENTRES, ID, "data centre");
 
+    static final NumberedEntries DATA_CENTRES = new NumberedEntries(FILE.entry(), 1, ID, HOST, BIND, PORT);
+
     private CausalKeys() {}
 }

@@ -37,15 +37,11 @@ public final class ClusterConfigFile {
      * @throws ConfigException if it cannot be read or is no YAML
      */
     public static boolean describesCluster(Path file) {
-        return ConfigKeys.FILE.isOf(FileSettings.topKeys(file.toString(), ConfigText.read(file)));
+        return ConfigKeys.FILE.isOf(file.toString(), ConfigText.read(file));
     }
 
     static EffectiveConfig parse(String file, String yaml, Path directory, Overrides overrides) {
-        ConfigErrors errors = new ConfigErrors();
-        Settings settings = new Settings(errors);
-        FileSettings.add(ConfigKeys.FILE, file, yaml, settings, errors);
-        overrides.apply(ConfigKeys.FILE, settings, errors);
-        return ConfigRecords.of(settings, directory, errors);
+        return new ConfigRecords(Settings.parse(ConfigKeys.FILE, file, yaml, overrides)).make(directory);
     }
 
     /** The file's text; reading it gives the same configuration again. */

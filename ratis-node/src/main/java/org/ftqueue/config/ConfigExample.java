@@ -33,11 +33,8 @@ public final class ConfigExample {
         out.append("\n");
         out.key("", ConfigKeys.CLUSTER, "demo");
         out.key("", ConfigKeys.DATA, "data");
-        out.append("\nnodes:\n");
+        out.entries(ConfigKeys.FILE);
         for (int number = 1; number <= nodes; number++) {
-            if (number == 1) {
-                ConfigKeys.of(Section.NODES).forEach(key -> out.comment("  ", key.name() + ": " + key.meaning()));
-            }
             out.append("  - {id: n").append(number);
             out.append(", host: 127.0.0.1, raft: ").append(FIRST_RAFT_PORT - 1 + number);
             out.append(", binary: ").append(FIRST_BINARY_PORT - 1 + number);
@@ -50,7 +47,7 @@ public final class ConfigExample {
         out.leftOut("  ", ConfigKeys.CERTIFICATE, "certs");
         out.leftOut("  ", ConfigKeys.TLS_MODE, ConfigKeys.TLS_MODE.says());
         out.append("\nraft:\n");
-        for (ConfigKey<?> key : ConfigKeys.of(Section.RAFT)) {
+        for (ConfigKey<?> key : ConfigKeys.FILE.of(Section.RAFT)) {
             if (nodes > FEW_NODES && key == ConfigKeys.ELECTION_MIN) {
                 out.key("  ", key, RaftConfig.PATIENT.electionTimeoutMinMillis());
             } else if (nodes > FEW_NODES && key == ConfigKeys.ELECTION_MAX) {
@@ -61,7 +58,7 @@ public final class ConfigExample {
         }
         out.append(
                 "\n# The first limits. Once the cluster runs, 'ftq queue limits' shows and changes them.\nlimits:\n");
-        ConfigKeys.of(Section.LIMITS).forEach(this::leftOut);
+        ConfigKeys.FILE.of(Section.LIMITS).forEach(this::leftOut);
         return out.toString();
     }
 

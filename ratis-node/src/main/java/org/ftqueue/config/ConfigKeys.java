@@ -177,12 +177,5 @@ final class ConfigKeys {
             ID,
             "node");
 
-    /** In the order of the file. */
-    static final List<ConfigKey<?>> ALL = FILE.keys();
-
     private ConfigKeys() {}
-
-    static List<ConfigKey<?>> of(Section section) {
-        return FILE.of(section);
-    }
 }

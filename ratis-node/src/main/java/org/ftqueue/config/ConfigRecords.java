@@ -14,47 +14,39 @@ import org.ftqueue.api.QueueLimits;
 /** Makes records of settings, and finds what is wrong between them. */
 final class ConfigRecords {
     private final Settings settings;
-    private final ConfigErrors errors;
     private final Map<String, NodeId> taken = new HashMap<>();
 
-    private ConfigRecords(Settings settings, ConfigErrors errors) {
+    ConfigRecords(Settings settings) {
         this.settings = settings;
-        this.errors = errors;
     }
 
     /**
      * @param directory of the file
      * @throws ConfigException with every mistake, those found before included
      */
-    static EffectiveConfig of(Settings settings, Path directory, ConfigErrors errors) {
-        return new ConfigRecords(settings, errors).make(directory);
-    }
-
-    private EffectiveConfig make(Path directory) {
+    EffectiveConfig make(Path directory) {
         Optional<String> name = settings.read(ConfigKeys.CLUSTER, "");
-        Path data = data(directory);
+        Path data = path(ConfigKeys.DATA, settings.read(ConfigKeys.DATA), directory);
         List<NodeConfig> nodes = new ArrayList<>();
         settings.entries().forEach(node -> node(node).ifPresent(nodes::add));
-        if (settings.entries().size() > ClusterConfig.MAX_NODES) {
-            errors.add(
-                    settings.entry(ClusterConfig.MAX_NODES),
-                    "a cluster has at most " + ClusterConfig.MAX_NODES + " nodes, not "
-                            + settings.entries().size());
+        int count = settings.entries().size();
+        if (count > ClusterConfig.MAX_NODES) {
+            settings.errors()
+                    .add(
+                            settings.entry(ClusterConfig.MAX_NODES),
+                            "a cluster has at most " + ClusterConfig.MAX_NODES + " nodes, not " + count);
         }
         nodes.sort(Comparator.comparing(NodeConfig::id));
         Optional<TlsConfig> tls = tls(directory);
         RaftConfig raft = raft();
         if (raft.throughGrpc() && tls.isPresent()) {
-            errors.add(
-                    settings.given(ConfigKeys.THROUGH_GRPC.path()).orElseThrow(),
+            settings.reject(
+                    ConfigKeys.THROUGH_GRPC.path(),
                     "cannot be true where there is " + ConfigKeys.CERTIFICATE.path()
                             + ": Ratis' gRPC would carry everything in plain text");
         }
-        QueueLimits limits = new QueueLimits(
-                settings.read(ConfigKeys.MAX_QUEUES),
-                settings.read(ConfigKeys.MAX_ITEMS),
-                settings.read(ConfigKeys.MAX_BYTES));
-        errors.throwIfAny();
+        QueueLimits limits = limits(settings);
+        settings.errors().throwIfAny();
 
         ClusterConfig config = new ClusterConfig(name.orElseThrow(), data, nodes, tls, raft, limits);
         List<Setting> effective = settings.effective().stream()
@@ -65,15 +57,17 @@ final class ConfigRecords {
         return new EffectiveConfig(config, effective);
     }
 
-    private Path data(Path directory) {
-        return path(ConfigKeys.DATA, settings.read(ConfigKeys.DATA), directory);
+    static QueueLimits limits(Settings settings) {
+        return new QueueLimits(
+                settings.read(ConfigKeys.MAX_QUEUES),
+                settings.read(ConfigKeys.MAX_ITEMS),
+                settings.read(ConfigKeys.MAX_BYTES));
     }
 
     private Optional<TlsConfig> tls(Path directory) {
         Optional<String> certificate = settings.read(ConfigKeys.CERTIFICATE, "");
         if (certificate.isEmpty()) {
-            settings.given(ConfigKeys.TLS_MODE.path())
-                    .ifPresent(given -> errors.add(given, "has no meaning without " + ConfigKeys.CERTIFICATE.path()));
+            settings.reject(ConfigKeys.TLS_MODE.path(), "has no meaning without " + ConfigKeys.CERTIFICATE.path());
             return Optional.empty();
         }
         return Optional.of(new TlsConfig(
@@ -120,9 +114,7 @@ final class ConfigRecords {
     private void unique(NodeConfig node, String path, String address) {
         NodeId other = taken.putIfAbsent(address, node.id());
         if (other != null) {
-            errors.add(
-                    settings.given(path).orElseThrow(),
-                    "gives " + address + ", which is taken by " + other + " already");
+            settings.reject(path, "gives " + address + ", which is taken by " + other + " already");
         }
     }
 
@@ -131,8 +123,8 @@ final class ConfigRecords {
         int max = settings.read(
                 ConfigKeys.ELECTION_MAX, "", Math.max(RaftConfig.DEFAULT.electionTimeoutMaxMillis(), 2 * min));
         if (max <= min) {
-            errors.add(
-                    settings.given(ConfigKeys.ELECTION_MAX.path()).orElseThrow(),
+            settings.reject(
+                    ConfigKeys.ELECTION_MAX.path(),
                     "must be larger than " + ConfigKeys.ELECTION_MIN.name() + " (" + min + "), not '" + max + "'");
         }
         return new RaftConfig(

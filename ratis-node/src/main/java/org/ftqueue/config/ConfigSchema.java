@@ -41,8 +41,9 @@ record ConfigSchema(List<ConfigKey<?>> keys, Section entries, ConfigKey<?> id, S
                 .toList();
     }
 
-    /** Whether these keys at the top say that the file is of this kind: its name, or its list. */
-    boolean isOf(List<String> keysAtTop) {
+    /** Whether the file is of this kind: it has the first key, or the list. */
+    boolean isOf(String file, String yaml) {
+        List<String> keysAtTop = FileSettings.topKeys(file, yaml);
         return keysAtTop.contains(keys.get(0).name()) || keysAtTop.contains(entries.title());
     }
 }

@@ -13,26 +13,64 @@ import java.util.stream.Collectors;
 final class ConfigWarnings {
     private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
 
-    private final EffectiveConfig effective;
-    private final ClusterConfig config;
+    /** What an Ethernet frame has left for UDP under IPv6. */
+    private static final int FRAME_BYTES = 1_452;
+
+    private final List<Setting> settings;
     private final List<String> warnings = new ArrayList<>();
 
-    private ConfigWarnings(EffectiveConfig effective) {
-        this.effective = effective;
-        this.config = effective.config();
+    /** A node, member or data centre. */
+    private record Server(String name, String host, String bind) {}
+
+    private ConfigWarnings(List<Setting> settings) {
+        this.settings = settings;
     }
 
     static List<String> of(EffectiveConfig effective) {
-        ConfigWarnings warnings = new ConfigWarnings(effective);
-        warnings.members();
-        warnings.addresses();
-        warnings.timeouts();
-        warnings.disk();
-        return List.copyOf(warnings.warnings);
+        ClusterConfig config = effective.config();
+        List<Server> nodes = config.nodes().stream()
+                .map(node -> new Server(node.id().value(), node.host(), node.bind()))
+                .toList();
+        ConfigWarnings found = new ConfigWarnings(effective.settings());
+        found.quorum(nodes.size());
+        found.unreachable(nodes, "nodes");
+        if (!config.isSecured()) {
+            found.exposed(nodes, "'node start' wants " + ConfigKeys.CERTIFICATE.path() + " or --insecure");
+        }
+        found.timeouts(config.raft());
+        found.disk(config.data());
+        return List.copyOf(found.warnings);
     }
 
-    private void members() {
-        int nodes = config.nodes().size();
+    static List<String> of(EffectiveGroup effective) {
+        GroupConfig config = effective.config();
+        List<Server> members = config.members().stream()
+                .map(member -> new Server("member " + member.id(), member.host(), member.bind()))
+                .toList();
+        ConfigWarnings found = new ConfigWarnings(effective.settings());
+        found.unreachable(members, "members");
+        found.exposed(members, "'sequencer start' wants --insecure");
+        if (config.datagramBytes() > FRAME_BYTES
+                && !members.stream().map(Server::host).allMatch(Loopback::is)) {
+            found.about(
+                    GroupKeys.DATAGRAM_BYTES,
+                    "is " + config.datagramBytes() + "; a network cuts datagrams above " + FRAME_BYTES
+                            + " bytes in pieces, and one lost piece loses all");
+        }
+        return List.copyOf(found.warnings);
+    }
+
+    static List<String> of(EffectiveCausal effective) {
+        List<Server> dataCentres = effective.config().dataCentres().stream()
+                .map(each -> new Server("data centre " + each.id(), each.host(), each.bind()))
+                .toList();
+        ConfigWarnings found = new ConfigWarnings(effective.settings());
+        found.unreachable(dataCentres, "data centres");
+        found.exposed(dataCentres, "'causal start' wants --insecure");
+        return List.copyOf(found.warnings);
+    }
+
+    private void quorum(int nodes) {
         int survives = (nodes - 1) / 2;
         if (nodes == 1) {
             warnings.add("1 node survives the loss of none; 3 survive the loss of 1");
@@ -42,28 +80,29 @@ final class ConfigWarnings {
         }
     }
 
-    private void addresses() {
-        List<NodeConfig> inside =
-                config.nodes().stream().filter(node -> Loopback.is(node.host())).toList();
-        if (!inside.isEmpty() && inside.size() < config.nodes().size()) {
-            warnings.add("nodes on other machines cannot reach the loopback address of " + names(inside));
-        }
-        List<NodeConfig> open = config.nodes().stream()
-                .filter(node -> !Loopback.is(node.bind()))
-                .toList();
-        if (!open.isEmpty() && !config.isSecured()) {
-            warnings.add(names(open) + " would listen beyond the machine; 'node start' wants "
-                    + ConfigKeys.CERTIFICATE.path() + " or --insecure for that");
+    private void unreachable(List<Server> servers, String plural) {
+        List<Server> inside =
+                servers.stream().filter(server -> Loopback.is(server.host())).toList();
+        if (!inside.isEmpty() && inside.size() < servers.size()) {
+            warnings.add(plural + " on other machines cannot reach the loopback address of " + names(inside));
         }
     }
 
-    private static String names(List<NodeConfig> nodes) {
-        return nodes.stream().map(node -> node.id().value()).collect(Collectors.joining(", "));
+    private void exposed(List<Server> servers, String needed) {
+        List<Server> open =
+                servers.stream().filter(server -> !Loopback.is(server.bind())).toList();
+        if (!open.isEmpty()) {
+            warnings.add(names(open) + " would listen beyond the machine; " + needed + " for that");
+        }
     }
 
-    private void timeouts() {
-        int min = config.raft().electionTimeoutMinMillis();
-        int max = config.raft().electionTimeoutMaxMillis();
+    private static String names(List<Server> servers) {
+        return servers.stream().map(Server::name).collect(Collectors.joining(", "));
+    }
+
+    private void timeouts(RaftConfig raft) {
+        int min = raft.electionTimeoutMinMillis();
+        int max = raft.electionTimeoutMaxMillis();
         int usual = RaftConfig.DEFAULT.electionTimeoutMinMillis();
         if (min < usual) {
             about(ConfigKeys.ELECTION_MIN, "is " + min + "; below " + usual + " ms a busy machine loses its leader");
@@ -76,8 +115,8 @@ final class ConfigWarnings {
         }
     }
 
-    private void disk() {
-        existing(config.data()).ifPresent(directory -> {
+    private void disk(Path data) {
+        existing(data).ifPresent(directory -> {
             try {
                 String type = Files.getFileStore(directory).type();
                 if (IN_MEMORY.contains(type)) {
@@ -99,6 +138,8 @@ final class ConfigWarnings {
     }
 
     private void about(ConfigKey<?> key, String problem) {
-        effective.setting(key.path()).ifPresent(setting -> warnings.add(setting.mistake(problem)));
+        settings.stream()
+                .filter(setting -> setting.path().equals(key.path()))
+                .forEach(setting -> warnings.add(setting.mistake(problem)));
     }
 }

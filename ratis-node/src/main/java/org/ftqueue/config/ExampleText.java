@@ -13,18 +13,19 @@ final class ExampleText {
 
     void key(String indent, ConfigKey<?> key, Object value) {
         comment(indent, key.meaning());
-        out.append(indent).append(key.name()).append(": ").append(value).append('\n');
+        ConfigText.line(out, indent, key, value);
     }
 
     /** A key that holds anyway, as a comment. */
     void leftOut(String indent, ConfigKey<?> key, Object value) {
         comment(indent, key.meaning());
-        out.append(indent)
-                .append('#')
-                .append(key.name())
-                .append(": ")
-                .append(value)
-                .append('\n');
+        ConfigText.line(out, indent + "#", key, value);
+    }
+
+    /** Begins the list, and says what the keys of its entries mean. */
+    void entries(ConfigSchema schema) {
+        out.append('\n').append(schema.entries().title()).append(":\n");
+        schema.of(schema.entries()).forEach(key -> comment("  ", key.name() + ": " + key.meaning()));
     }
 
     void comment(String indent, String text) {

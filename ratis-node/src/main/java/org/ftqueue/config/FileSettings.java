@@ -25,11 +25,11 @@ final class FileSettings {
     private final Settings settings;
     private final ConfigErrors errors;
 
-    private FileSettings(ConfigSchema schema, String file, Settings settings, ConfigErrors errors) {
+    private FileSettings(ConfigSchema schema, String file, Settings settings) {
         this.schema = schema;
         this.file = file;
         this.settings = settings;
-        this.errors = errors;
+        this.errors = settings.errors();
     }
 
     /**
@@ -37,8 +37,8 @@ final class FileSettings {
      *
      * @throws ConfigException if it is no YAML at all
      */
-    static void add(ConfigSchema schema, String file, String yaml, Settings settings, ConfigErrors errors) {
-        new FileSettings(schema, file, settings, errors).top(compose(file, yaml));
+    static void add(ConfigSchema schema, String file, String yaml, Settings settings) {
+        new FileSettings(schema, file, settings).top(compose(file, yaml));
     }
 
     /**

@@ -36,19 +36,11 @@ public final class GroupConfigFile {
      * @throws ConfigException if it cannot be read or is no YAML
      */
     public static boolean describesGroup(Path file) {
-        return describesGroup(file.toString(), ConfigText.read(file));
-    }
-
-    static boolean describesGroup(String file, String yaml) {
-        return GroupKeys.FILE.isOf(FileSettings.topKeys(file, yaml));
+        return GroupKeys.FILE.isOf(file.toString(), ConfigText.read(file));
     }
 
     static EffectiveGroup parse(String file, String yaml, Overrides overrides) {
-        ConfigErrors errors = new ConfigErrors();
-        Settings settings = new Settings(errors);
-        FileSettings.add(GroupKeys.FILE, file, yaml, settings, errors);
-        overrides.apply(GroupKeys.FILE, settings, errors);
-        return GroupRecords.of(settings, errors);
+        return new GroupRecords(Settings.parse(GroupKeys.FILE, file, yaml, overrides)).make();
     }
 
     /** The file's text; reading it gives the same configuration again. */

@@ -24,8 +24,7 @@ public final class GroupExample {
         out.key("", GroupKeys.GROUP, "demo");
         out.leftOut("", GroupKeys.DATAGRAM_BYTES, GroupConfig.USUAL_DATAGRAM_BYTES);
         out.leftOut("", GroupKeys.STRICT, false);
-        out.append("\nmembers:\n");
-        GroupKeys.FILE.of(Section.MEMBERS).forEach(key -> out.comment("  ", key.name() + ": " + key.meaning()));
+        out.entries(GroupKeys.FILE);
         for (int id = 0; id < members; id++) {
             out.append("  - {id: ").append(id).append(", host: 127.0.0.1, port: ");
             out.append(FIRST_PORT + id).append("}\n");

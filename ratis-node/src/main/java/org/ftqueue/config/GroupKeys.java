@@ -86,5 +86,7 @@ final class GroupKeys {
             ID,
             "member");
 
+    static final NumberedEntries MEMBERS = new NumberedEntries(FILE.entry(), 0, ID, HOST, BIND, PORT);
+
     private GroupKeys() {}
 }

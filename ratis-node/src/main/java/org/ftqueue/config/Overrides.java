@@ -32,7 +32,8 @@ public record Overrides(List<String> flags, Map<String, String> variables) {
     }
 
     /** Replaces values of the file, whose nodes or members must be known by now. */
-    void apply(ConfigSchema schema, Settings settings, ConfigErrors errors) {
+    void apply(ConfigSchema schema, Settings settings) {
+        ConfigErrors errors = settings.errors();
         Map<String, String> pathOf = new LinkedHashMap<>();
         paths(schema, settings).forEach(path -> pathOf.put(variable(path), path));
         new TreeMap<>(variables).forEach((name, value) -> {
@@ -46,10 +47,11 @@ public record Overrides(List<String> flags, Map<String, String> variables) {
                 errors.add(origin, "unknown key" + NearMiss.of(name, sameSection(name, '_', pathOf.keySet().stream())));
             }
         });
-        flags.forEach(flag -> apply(schema, flag, settings, errors));
+        flags.forEach(flag -> apply(schema, flag, settings));
     }
 
-    private static void apply(ConfigSchema schema, String flag, Settings settings, ConfigErrors errors) {
+    private static void apply(ConfigSchema schema, String flag, Settings settings) {
+        ConfigErrors errors = settings.errors();
         int equals = flag.indexOf('=');
         String path = canonical(equals < 0 ? flag : flag.substring(0, equals));
         Origin origin = new Origin.Flag(path);

@@ -12,15 +12,34 @@ import java.util.Set;
 
 /** What was said, flat, and what became of it. Values said later replace those said earlier. */
 final class Settings {
-    private final ConfigErrors errors;
+    private final ConfigErrors errors = new ConfigErrors();
     private final Map<String, Setting> given = new HashMap<>();
     private final Set<String> spoiled = new HashSet<>();
     private final Map<String, Origin> entries = new LinkedHashMap<>();
     private final List<Setting> effective = new ArrayList<>();
     private Origin start = new Origin.Otherwise();
 
-    Settings(ConfigErrors errors) {
-        this.errors = errors;
+    private Settings() {}
+
+    /**
+     * What a file says, and what is said instead of it.
+     *
+     * @throws ConfigException if it is no YAML at all
+     */
+    static Settings parse(ConfigSchema schema, String file, String yaml, Overrides overrides) {
+        Settings settings = new Settings();
+        FileSettings.add(schema, file, yaml, settings);
+        overrides.apply(schema, settings);
+        return settings;
+    }
+
+    ConfigErrors errors() {
+        return errors;
+    }
+
+    /** What was given for this path, if anything, is a mistake. */
+    void reject(String path, String problem) {
+        given(path).ifPresent(setting -> errors.add(setting, problem));
     }
 
     void put(Setting setting) {

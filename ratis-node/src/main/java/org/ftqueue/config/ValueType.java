@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
 
 /**
@@ -36,13 +37,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     }
 
     static ValueType<NodeId> nodeId() {
-        return new ValueType<>("a node id such as n1", "", text -> {
-            try {
-                return Optional.of(NodeId.parse(text));
-            } catch (IllegalArgumentException notOne) {
-                return Optional.empty();
-            }
-        });
+        return parsedBy("a node id such as n1", NodeId::parse);
     }
 
     /** An address for others to connect to. */
@@ -76,13 +71,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     }
 
     static ValueType<LinkDelay> linkDelay() {
-        return new ValueType<>("a delay up to an hour such as 250ms, 5s or 1s..5s", "", text -> {
-            try {
-                return Optional.of(LinkDelay.parse(text));
-            } catch (IllegalArgumentException notOne) {
-                return Optional.empty();
-            }
-        });
+        return parsedBy("a delay up to an hour such as 250ms, 5s or 1s..5s", LinkDelay::parse);
     }
 
     static ValueType<String> storeKey() {
@@ -94,19 +83,11 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     }
 
     static ValueType<TlsConfig.Mode> tlsMode() {
-        return new ValueType<>("required or optional", "", text -> switch (text) {
-            case "required" -> Optional.of(TlsConfig.Mode.REQUIRED);
-            case "optional" -> Optional.of(TlsConfig.Mode.OPTIONAL);
-            default -> Optional.empty();
-        });
+        return either(TlsConfig.Mode.REQUIRED, TlsConfig.Mode.OPTIONAL);
     }
 
     static ValueType<Boolean> truth() {
-        return new ValueType<>("true or false", "", text -> switch (text) {
-            case "true" -> Optional.of(true);
-            case "false" -> Optional.of(false);
-            default -> Optional.empty();
-        });
+        return either(true, false);
     }
 
     static ValueType<String> multicastAddress() {
@@ -140,11 +121,30 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
                 text -> Optional.of(text).filter(value -> form.matcher(value).matches()));
     }
 
+    private static <T> ValueType<T> either(T one, T other) {
+        return new ValueType<>(
+                one + " or " + other,
+                "",
+                text -> Stream.of(one, other)
+                        .filter(value -> value.toString().equals(text))
+                        .findFirst());
+    }
+
+    private static <T> ValueType<T> parsedBy(String says, Function<String, T> parser) {
+        return new ValueType<>(says, "", text -> {
+            try {
+                return Optional.of(parser.apply(text));
+            } catch (IllegalArgumentException notOne) {
+                return Optional.empty();
+            }
+        });
+    }
+
     private static boolean isHost(String text) {
         return HOST_NAME.matcher(text).matches() || IPV6.matcher(text).matches();
     }
 
-    static boolean isWildcard(String host) {
+    private static boolean isWildcard(String host) {
         return WILDCARD.matcher(host).matches();
     }
 }

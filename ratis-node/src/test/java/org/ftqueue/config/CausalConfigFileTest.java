@@ -112,10 +112,15 @@ class CausalConfigFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{id: 1, port: 9001}", "{id: 3, port: 9003}", "{id: 0, port: 9003}", "{id: 2, port: 9001}"})
-    void dataCentresAreNumberedAndApart(String second) {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {id: 1, port: 9001} | data centre 1 stands here a second time
+            {id: 3, port: 9003} | 'dataCentres.3.id' cannot be 3: the ids of 2 data centres are 1 to 2, and data centre 2 is missing
+            {id: 0, port: 9003} | 'dataCentres[1].id' must be the id of a data centre: 1, 2, 3 and so on, not '0'
+            {id: 2, port: 9001} | 'dataCentres.2.port' gives 127.0.0.1:9001, which is taken by data centre 1 already
+            """)
+    void dataCentresAreNumberedAndApart(String second, String mistake) {
         assertThat(mistakes("run: r\ndataCentres:\n  - {id: 1, port: 9001}\n  - " + second + "\n"))
-                .allSatisfy(mistake -> assertThat(mistake).startsWith("run.yaml:4: "));
+                .containsExactly("run.yaml:4: " + mistake);
     }
 
     @ParameterizedTest

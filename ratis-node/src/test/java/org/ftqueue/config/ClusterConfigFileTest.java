@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterConfigFileTest {
-    private static final String SECURED =
-            "cluster: c\nnodes: [{id: n1, raft: 1, binary: 2}]\ntls: {certificate: certs, mode: optional}\n";
+    private static final String LEAST = "cluster: c\nnodes: [{id: n1, raft: 1, binary: 2}]\n";
+    private static final String SECURED = LEAST + "tls: {certificate: certs, mode: optional}\n";
 
     private static final String GOOD = """
             cluster: demo
@@ -56,23 +56,16 @@ class ClusterConfigFileTest {
 
     @Test
     void aFileIsItsRecords() {
+        OptionalInt none = OptionalInt.empty();
+        List<NodeConfig> nodes = List.of(
+                new NodeConfig(new NodeId("n1"), "10.0.0.1", 7101, 7201),
+                new NodeConfig(new NodeId("n2"), "10.0.0.2", "0.0.0.0", 7101, 7201, none, none, none)
+                        .withGrpc(7401)
+                        .withLine(7501)
+                        .withHttp(7301));
+        RaftConfig raft = new RaftConfig(150, 301, 2, 1000, 3, 60, 5, true);
         assertThat(parse(GOOD))
-                .isEqualTo(new ClusterConfig(
-                        "demo",
-                        Path.of("/conf/state"),
-                        List.of(
-                                new NodeConfig(new NodeId("n1"), "10.0.0.1", 7101, 7201),
-                                new NodeConfig(
-                                        new NodeId("n2"),
-                                        "10.0.0.2",
-                                        "0.0.0.0",
-                                        7101,
-                                        7201,
-                                        OptionalInt.of(7401),
-                                        OptionalInt.of(7501),
-                                        OptionalInt.of(7301))),
-                        new RaftConfig(150, 301, 2, 1000, 3, 60, 5, true),
-                        new QueueLimits(7, 8, 9)));
+                .isEqualTo(new ClusterConfig("demo", Path.of("/conf/state"), nodes, raft, new QueueLimits(7, 8, 9)));
     }
 
     @Test
@@ -124,9 +117,10 @@ class ClusterConfigFileTest {
 
     @Test
     void onlyTheClusterAndItsNodesAreNeeded() {
-        ClusterConfig least = parse("cluster: c\nnodes: [{id: n1, raft: 1, binary: 2}]\n");
+        ClusterConfig least = parse(LEAST);
         assertThat(least.nodes()).containsExactly(new NodeConfig(new NodeId("n1"), "127.0.0.1", 1, 2));
         assertThat(least.raft()).isEqualTo(RaftConfig.DEFAULT);
+        assertThat(least.limits()).isEqualTo(QueueLimits.DEFAULT);
         assertThat(least.dataOf(new NodeId("n1"))).isEqualTo(Path.of("/conf/data/n1"));
     }
 
@@ -193,15 +187,13 @@ class ClusterConfigFileTest {
 
     @Test
     void aSectionWithoutKeysIsASectionThatIsLeftOut() {
-        ClusterConfig least = parse("cluster: c\nnodes: [{id: n1, raft: 1, binary: 2}]\nraft:\nlimits:\n");
-        assertThat(least.raft()).isEqualTo(RaftConfig.DEFAULT);
-        assertThat(least.limits()).isEqualTo(QueueLimits.DEFAULT);
+        assertThat(parse(LEAST + "raft:\nlimits:\n")).isEqualTo(parse(LEAST));
     }
 
     @Test
     void everyKeyIsWritten() {
         String written = ClusterConfigFile.write(parse(GOOD)) + ClusterConfigFile.write(parse(SECURED));
-        assertThat(ConfigKeys.ALL).allSatisfy(key -> assertThat(written).contains(key.name() + ": "));
+        assertThat(ConfigKeys.FILE.keys()).allSatisfy(key -> assertThat(written).contains(key.name() + ": "));
     }
 
     @Test

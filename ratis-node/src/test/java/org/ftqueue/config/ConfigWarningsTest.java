@@ -85,7 +85,7 @@ class ConfigWarningsTest {
         assertThat(warnings(example)).allMatch(warning -> nodes == 1 && warning.startsWith("1 node survives"));
         assertThat(example).doesNotContain("\t");
         assertThat(example.lines()).allMatch(line -> line.length() <= 120 && !line.endsWith(" "));
-        assertThat(ConfigKeys.ALL).allSatisfy(key -> assertThat(example).contains(key.name() + ": "));
+        assertThat(ConfigKeys.FILE.keys()).allSatisfy(key -> assertThat(example).contains(key.name() + ": "));
     }
 
     /** Somebody who removes the marks in front of the keys has changed nothing. */

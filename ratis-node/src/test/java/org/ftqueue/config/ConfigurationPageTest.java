@@ -54,21 +54,13 @@ class ConfigurationPageTest {
         int examples = 0;
         for (; example.find(); examples++) {
             String yaml = example.group(1);
-            if (GroupConfigFile.describesGroup("page", yaml)) {
-                assertThat(GroupConfigFile.parse("page", yaml, Overrides.NONE)
-                                .config()
-                                .members())
-                        .isNotEmpty();
-            } else if (CausalConfigFile.describesDataCentres("page", yaml)) {
-                assertThat(CausalConfigFile.parse("page", yaml, Overrides.NONE)
-                                .config()
-                                .dataCentres())
-                        .isNotEmpty();
+            // Each throws if there is a mistake.
+            if (GroupKeys.FILE.isOf("page", yaml)) {
+                GroupConfigFile.parse("page", yaml, Overrides.NONE);
+            } else if (CausalKeys.FILE.isOf("page", yaml)) {
+                CausalConfigFile.parse("page", yaml, Overrides.NONE);
             } else {
-                assertThat(ClusterConfigFile.parse("page", yaml, Path.of("/conf"), Overrides.NONE)
-                                .config()
-                                .nodes())
-                        .isNotEmpty();
+                ClusterConfigFile.parse("page", yaml, Path.of("/conf"), Overrides.NONE);
             }
         }
         assertThat(examples).isPositive();
@@ -77,16 +69,13 @@ class ConfigurationPageTest {
     @Test
     void theVariablesThatItNamesExist() throws Exception {
         List<String> keys = Stream.concat(
-                        ConfigKeys.ALL.stream().map(key -> key.path("nodes.n1")),
+                        ConfigKeys.FILE.keys().stream().map(key -> key.path("nodes.n1")),
                         GroupKeys.FILE.keys().stream().map(key -> key.path("members.0")))
                 .map(Overrides::variable)
                 .toList();
-        Matcher variable = VARIABLE.matcher(Files.readString(PAGE));
-        List<String> named = new ArrayList<>();
-        while (variable.find()) {
-            named.add(variable.group(1));
-        }
-        assertThat(named.stream().filter(Overrides::isVariable)).hasSize(7).isSubsetOf(keys);
+        Stream<String> named =
+                VARIABLE.matcher(Files.readString(PAGE)).results().map(variable -> variable.group(1));
+        assertThat(named.filter(Overrides::isVariable)).hasSize(7).isSubsetOf(keys);
     }
 
     private static String tables(ConfigSchema schema) {

@@ -125,20 +125,14 @@ class GroupConfigFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            value = {
-                "members: [{id: 1, port: 1}]"
-                        + "|'members.1.id' cannot be 1: the id of the only member is 0, and member 0 is missing",
-                "members: [{id: 0, port: 1}, {id: 3, port: 2}, {id: 2, port: 3}]"
-                        + "|'members.3.id' cannot be 3: the ids of 3 members are 0 to 2, and member 1 is missing",
-                "members: [{id: n1, port: 1}]" + "|'members[0].id' must be a member id: 0, 1, 2 and so on, not 'n1'",
-                "members: [{id: 0, port: 1}, {id: 1, port: 1}]"
-                        + "|'members.1.port' gives 127.0.0.1:1, which is taken by member 0 already"
-            })
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {id: 1, port: 1}                                     | 'members.1.id' cannot be 1: the id of the only member is 0, and member 0 is missing
+            {id: 0, port: 1}, {id: 3, port: 2}, {id: 2, port: 3} | 'members.3.id' cannot be 3: the ids of 3 members are 0 to 2, and member 1 is missing
+            {id: n1, port: 1}                                    | 'members[0].id' must be a member id: 0, 1, 2 and so on, not 'n1'
+            {id: 0, port: 1}, {id: 1, port: 1}                   | 'members.1.port' gives 127.0.0.1:1, which is taken by member 0 already
+            """)
     void idsHaveNoGapsAndAddressesNoTwins(String members, String mistake) {
-        assertThat(mistakes("group: g\n" + members + "\n")).containsExactly("group.yaml:2: " + mistake);
+        assertThat(mistakes("group: g\nmembers: [" + members + "]\n")).containsExactly("group.yaml:2: " + mistake);
     }
 
     @ParameterizedTest
@@ -158,13 +152,11 @@ class GroupConfigFileTest {
 
     @Test
     void flagsAndVariablesWin() {
-        GroupConfig config = GroupConfigFile.parse(
-                        "group.yaml",
-                        GOOD,
-                        new Overrides(
-                                List.of("members.0.port=9000"),
-                                Map.of("FTQ_MEMBERS_0_HOST", "10.0.0.9", "FTQ_MEMBERS_0_PORT", "1", "FTQ_RAFT_X", "y")))
-                .config();
+        Overrides overrides = new Overrides(
+                List.of("members.0.port=9000"),
+                Map.of("FTQ_MEMBERS_0_HOST", "10.0.0.9", "FTQ_MEMBERS_0_PORT", "1", "FTQ_RAFT_X", "y"));
+        GroupConfig config =
+                GroupConfigFile.parse("group.yaml", GOOD, overrides).config();
         assertThat(config.members().get(0)).isEqualTo(new MemberConfig(0, "10.0.0.9", 9000));
         assertThat(mistakes(GOOD, "members.2.port=1"))
                 .singleElement()

@@ -37,14 +37,17 @@ class OverridesTest {
 
     private static Setting min(List<String> flags, Map<String, String> variables) {
         EffectiveConfig effective = with(flags, variables);
-        Setting setting = effective.setting(MIN).orElseThrow();
+        Setting setting = effective.settings().stream()
+                .filter(each -> each.path().equals(MIN))
+                .findFirst()
+                .orElseThrow();
         assertThat(effective.config().raft().electionTimeoutMinMillis()).isEqualTo(Integer.parseInt(setting.value()));
         return setting;
     }
 
     @Test
     void aFlagWinsOverAVariableWinsOverTheFileWinsOverTheDefault() {
-        assertThat(with(List.of(), Map.of()).setting("raft.entriesInFlight"))
+        assertThat(with(List.of(), Map.of()).settings())
                 .contains(new Setting("raft.entriesInFlight", "1", new Origin.Otherwise()));
         assertThat(min(List.of(), Map.of())).isEqualTo(new Setting(MIN, "400", new Origin.File("c.yaml", 6)));
         assertThat(min(List.of(), Map.of(MIN_VARIABLE, "500")))
@@ -74,7 +77,7 @@ class OverridesTest {
 
     @Test
     void everyKeyHasAVariableOfItsOwn() {
-        assertThat(ConfigKeys.ALL)
+        assertThat(ConfigKeys.FILE.keys())
                 .extracting(key -> Overrides.variable(key.path("nodes.n1")))
                 .doesNotHaveDuplicates();
         assertThat(Overrides.variable("cluster")).isEqualTo("FTQ_CLUSTER");
