@@ -17,16 +17,15 @@ public final class Label implements Comparable<Label> {
     private final byte[] utf8;
 
     private Label(byte[] utf8) {
-        this.utf8 = utf8;
-    }
-
-    public static Label of(String text) {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (utf8.length == 0 || utf8.length > MAX_BYTES) {
             throw new IllegalArgumentException(
                     "a label has 1 to " + MAX_BYTES + " bytes of UTF-8, this one has " + utf8.length);
         }
-        return new Label(utf8);
+        this.utf8 = utf8;
+    }
+
+    public static Label of(String text) {
+        return new Label(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static Label of(int number) {
@@ -38,16 +37,13 @@ public final class Label implements Comparable<Label> {
      * @throws IllegalArgumentException if it is empty, too long or not UTF-8
      */
     public static Label ofUtf8(byte[] utf8) {
-        if (utf8.length == 0 || utf8.length > MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "a label has 1 to " + MAX_BYTES + " bytes of UTF-8, this one has " + utf8.length);
-        }
+        Label label = new Label(utf8);
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8));
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("a label must be UTF-8");
         }
-        return new Label(utf8);
+        return label;
     }
 
     /** The bytes themselves, not a copy. */

@@ -20,7 +20,6 @@ final class Der {
     private static final int BIT_STRING = 0x03;
     private static final int OCTET_STRING = 0x04;
     private static final int OBJECT_IDENTIFIER = 0x06;
-    private static final int UTF8_STRING = 0x0C;
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
     private static final int SEQUENCE = 0x30;
@@ -89,10 +88,6 @@ final class Der {
     static byte[] flags(int eightBits) {
         int unused = Integer.numberOfTrailingZeros(eightBits);
         return tagged(BIT_STRING, new byte[] {(byte) unused, (byte) eightBits});
-    }
-
-    static byte[] text(String text) {
-        return tagged(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** To the second. */

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionException;
 import org.ftqueue.api.FTQueue;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
@@ -23,8 +22,7 @@ record ClassicQueue(FtqClient client) implements FTQueue {
 
     @Override
     public int qDestroy(int queueId) {
-        return Math.toIntExact(
-                join(client.command(new Destroy(QueueRef.of(queueId), false), QueueCodec::decodeNumber)));
+        return Math.toIntExact(join(client.destroy(QueueRef.of(queueId), false)));
     }
 
     @Override

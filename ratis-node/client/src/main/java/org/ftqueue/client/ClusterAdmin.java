@@ -140,9 +140,7 @@ public final class ClusterAdmin {
                 return leader.get();
             }
             Outcome outcome = askLeader(new ClusterChange.HandOver(to));
-            if (outcome instanceof Outcome.Rejected refusal && !refusal.reason().passing()) {
-                throw new RejectedException(refusal.reason(), refusal.hint());
-            }
+            throwIfRefusedForGood(outcome);
             pause(outcome instanceof Outcome.Applied ? "the new leader does not serve yet" : outcome.toString());
         }
     }
@@ -158,9 +156,7 @@ public final class ClusterAdmin {
             if (outcome instanceof Outcome.Applied applied) {
                 return LevelCodec.decode(applied.reply());
             }
-            if (outcome instanceof Outcome.Rejected refusal && !refusal.reason().passing()) {
-                throw new RejectedException(refusal.reason(), refusal.hint());
-            }
+            throwIfRefusedForGood(outcome);
             pause(outcome.toString());
         }
     }
@@ -174,10 +170,14 @@ public final class ClusterAdmin {
             if (outcome instanceof Outcome.Applied) {
                 return;
             }
-            if (outcome instanceof Outcome.Rejected refusal && !refusal.reason().passing()) {
-                throw new RejectedException(refusal.reason(), refusal.hint());
-            }
+            throwIfRefusedForGood(outcome);
             pause(outcome.toString());
+        }
+    }
+
+    private static void throwIfRefusedForGood(Outcome outcome) {
+        if (outcome instanceof Outcome.Rejected refusal && !refusal.reason().passing()) {
+            throw new RejectedException(refusal.reason(), refusal.hint());
         }
     }
 

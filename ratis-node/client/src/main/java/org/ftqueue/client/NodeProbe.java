@@ -63,15 +63,11 @@ public final class NodeProbe {
     /** The digests that the node took at this index; {@link RejectedException} while it has none. */
     public static CompletableFuture<Digest> digest(NodeAddress node, long index, Duration timeout) {
         return ask(
+                ClientThreads.SOCKETS,
                 node,
                 timeout,
                 new ClientFrame.AskDigest(CORRELATION, index),
                 (welcome, reply) -> StatusCodec.decodeDigest(reply));
-    }
-
-    private static <T> CompletableFuture<T> ask(
-            NodeAddress node, Duration timeout, ClientFrame question, BiFunction<NodeFrame.Welcome, byte[], T> decode) {
-        return ask(ClientThreads.SOCKETS, node, timeout, question, decode);
     }
 
     private static <T> CompletableFuture<T> ask(
@@ -86,7 +82,8 @@ public final class NodeProbe {
             Asking<T> asking = new Asking<>(question, decode, result);
             asking.link = NodeLink.connect(sockets, thread, node, "ftq probe", asking);
             thread.schedule(
-                    timeout.toMillis(), () -> asking.end(node + " did not answer in " + timeout.toMillis() + " ms"));
+                    timeout.toMillis(),
+                    () -> asking.link.drop(node + " did not answer in " + timeout.toMillis() + " ms"));
         });
         return result;
     }
@@ -119,7 +116,7 @@ public final class NodeProbe {
                 } catch (RuntimeException e) {
                     result.completeExceptionally(e);
                 }
-                end("the question was answered");
+                link.drop("the question was answered");
             }
         }
 
@@ -132,10 +129,6 @@ public final class NodeProbe {
         public void down(String why) {
             result.completeExceptionally(
                     link.denied() ? new RejectedException(Reason.ACCESS_DENIED, why) : new UnavailableException(why));
-        }
-
-        private void end(String why) {
-            link.drop(why);
         }
     }
 }

@@ -100,10 +100,6 @@ final class Operation {
         return correlation != 0;
     }
 
-    long correlation() {
-        return correlation;
-    }
-
     long attemptNanos() {
         return attemptNanos;
     }

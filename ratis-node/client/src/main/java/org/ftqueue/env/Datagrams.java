@@ -54,7 +54,6 @@ public final class Datagrams implements Executor, AutoCloseable {
     private long nowNanos;
 
     private boolean moreToReceive;
-    private long unsent;
     private Handler handler;
     private volatile boolean closed;
 
@@ -200,20 +199,12 @@ public final class Datagrams implements Executor, AutoCloseable {
         outgoing.pass(bytes, count, to, nowNanos);
     }
 
-    /** Datagrams that the system did not take. Thread of the socket only. */
-    public long unsent() {
-        return unsent;
-    }
-
     private void write(byte[] bytes, int count, InetSocketAddress to) {
         outBuffer.clear().put(bytes, 0, count).flip();
         try {
-            if (channel.send(outBuffer, to) == 0) {
-                unsent++;
-            }
+            channel.send(outBuffer, to);
         } catch (IOException lost) {
             // No route, or the buffer is full: to the protocol it is a datagram that got lost.
-            unsent++;
         }
     }
 

@@ -24,30 +24,15 @@ public interface Randomness {
 
     /** Chance that nobody can foresee. */
     static Randomness system() {
-        SecureRandom random = new SecureRandom();
-        return new Randomness() {
-            @Override
-            public int below(int bound) {
-                return random.nextInt(bound);
-            }
-
-            @Override
-            public UUID uuid() {
-                return UUID.randomUUID();
-            }
-
-            @Override
-            public byte[] bytes(int count) {
-                byte[] bytes = new byte[count];
-                random.nextBytes(bytes);
-                return bytes;
-            }
-        };
+        return of(new SecureRandom());
     }
 
     /** Chance that repeats itself: the same seed gives the same sequence. */
     static Randomness seeded(long seed) {
-        Random random = new Random(seed);
+        return of(new Random(seed));
+    }
+
+    private static Randomness of(Random random) {
         return new Randomness() {
             @Override
             public int below(int bound) {
