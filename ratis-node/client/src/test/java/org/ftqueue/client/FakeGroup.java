@@ -75,8 +75,8 @@ final class FakeGroup implements AutoCloseable {
     }
 
     /** Of the first member alone: the others are to be learned from it. */
-    List<NodeAddress> address() {
-        return NodeAddress.parseList("udp://" + addresses().get(0));
+    NodeAddress address() {
+        return NodeAddress.parse("udp://" + addresses().get(0));
     }
 
     private List<String> addresses() {

@@ -12,11 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
 import org.ftqueue.api.ChatCommand;
-import org.ftqueue.api.Item;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.FakeGroup.Said;
@@ -24,34 +21,21 @@ import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.Phase;
 import org.ftqueue.wire.datagram.RequestList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client over datagrams does with every kind of answer, and with none. */
 @Timeout(60)
 @Slow
-class GroupRouteTest {
-    private static final QueueRef QUEUE = QueueRef.of(Label.of("jobs"));
+class GroupRouteTest extends ClientFixture {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final Duration IMPATIENCE = Duration.ofMillis(3_000);
-
-    private final List<AutoCloseable> opened = new ArrayList<>();
-
-    @AfterEach
-    void close() throws Exception {
-        for (AutoCloseable resource : opened) {
-            resource.close();
-        }
-    }
 
     @Test
     void theMembersAreLearnedFromOneAndEachGetsEveryFrame() throws Exception {
         FakeGroup group = group((number, frame) -> Said.REPLIED);
 
-        Answer answer = answer(push(client(group, PATIENCE), 1));
-
-        assertThat(answer.outcome()).isInstanceOf(Outcome.Applied.class);
+        Answer answer = assertApplied(push(client(group), 1));
         assertThat(answer.request()).hasValueSatisfying(id -> {
             assertThat(id.session().opened().index()).isEqualTo(1);
             assertThat(id.number()).isEqualTo(1);
@@ -66,15 +50,9 @@ class GroupRouteTest {
             RequestList.decode(frame.payload()).forEach(envelope -> numbers.add(envelope.number()));
             return Said.REPLIED;
         });
-        FtqClient client = client(group, PATIENCE);
+        FtqClient client = client(group);
 
-        List<CompletableFuture<Answer>> pushes = new ArrayList<>();
-        for (int i = 1; i <= 1_000; i++) {
-            pushes.add(push(client, i));
-        }
-        for (CompletableFuture<Answer> push : pushes) {
-            assertThat(answer(push).outcome()).isInstanceOf(Outcome.Applied.class);
-        }
+        pushMany(client, 1_000).forEach(ClientFixture::assertApplied);
 
         numbers.removeIf(number -> number == 0);
         assertThat(numbers).hasSize(1_000).doesNotHaveDuplicates();
@@ -82,94 +60,60 @@ class GroupRouteTest {
                 .isLessThan(500);
     }
 
+    /** One test, so that all wait for their deadlines at the same time. */
     @Test
-    void whatWasSentAndNotAnsweredIsUnknown() throws Exception {
-        FakeGroup group = group((number, frame) -> isOpen(frame) ? Said.REPLIED : Said.NOTHING);
-
-        Answer answer = answer(push(client(group, IMPATIENCE), 1));
-
-        assertThat(answer.outcome()).isInstanceOf(Outcome.Unknown.class);
-        assertThat(answer.request()).isPresent();
-        assertThat(group.received()).extracting(Packet.Data::attempt).contains(0, 1, 2);
-    }
-
-    @Test
-    void addressesOfTwoGroupsAreSaidToBeThat() throws Exception {
+    void atTheDeadlineTheClientSaysWhyThereIsNoAnswer() throws Exception {
+        FakeGroup silent = group((number, frame) -> isOpen(frame) ? Said.REPLIED : Said.NOTHING);
+        FakeGroup busy = group((number, frame) -> isOpen(frame) ? Said.REPLIED : Said.BUSY);
+        FakeGroup joining = group((number, frame) -> Said.REPLIED);
+        joining.becomes(Phase.JOINING);
         FakeGroup one = group((number, frame) -> Said.NOTHING);
         FakeGroup other = group((number, frame) -> Said.NOTHING);
         other.restart();
-        List<NodeAddress> both = new ArrayList<>(one.address());
-        both.addAll(other.address());
-        FtqClient client = opening(FtqClient.connect(ClientOptions.of(both).withDeadline(IMPATIENCE)));
+        NodeAddress nobody = NodeAddress.parse("udp://127.0.0.1:" + FreePorts.take());
 
-        assertThat(rejected(answer(push(client, 1))).hint())
+        CompletableFuture<Answer> toSilent = impatientPush(silent.address());
+        CompletableFuture<Answer> toBusy = impatientPush(busy.address());
+        CompletableFuture<Answer> toJoining = impatientPush(joining.address());
+        CompletableFuture<Answer> toTwoGroups = impatientPush(one.address(), other.address());
+        CompletableFuture<Answer> toNobody = impatientPush(nobody);
+
+        assertThat(assertUnknown(toSilent).request()).isPresent();
+        assertThat(silent.received()).extracting(Packet.Data::attempt).contains(0, 1, 2);
+        assertThat(assertRejected(toBusy).reason()).isEqualTo(Reason.BUSY);
+        assertThat(assertRejected(toJoining).reason()).isEqualTo(Reason.NO_LEADER);
+        assertThat(assertRejected(toJoining).hint()).isEqualTo("the group waits for member 2 of 0..2");
+        assertThat(joining.received()).isEmpty();
+        assertThat(assertRejected(toTwoGroups).hint())
                 .startsWith("the addresses belong to two groups, ")
                 .endsWith(": name members of one only");
-    }
-
-    @Test
-    void aGroupThatWaitsForMembersSaysSo() throws Exception {
-        FakeGroup group = group((number, frame) -> Said.REPLIED);
-        group.becomes(Phase.JOINING);
-
-        Outcome.Rejected rejected = rejected(answer(push(client(group, IMPATIENCE), 1)));
-
-        assertThat(rejected.reason()).isEqualTo(Reason.NO_LEADER);
-        assertThat(rejected.hint()).isEqualTo("the group waits for member 2 of 0..2");
-        assertThat(group.received()).isEmpty();
+        assertThat(assertRejected(toNobody).reason()).isEqualTo(Reason.NO_LEADER);
+        assertThat(assertRejected(toNobody).hint()).contains("no member answered in time", nobody.toString());
     }
 
     @Test
     void theClientGoesOnAsSoonAsTheGroupIsComplete() throws Exception {
         FakeGroup group = group((number, frame) -> Said.REPLIED);
         group.becomes(Phase.JOINING);
-        CompletableFuture<Answer> push = push(client(group, PATIENCE), 1);
+        CompletableFuture<Answer> push = push(client(group), 1);
         group.becomes(Phase.RUNNING);
 
-        assertThat(answer(push).outcome()).isInstanceOf(Outcome.Applied.class);
-    }
-
-    @Test
-    void nobodyThereIsUnavailable() throws Exception {
-        List<NodeAddress> nobody = NodeAddress.parseList("udp://127.0.0.1:" + FreePorts.take());
-        FtqClient client = opening(FtqClient.connect(ClientOptions.of(nobody).withDeadline(IMPATIENCE)));
-
-        Outcome.Rejected rejected = rejected(answer(push(client, 1)));
-
-        assertThat(rejected.reason()).isEqualTo(Reason.NO_LEADER);
-        assertThat(rejected.hint())
-                .contains("no member answered in time", nobody.get(0).toString());
-    }
-
-    @Test
-    void busyIsDefiniteWhenEveryMemberSaysSoUntilTheDeadline() throws Exception {
-        FakeGroup group = group((number, frame) -> isOpen(frame) ? Said.REPLIED : Said.BUSY);
-
-        Outcome.Rejected rejected = rejected(answer(push(client(group, IMPATIENCE), 1)));
-
-        assertThat(rejected.reason()).isEqualTo(Reason.BUSY);
+        assertApplied(push);
     }
 
     @Test
     void aBusyGroupIsAskedUntilItTakesTheRequests() throws Exception {
         FakeGroup group = group((number, frame) -> isOpen(frame) || frame.attempt() > 1 ? Said.REPLIED : Said.BUSY);
-        FtqClient client = client(group, PATIENCE);
+        FtqClient client = client(group);
 
-        List<CompletableFuture<Answer>> pushes = new ArrayList<>();
-        for (int i = 1; i <= 100; i++) {
-            pushes.add(push(client, i));
-        }
-
-        for (CompletableFuture<Answer> push : pushes) {
-            assertThat(answer(push).outcome()).isInstanceOf(Outcome.Applied.class);
-        }
+        pushMany(client, 100).forEach(ClientFixture::assertApplied);
     }
 
     @Test
     void aRestartedGroupMakesUnknownWhatWasSentAndABeginningOfWhatComes() throws Exception {
         AtomicBoolean mute = new AtomicBoolean(true);
         FakeGroup group = group((number, frame) -> isOpen(frame) || !mute.get() ? Said.REPLIED : Said.NOTHING);
-        FtqClient client = client(group, PATIENCE);
+        FtqClient client = client(group);
         client.session().get(20, TimeUnit.SECONDS);
         CompletableFuture<Answer> sent = push(client, 1);
         while (group.received().size() < 5) {
@@ -184,21 +128,20 @@ class GroupRouteTest {
         assertThat(answer(sent).request())
                 .as("a session of this life may bear the same name")
                 .isEmpty();
-        Answer later = answer(push(client, 2));
-        assertThat(later.outcome()).isInstanceOf(Outcome.Applied.class);
-        assertThat(later.request().orElseThrow().number()).isEqualTo(1);
+        assertThat(assertApplied(push(client, 2)).request().orElseThrow().number())
+                .isEqualTo(1);
     }
 
     @Test
     void anItemThatFitsNoDatagramIsTooLargeAndCostsNoNumber() throws Exception {
         FakeGroup group = group((number, frame) -> Said.REPLIED);
-        FtqClient client = client(group, PATIENCE);
+        FtqClient client = client(group);
 
-        Answer tooLarge = answer(client.submit(new QueueCommand.Push(QUEUE, List.of(new byte[600]))));
+        Outcome.Rejected tooLarge = assertRejected(client.submit(new QueueCommand.Push(QUEUE, List.of(new byte[600]))));
         Answer next = answer(push(client, 1));
 
-        assertThat(rejected(tooLarge).reason()).isEqualTo(Reason.TOO_LARGE);
-        assertThat(rejected(tooLarge).hint()).contains("600");
+        assertThat(tooLarge.reason()).isEqualTo(Reason.TOO_LARGE);
+        assertThat(tooLarge.hint()).contains("600");
         assertThat(next.request().orElseThrow().number()).isEqualTo(1);
     }
 
@@ -207,7 +150,7 @@ class GroupRouteTest {
         FakeGroup group = group((number, frame) -> Said.NOTHING);
         QueueCommand.Query query = new QueueCommand.Query.Size(QUEUE);
 
-        Answer answer = answer(client(group, PATIENCE).staleRead(query));
+        Answer answer = answer(client(group).staleRead(query));
 
         assertThat(((Outcome.Applied) answer.outcome()).reply()).isEqualTo(QueueCodec.encode(query));
         assertThat(group.received()).isEmpty();
@@ -217,10 +160,10 @@ class GroupRouteTest {
     void chatIsRefusedWithoutAskingTheGroup() throws Exception {
         FakeGroup group = group((number, frame) -> Said.NOTHING);
 
-        Answer answer = answer(client(group, PATIENCE)
+        Outcome.Rejected rejected = assertRejected(client(group)
                 .read(new ChatCommand.Query.Account(UserName.parse("anna").key())));
 
-        assertThat(rejected(answer).hint()).contains("orders queues only");
+        assertThat(rejected.hint()).contains("orders queues only");
         assertThat(group.received()).isEmpty();
     }
 
@@ -228,29 +171,15 @@ class GroupRouteTest {
         return opening(new FakeGroup(3, script));
     }
 
-    private FtqClient client(FakeGroup group, Duration deadline) {
-        return opening(FtqClient.connect(ClientOptions.of(group.address()).withDeadline(deadline)));
+    private FtqClient client(FakeGroup group) {
+        return connect(ClientOptions.of(List.of(group.address())).withDeadline(PATIENCE));
+    }
+
+    private CompletableFuture<Answer> impatientPush(NodeAddress... members) {
+        return push(connect(ClientOptions.of(List.of(members)).withDeadline(IMPATIENCE)), 1);
     }
 
     private static boolean isOpen(Packet.Data frame) {
         return RequestList.decode(frame.payload()).stream().allMatch(envelope -> envelope.number() == 0);
-    }
-
-    private static CompletableFuture<Answer> push(FtqClient client, int item) {
-        return client.submit(new QueueCommand.Push(QUEUE, List.of(Item.of(item))));
-    }
-
-    private static Answer answer(CompletableFuture<Answer> future) throws Exception {
-        return future.get(40, TimeUnit.SECONDS);
-    }
-
-    private static Outcome.Rejected rejected(Answer answer) {
-        assertThat(answer.outcome()).isInstanceOf(Outcome.Rejected.class);
-        return (Outcome.Rejected) answer.outcome();
-    }
-
-    private <T extends AutoCloseable> T opening(T resource) {
-        opened.add(resource);
-        return resource;
     }
 }
