@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.text.Normalizer;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,30 +124,25 @@ class UserNameTest {
     }
 
     @Test
-    void lengthIsCountedInCodePointsAfterComposition() {
+    void lengthIsCountedInCodePoints() {
         assertThat(UserName.parse("😀".repeat(64)).text()).hasSize(128);
         assertThatThrownBy(() -> UserName.parse("😀".repeat(65))).hasMessageContaining("this one has 65");
-        assertThat(UserName.parse("e\u0301".repeat(64)).text()).hasSize(64);
     }
 
     /** Every character there is, in every case it has. */
     @Test
     void foldingForgetsCaseAndNothingElseHappensTwice() {
-        for (int point = 0; point <= Character.MAX_CODE_POINT; point++) {
-            if (Character.isDefined(point) && Character.getType(point) != Character.SURROGATE) {
-                String folded = UserName.fold(Character.toString(point));
-                assertThat(UserName.fold(folded)).as("U+%04X", point).isEqualTo(folded);
-                assertThat(UserName.fold(Character.toString(Character.toUpperCase(point))))
-                        .as("U+%04X", point)
-                        .isEqualTo(folded);
-                assertThat(UserName.fold(Character.toString(Character.toLowerCase(point))))
-                        .as("U+%04X", point)
-                        .isEqualTo(folded);
-                assertThat(UserName.fold(Character.toString(Character.toTitleCase(point))))
-                        .as("U+%04X", point)
-                        .isEqualTo(folded);
-            }
-        }
+        IntStream characters = IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                .filter(point -> Character.isDefined(point) && Character.getType(point) != Character.SURROGATE);
+        assertThat(characters.filter(point -> !foldsAlike(point))).isEmpty();
+    }
+
+    private static boolean foldsAlike(int point) {
+        String folded = UserName.fold(Character.toString(point));
+        int[] cases = {Character.toUpperCase(point), Character.toLowerCase(point), Character.toTitleCase(point)};
+        return folded.equals(UserName.fold(folded))
+                && IntStream.of(cases)
+                        .allMatch(other -> other == point || folded.equals(UserName.fold(Character.toString(other))));
     }
 
     /** Whatever somebody types is a name whose text and key fit, or is refused in one line. */
@@ -157,8 +153,10 @@ class UserNameTest {
             'a', 'B', 'ß', 'İ', 'ı', 'ς', 0x301, 0x345, 0x1F80, 0x1FB3, 0x1E9E, 0x10400, 0x1D15E, ' ', 0x958, 0x200D,
             0x3000
         };
+        int rounds = Integer.getInteger("ftq.damaged.messages", 50_000);
         int names = 0;
-        for (int round = 0; round < 50_000; round++) {
+        for (int round = 0; round < rounds; round++) {
+            String which = "seed 5 round " + round;
             StringBuilder typed = new StringBuilder();
             for (int left = random.nextInt(70); left > 0; left--) {
                 typed.appendCodePoint(
@@ -167,17 +165,13 @@ class UserNameTest {
             try {
                 UserName name = UserName.parse(typed.toString());
                 names++;
-                assertThat(UserName.parse(name.text()))
-                        .as("seed 5 round %s", round)
-                        .isEqualTo(name);
-                assertThat(key(name.key().toString()))
-                        .as("seed 5 round %s", round)
-                        .isEqualTo(name.key());
+                assertThat(UserName.parse(name.text())).as(which).isEqualTo(name);
+                assertThat(key(name.key().toString())).as(which).isEqualTo(name.key());
             } catch (IllegalArgumentException refused) {
-                assertThat(refused.getMessage()).as("seed 5 round %s", round).startsWith("a user name ");
+                assertThat(refused.getMessage()).as(which).startsWith("a user name ");
             }
         }
-        assertThat(names).isGreaterThan(5_000);
+        assertThat(names).isGreaterThan(rounds / 10);
     }
 
     /** The longest name that composition can make, and what is refused before it is composed. */

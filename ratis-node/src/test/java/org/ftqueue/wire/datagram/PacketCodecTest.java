@@ -39,11 +39,15 @@ class PacketCodecTest {
             out.raw(new byte[offset]);
             Datagram datagram = random.next(type);
             PacketCodec.encode(out, datagram.header(), datagram.packet());
-            assertThat(PacketCodec.decode(out.array(), offset, out.length() - offset, GROUP))
-                    .as("seed %s round %s", SEED, round)
-                    .usingRecursiveComparison()
-                    .withStrictTypeChecking()
-                    .isEqualTo(datagram);
+            Decoded read = PacketCodec.decode(out.array(), offset, out.length() - offset, GROUP);
+            // Field by field takes long, and is needed only where a packet holds an array.
+            if (!read.equals(datagram)) {
+                assertThat(read)
+                        .as("seed %s round %s", SEED, round)
+                        .usingRecursiveComparison()
+                        .withStrictTypeChecking()
+                        .isEqualTo(datagram);
+            }
         }
     }
 
