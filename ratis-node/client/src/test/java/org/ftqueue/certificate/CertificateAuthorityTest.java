@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.security.auth.x500.X500Principal;
@@ -42,13 +43,18 @@ class CertificateAuthorityTest {
     @TempDir
     private Path directory;
 
-    private static CertifiedKey node(CertificateAuthority authority, Validity validity, String... hosts) {
-        return authority.issue(
-                new Profile(
-                        new CertificateName("orders", Role.NODE, "n1").subject(),
-                        Purpose.NODE,
-                        List.of(hosts).stream().map(HostName::new).toList()),
-                validity);
+    private static Profile node(String... hosts) {
+        return new Profile(
+                new CertificateName("orders", Role.NODE, "n1").subject(),
+                Purpose.NODE,
+                Stream.of(hosts).map(HostName::new).toList());
+    }
+
+    private static X509Certificate client(String name) {
+        X500Principal subject = new CertificateName("orders", Role.CLIENT, name).subject();
+        return AUTHORITY
+                .issue(new Profile(subject, Purpose.CLIENT, List.of()), YEAR)
+                .certificate();
     }
 
     private static void validate(CertifiedKey identity, CertificateAuthority authority, Instant when)
@@ -65,7 +71,7 @@ class CertificateAuthorityTest {
 
     @Test
     void aCertificateIsGoodForItsTimeAndItsAuthority() throws GeneralSecurityException {
-        CertifiedKey node = node(AUTHORITY, YEAR);
+        CertifiedKey node = AUTHORITY.issue(node(), YEAR);
         validate(node, AUTHORITY, YEAR.from());
         validate(node, AUTHORITY, YEAR.until());
         assertThatThrownBy(() -> validate(node, AUTHORITY, YEAR.from().minusSeconds(1)))
@@ -79,7 +85,7 @@ class CertificateAuthorityTest {
 
     @Test
     void theKeyFitsTheCertificate() throws GeneralSecurityException {
-        CertifiedKey node = node(AUTHORITY, YEAR);
+        CertifiedKey node = AUTHORITY.issue(node(), YEAR);
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(node.key());
         byte[] signed = signature.sign();
@@ -90,16 +96,10 @@ class CertificateAuthorityTest {
     @Test
     void certificatesSayWhatTheyAreFor() throws GeneralSecurityException {
         X509Certificate root = AUTHORITY.identity().certificate();
-        X509Certificate node = node(AUTHORITY, YEAR, "a.example", "10.0.0.1", "fe80::1", "münchen.example", "my_box")
+        X509Certificate node = AUTHORITY
+                .issue(node("a.example", "10.0.0.1", "fe80::1", "münchen.example", "my_box"), YEAR)
                 .certificate();
-        X509Certificate client = AUTHORITY
-                .issue(
-                        new Profile(
-                                new CertificateName("orders", Role.CLIENT, "billing").subject(),
-                                Purpose.CLIENT,
-                                List.of()),
-                        YEAR)
-                .certificate();
+        X509Certificate client = client("billing");
 
         assertThat(root.getBasicConstraints()).isZero();
         assertThat(node.getBasicConstraints()).isEqualTo(-1);
@@ -115,7 +115,7 @@ class CertificateAuthorityTest {
     @Test
     void datesStayRightInEveryCentury() {
         Validity change = new Validity(Instant.parse("2049-12-31T23:59:59Z"), Instant.parse("2050-01-01T00:00:00Z"));
-        X509Certificate certificate = node(AUTHORITY, change).certificate();
+        X509Certificate certificate = AUTHORITY.issue(node(), change).certificate();
         assertThat(certificate.getNotBefore().toInstant()).isEqualTo(change.from());
         assertThat(certificate.getNotAfter().toInstant()).isEqualTo(change.until());
     }
@@ -123,14 +123,7 @@ class CertificateAuthorityTest {
     @ParameterizedTest
     @ValueSource(strings = {"billing", "Jörg", "李雷 😀", " a, \"b\" = c+d;<e> #\\ ", "#1", "'", "a/b\\,c"})
     void namesStayAsTheyAre(String name) throws InvalidNameException {
-        X500Principal subject = AUTHORITY
-                .issue(
-                        new Profile(
-                                new CertificateName("orders", Role.CLIENT, name).subject(), Purpose.CLIENT, List.of()),
-                        YEAR)
-                .certificate()
-                .getSubjectX500Principal();
-        LdapName parts = new LdapName(subject.getName());
+        LdapName parts = new LdapName(client(name).getSubjectX500Principal().getName());
         assertThat(parts.getRdns().stream().map(part -> part.getType() + "=" + part.getValue()))
                 .containsExactly("O=orders", "OU=clients", "CN=" + name);
     }
@@ -151,7 +144,7 @@ class CertificateAuthorityTest {
                 CertificateAuthority.create(new X500Principal("CN=Company, C=DE"), YEAR, rsa.generateKeyPair());
         for (CertificateAuthority authority : List.of(AUTHORITY, company)) {
             Path root = write("root.pem", authority.identity());
-            Path node = write("n1.pem", node(authority, YEAR, "a.example", "fe80::1"));
+            Path node = write("n1.pem", authority.issue(node("a.example", "fe80::1"), YEAR));
             String at = Long.toString(START.getEpochSecond());
             for (List<String> name : List.of(List.of("hostname", "a.example"), List.of("ip", "fe80::1"))) {
                 assertThat(openssl(
@@ -174,10 +167,7 @@ class CertificateAuthorityTest {
     @Test
     void anotherAuthorityCanReadWhatIsAskedOfIt() throws IOException, InterruptedException {
         assumeThat(openssl("version")).as("there is no openssl").startsWith("OpenSSL");
-        SigningRequest request = SigningRequest.create(new Profile(
-                new CertificateName("orders", Role.NODE, "n1").subject(),
-                Purpose.NODE,
-                List.of(new HostName("a.example"))));
+        SigningRequest request = SigningRequest.create(node("a.example"));
         Path file = Files.writeString(directory.resolve("n1.csr"), request.text());
         assertThat(openssl("req", "-in", file.toString(), "-verify", "-noout", "-text"))
                 .contains("verify OK", "O = orders, OU = nodes, CN = n1", "DNS:a.example", "Digital Signature")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -32,12 +33,11 @@ class DatagramsTest {
 
         @Override
         public void received(byte[] bytes, int count, InetSocketAddress from, long nowNanos) {
-            byte[] copy = new byte[count];
-            System.arraycopy(bytes, 0, copy, 0, count);
+
             if (count == 1) {
                 throw new IllegalStateException("one byte is too few");
             }
-            heard.add(copy);
+            heard.add(Arrays.copyOf(bytes, count));
         }
 
         @Override

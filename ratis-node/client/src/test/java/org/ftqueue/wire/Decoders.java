@@ -129,11 +129,8 @@ enum Decoders {
     }
 
     private static List<ClientFrame> drain(byte[] bytes) {
-        FrameAssembler assembler = new FrameAssembler();
-        System.arraycopy(bytes, 0, assembler.room(bytes.length), assembler.writeAt(), bytes.length);
-        assembler.added(bytes.length);
         List<ClientFrame> frames = new ArrayList<>();
-        assembler.drain(body -> frames.add(FrameCodec.decodeClient(body)));
+        FrameAssemblerTest.holding(bytes).drain(body -> frames.add(FrameCodec.decodeClient(body)));
         return frames;
     }
 

@@ -24,6 +24,14 @@ class FrameAssemblerTest {
         return out.toByteArray();
     }
 
+    /** One that has received these bytes. */
+    static FrameAssembler holding(byte[] bytes) {
+        FrameAssembler assembler = new FrameAssembler();
+        System.arraycopy(bytes, 0, assembler.room(bytes.length), assembler.writeAt(), bytes.length);
+        assembler.added(bytes.length);
+        return assembler;
+    }
+
     private static List<byte[]> framesOf(byte[] stream, Random random, int largestChunk) {
         FrameAssembler assembler = new FrameAssembler();
         List<byte[]> bodies = new ArrayList<>();
@@ -113,9 +121,7 @@ class FrameAssemblerTest {
         byte[] bad = Golden.bytes("submit-open");
         bad[bad.length - 1] ^= 1;
         byte[] both = new WireWriter().raw(good).raw(bad).toByteArray();
-        FrameAssembler assembler = new FrameAssembler();
-        System.arraycopy(both, 0, assembler.room(both.length), assembler.writeAt(), both.length);
-        assembler.added(both.length);
+        FrameAssembler assembler = holding(both);
         List<ClientFrame> frames = new ArrayList<>();
         assertThatThrownBy(() -> assembler.drain(in -> frames.add(FrameCodec.decodeClient(in))))
                 .isInstanceOf(WireException.class);
@@ -124,10 +130,8 @@ class FrameAssemblerTest {
 
     @Test
     void anAnnouncedLengthTakesNoMemoryBeforeItsBytesCome() {
-        FrameAssembler assembler = new FrameAssembler();
-        byte[] start = new WireWriter().u32(FrameCodec.MAX_FRAME_BYTES).toByteArray();
-        System.arraycopy(start, 0, assembler.room(4), assembler.writeAt(), 4);
-        assembler.added(4);
+        FrameAssembler assembler =
+                holding(new WireWriter().u32(FrameCodec.MAX_FRAME_BYTES).toByteArray());
         assembler.drain(in -> {});
         assertThat(assembler.capacity()).isLessThan(100);
     }
@@ -135,10 +139,8 @@ class FrameAssemblerTest {
     /** A peer that sends a long frame in tiny pieces must not make the node copy it at every piece. */
     @Test
     void aLongFrameInSmallPiecesIsCopiedAFewTimesOnly() {
-        FrameAssembler assembler = new FrameAssembler();
-        byte[] start = new WireWriter().u32(FrameCodec.MAX_FRAME_BYTES).toByteArray();
-        System.arraycopy(start, 0, assembler.room(4), assembler.writeAt(), 4);
-        assembler.added(4);
+        FrameAssembler assembler =
+                holding(new WireWriter().u32(FrameCodec.MAX_FRAME_BYTES).toByteArray());
         int arrays = 0;
         byte[] last = assembler.room(1);
         for (int i = 0; i < FrameCodec.MAX_FRAME_BYTES - 1000; i += 100) {

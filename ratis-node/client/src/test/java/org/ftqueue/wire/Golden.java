@@ -1,5 +1,7 @@
 package org.ftqueue.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +30,25 @@ public final class Golden {
     /** The bytes of {@code golden/NAME.hex}. */
     public static byte[] bytes(String name) {
         return parse(lines(name));
+    }
+
+    /** The value is exactly the bytes of {@code golden/NAME.hex}, in both directions. */
+    static <T> void assertGolden(String name, T value, Function<T, byte[]> encode, Function<byte[], T> decode) {
+        byte[] golden = bytes(name);
+        assertThat(encode.apply(value)).as(name).containsExactly(golden);
+        T read = decode.apply(golden);
+        assertThat(read).as(name).usingRecursiveComparison().isEqualTo(value);
+        // That comparison takes records of two types for equal if their fields are.
+        assertThat(encode.apply(read)).as(name).containsExactly(golden);
+    }
+
+    /** Stands for hashes and salts in the files: each byte is one more than the one before. */
+    static byte[] counting(int first, int length) {
+        byte[] bytes = new byte[length];
+        for (int i = 0; i < length; i++) {
+            bytes[i] = (byte) (first + i);
+        }
+        return bytes;
     }
 
     /** The file itself: bytes in hexadecimal, and comments. */

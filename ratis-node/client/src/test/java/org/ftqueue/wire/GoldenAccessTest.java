@@ -1,6 +1,6 @@
 package org.ftqueue.wire;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.wire.Golden.assertGolden;
 
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,6 @@ import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** As {@link GoldenQueueTest}, for access control. */
 class GoldenAccessTest {
@@ -59,27 +57,21 @@ class GoldenAccessTest {
         return commands().keySet().stream();
     }
 
-    @ParameterizedTest
-    @MethodSource("commandNames")
-    void aCommandIsItsGoldenBytes(String name) {
-        AccessCommand command = commands().get(name);
-        assertThat(AccessCodec.encode(command)).containsExactly(Golden.bytes(name));
-        assertThat(AccessCodec.decodeCommand(Golden.bytes(name))).isEqualTo(command);
+    @Test
+    void commandsAndQueriesAreTheirGoldenBytes() {
+        commands()
+                .forEach((name, command) ->
+                        assertGolden(name, command, AccessCodec::encode, AccessCodec::decodeCommand));
+        queries().forEach((name, query) -> assertGolden(name, query, AccessCodec::encode, AccessCodec::decodeQuery));
     }
 
     @Test
-    void queriesAndRepliesAreTheirGoldenBytes() {
-        queries().forEach((name, query) -> {
-            assertThat(AccessCodec.encode(query)).containsExactly(Golden.bytes(name));
-            assertThat(AccessCodec.decodeQuery(Golden.bytes(name))).isEqualTo(query);
-        });
+    void repliesAreTheirGoldenBytes() {
         List<KeyInfo> keys = List.of(
                 new KeyInfo("1a2b3c4d", "billing", MADE_MILLIS, OptionalLong.of(60_000)),
                 new KeyInfo("2b3c4d5e", "ann", MADE_MILLIS, OptionalLong.empty()));
-        assertThat(AccessCodec.keys(keys)).containsExactly(Golden.bytes("access-reply-keys"));
-        assertThat(AccessCodec.decodeKeys(Golden.bytes("access-reply-keys"))).isEqualTo(keys);
+        assertGolden("access-reply-keys", keys, AccessCodec::keys, AccessCodec::decodeKeys);
         AccessRules rules = new AccessRules(true, List.of(new AccessGrant("ann", Rights.of(Right.ADMIN), "*")));
-        assertThat(AccessCodec.rules(rules)).containsExactly(Golden.bytes("access-reply-rules"));
-        assertThat(AccessCodec.decodeRules(Golden.bytes("access-reply-rules"))).isEqualTo(rules);
+        assertGolden("access-reply-rules", rules, AccessCodec::rules, AccessCodec::decodeRules);
     }
 }

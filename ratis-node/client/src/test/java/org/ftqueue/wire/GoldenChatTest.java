@@ -1,6 +1,7 @@
 package org.ftqueue.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.wire.Golden.assertGolden;
 
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,6 @@ import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every command, query and reply of chat is exactly the bytes of its golden file, in both directions. */
 class GoldenChatTest {
@@ -30,16 +29,8 @@ class GoldenChatTest {
 
     static final LoginId LOGIN = new LoginId(1, new Position(305, 0), LOG_IN.secret());
     private static final UserKey ALICE = UserName.parse("Alice").key();
-    private static final PasswordRecipe RECIPE = new PasswordRecipe(600_000, counting(8));
-    private static final byte[] HASH = counting(32);
-
-    private static byte[] counting(int length) {
-        byte[] bytes = new byte[length];
-        for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) i;
-        }
-        return bytes;
-    }
+    private static final PasswordRecipe RECIPE = new PasswordRecipe(600_000, Golden.counting(0, 8));
+    private static final byte[] HASH = Golden.counting(0, 32);
 
     static Map<String, ChatCommand> commands() {
         Map<String, ChatCommand> commands = new TreeMap<>();
@@ -80,14 +71,10 @@ class GoldenChatTest {
         return queries().keySet().stream();
     }
 
-    @ParameterizedTest
-    @MethodSource("commandNames")
-    void aCommandIsItsGoldenBytes(String name) {
-        ChatCommand command = commands().get(name);
-        assertThat(ChatCodec.encode(command)).containsExactly(Golden.bytes(name));
-        assertThat(ChatCodec.decodeCommand(Golden.bytes(name)))
-                .usingRecursiveComparison()
-                .isEqualTo(command);
+    @Test
+    void commandsAndQueriesAreTheirGoldenBytes() {
+        commands().forEach((name, command) -> assertGolden(name, command, ChatCodec::encode, ChatCodec::decodeCommand));
+        queries().forEach((name, query) -> assertGolden(name, query, ChatCodec::encode, ChatCodec::decodeQuery));
     }
 
     /** What is counted under a name is what the name says, and few names are enough for whatever comes. */
@@ -112,47 +99,17 @@ class GoldenChatTest {
         assertThat(ChatCodec.operationName(new byte[] {99})).isEqualTo("chat-malformed");
     }
 
-    @ParameterizedTest
-    @MethodSource("queryNames")
-    void aQueryIsItsGoldenBytes(String name) {
-        Query query = queries().get(name);
-        assertThat(ChatCodec.encode(query)).containsExactly(Golden.bytes(name));
-        assertThat(ChatCodec.decodeQuery(Golden.bytes(name))).isEqualTo(query);
-    }
-
     @Test
-    void whatBecameOfAMessageIsItsGoldenBytes() {
-        Sent sent = new Sent(4, true);
-        assertThat(ChatCodec.sent(sent)).containsExactly(Golden.bytes("chat-reply-sent"));
-        assertThat(ChatCodec.decodeSent(Golden.bytes("chat-reply-sent"))).isEqualTo(sent);
-    }
-
-    @Test
-    void anAccountIsItsGoldenBytes() {
+    void repliesAreTheirGoldenBytes() {
+        assertGolden("chat-reply-sent", new Sent(4, true), ChatCodec::sent, ChatCodec::decodeSent);
         AccountInfo open = new AccountInfo(1, "Alice", true, Optional.empty());
-        assertThat(ChatCodec.accountInfo(open)).containsExactly(Golden.bytes("chat-reply-account"));
-        assertThat(ChatCodec.decodeAccountInfo(Golden.bytes("chat-reply-account")))
-                .isEqualTo(open);
+        assertGolden("chat-reply-account", open, ChatCodec::accountInfo, ChatCodec::decodeAccountInfo);
         AccountInfo guarded = new AccountInfo(2, "Bob", false, Optional.of(RECIPE));
-        assertThat(ChatCodec.accountInfo(guarded)).containsExactly(Golden.bytes("chat-reply-account-password"));
-        assertThat(ChatCodec.decodeAccountInfo(Golden.bytes("chat-reply-account-password")))
-                .usingRecursiveComparison()
-                .isEqualTo(guarded);
-    }
-
-    @Test
-    void aPageOfAccountsIsItsGoldenBytes() {
-        AccountPage page =
+        assertGolden("chat-reply-account-password", guarded, ChatCodec::accountInfo, ChatCodec::decodeAccountInfo);
+        AccountPage accounts =
                 new AccountPage(List.of(new AccountPage.AccountSummary(1, "Alice", true)), Optional.of(ALICE), true);
-        assertThat(ChatCodec.accountPage(page)).containsExactly(Golden.bytes("chat-reply-accounts"));
-        assertThat(ChatCodec.decodeAccountPage(Golden.bytes("chat-reply-accounts")))
-                .isEqualTo(page);
-    }
-
-    @Test
-    void aPageOfMessagesIsItsGoldenBytes() {
-        InboxPage page = new InboxPage(List.of(new InboxPage.Message(1, 1, "Alice", true, 90, "hi")), 5, true);
-        assertThat(ChatCodec.inboxPage(page)).containsExactly(Golden.bytes("chat-reply-inbox"));
-        assertThat(ChatCodec.decodeInboxPage(Golden.bytes("chat-reply-inbox"))).isEqualTo(page);
+        assertGolden("chat-reply-accounts", accounts, ChatCodec::accountPage, ChatCodec::decodeAccountPage);
+        InboxPage inbox = new InboxPage(List.of(new InboxPage.Message(1, 1, "Alice", true, 90, "hi")), 5, true);
+        assertGolden("chat-reply-inbox", inbox, ChatCodec::inboxPage, ChatCodec::decodeInboxPage);
     }
 }

@@ -2,6 +2,7 @@ package org.ftqueue.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ftqueue.wire.Golden.assertGolden;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
@@ -30,8 +32,6 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every frame of the protocol is exactly the bytes of its golden file, in both directions. */
 class GoldenFramesTest {
@@ -86,7 +86,7 @@ class GoldenFramesTest {
                 List.of("n1", "n2", "n4.7"), List.of(member(1, 1), member(3, 5), member(4, 7)), false);
     }
 
-    private static Member member(int number, int incarnation) {
+    static Member member(int number, int incarnation) {
         return new Member(
                 new NodeId("n" + number),
                 incarnation,
@@ -129,36 +129,38 @@ class GoldenFramesTest {
         return nodeFrames().keySet().stream();
     }
 
-    @ParameterizedTest
-    @MethodSource("clientFrameNames")
-    void aClientsFrameIsItsGoldenBytes(String name) {
-        ClientFrame frame = clientFrames().get(name);
-        WireWriter out = new WireWriter();
-        FrameCodec.encode(out, frame);
-        assertThat(out.toByteArray()).containsExactly(Golden.bytes(name));
-        assertThat(FrameCodec.decodeClient(body(Golden.bytes(name))))
-                .usingRecursiveComparison()
-                .isEqualTo(frame);
+    @Test
+    void framesAreTheirGoldenBytes() {
+        clientFrames().forEach(GoldenFramesTest::assertFrame);
+        nodeFrames().forEach(GoldenFramesTest::assertFrame);
     }
 
-    @ParameterizedTest
-    @MethodSource("nodeFrameNames")
-    void aNodesFrameIsItsGoldenBytes(String name) {
-        NodeFrame frame = nodeFrames().get(name);
+    private static void assertFrame(String name, ClientFrame frame) {
+        assertGolden(
+                name,
+                frame,
+                each -> written(out -> FrameCodec.encode(out, each)),
+                bytes -> FrameCodec.decodeClient(body(bytes)));
+    }
+
+    private static void assertFrame(String name, NodeFrame frame) {
+        assertGolden(
+                name,
+                frame,
+                each -> written(out -> FrameCodec.encode(out, each)),
+                bytes -> FrameCodec.decodeNode(body(bytes)));
+    }
+
+    private static byte[] written(Consumer<WireWriter> write) {
         WireWriter out = new WireWriter();
-        FrameCodec.encode(out, frame);
-        assertThat(out.toByteArray()).containsExactly(Golden.bytes(name));
-        assertThat(FrameCodec.decodeNode(body(Golden.bytes(name))))
-                .usingRecursiveComparison()
-                .isEqualTo(frame);
+        write.accept(out);
+        return out.toByteArray();
     }
 
     @Test
     void aForwardedRequestCarriesTheFingerprintOfTheFirstNode() {
         ClientFrame.Submit push = submit(7, 2, 1, push42());
-        WireWriter out = new WireWriter();
-        FrameCodec.encode(out, new ClientFrame.Forward(7, push.envelope()));
-        assertThat(out.toByteArray()).containsExactly(Golden.bytes("forward-push"));
+        assertFrame("forward-push", new ClientFrame.Forward(7, push.envelope()));
 
         byte[] otherFingerprint = body(Golden.bytes("forward-push")).rest();
         otherFingerprint[9] ^= 1;
@@ -170,19 +172,10 @@ class GoldenFramesTest {
 
     @Test
     void aForwardedRequestNamesItsCaller() {
-        assertForwarded("forward-named", Identity.client("billing"));
-        assertForwarded("forward-key", Identity.withKey("billing", "1a2b3c4d"));
-    }
-
-    private static void assertForwarded(String golden, Identity caller) {
-        ClientFrame.Forward forward =
-                new ClientFrame.Forward(7, submit(7, 2, 1, push42()).envelope().by(Optional.of(caller)));
-        WireWriter out = new WireWriter();
-        FrameCodec.encode(out, forward);
-        assertThat(out.toByteArray()).containsExactly(Golden.bytes(golden));
-        assertThat(FrameCodec.decodeClient(body(Golden.bytes(golden))))
-                .usingRecursiveComparison()
-                .isEqualTo(forward);
+        Envelope push = submit(7, 2, 1, push42()).envelope();
+        assertFrame("forward-named", new ClientFrame.Forward(7, push.by(Optional.of(Identity.client("billing")))));
+        Identity withKey = Identity.withKey("billing", "1a2b3c4d");
+        assertFrame("forward-key", new ClientFrame.Forward(7, push.by(Optional.of(withKey))));
     }
 
     /** It would be somebody else in the log. */
@@ -198,10 +191,7 @@ class GoldenFramesTest {
     /** Type and body of the one frame in these bytes, its CRC32C checked. */
     static WireReader body(byte[] frame) {
         List<WireReader> bodies = new ArrayList<>();
-        FrameAssembler assembler = new FrameAssembler();
-        System.arraycopy(frame, 0, assembler.room(frame.length), assembler.writeAt(), frame.length);
-        assembler.added(frame.length);
-        assembler.drain(body -> bodies.add(new WireReader(body.rest())));
+        FrameAssemblerTest.holding(frame).drain(body -> bodies.add(new WireReader(body.rest())));
         assertThat(bodies).hasSize(1);
         return bodies.get(0);
     }

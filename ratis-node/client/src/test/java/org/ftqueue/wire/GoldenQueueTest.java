@@ -1,6 +1,6 @@
 package org.ftqueue.wire;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.wire.Golden.assertGolden;
 
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,6 @@ import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueTraffic;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every command, query and reply is exactly the bytes of its golden file, in both directions. */
 class GoldenQueueTest {
@@ -43,6 +41,11 @@ class GoldenQueueTest {
     private static final QueueRef BY_ID = QueueRef.of(1);
     private static final QueueRef BY_LABEL = QueueRef.of(JOBS);
     private static final Lease LEASE = new Lease(3, 1042, 1);
+    private static final Member N1 = new Member(
+            new NodeId("n1"),
+            1,
+            new Endpoints("h:7101", "h:7201", Optional.of("h:7401"), Optional.of("h:7501"), Optional.of("h:7301")));
+    private static final Member N2 = GoldenFramesTest.member(2, 2);
 
     static Map<String, QueueCommand> commands() {
         Map<String, QueueCommand> commands = new TreeMap<>();
@@ -97,112 +100,56 @@ class GoldenQueueTest {
         return queries().keySet().stream();
     }
 
-    @ParameterizedTest
-    @MethodSource("commandNames")
-    void aCommandIsItsGoldenBytes(String name) {
-        QueueCommand command = commands().get(name);
-        assertThat(QueueCodec.encode(command)).containsExactly(Golden.bytes(name));
-        assertThat(QueueCodec.decodeCommand(Golden.bytes(name)))
-                .usingRecursiveComparison()
-                .isEqualTo(command);
-    }
-
-    @ParameterizedTest
-    @MethodSource("queryNames")
-    void aQueryIsItsGoldenBytes(String name) {
-        Query query = queries().get(name);
-        assertThat(QueueCodec.encode(query)).containsExactly(Golden.bytes(name));
-        assertThat(QueueCodec.decodeQuery(Golden.bytes(name)))
-                .usingRecursiveComparison()
-                .isEqualTo(query);
+    @Test
+    void commandsAndQueriesAreTheirGoldenBytes() {
+        commands()
+                .forEach((name, command) -> assertGolden(name, command, QueueCodec::encode, QueueCodec::decodeCommand));
+        queries().forEach((name, query) -> assertGolden(name, query, QueueCodec::encode, QueueCodec::decodeQuery));
     }
 
     @Test
-    void aNumberIsItsGoldenBytes() {
-        assertThat(QueueCodec.number(-1)).containsExactly(Golden.bytes("reply-number"));
-        assertThat(QueueCodec.decodeNumber(Golden.bytes("reply-number"))).isEqualTo(-1);
-    }
-
-    @Test
-    void itemsAreTheirGoldenBytes() {
-        List<byte[]> items = List.of(Item.of(42), Item.of("x"));
-        assertThat(QueueCodec.itemsReply(items)).containsExactly(Golden.bytes("reply-items"));
-        assertThat(QueueCodec.decodeItems(Golden.bytes("reply-items")))
-                .usingRecursiveComparison()
-                .isEqualTo(items);
-    }
-
-    @Test
-    void aPageIsItsGoldenBytes() {
+    void repliesAreTheirGoldenBytes() {
+        assertGolden("reply-number", -1L, QueueCodec::number, QueueCodec::decodeNumber);
+        assertGolden(
+                "reply-items", List.of(Item.of(42), Item.of("x")), QueueCodec::itemsReply, QueueCodec::decodeItems);
         QueuePage page = new QueuePage(List.of(new QueuePage.QueueSummary(1, JOBS, 2, 3, 9, 6)), 1, true);
-        assertThat(QueueCodec.page(page)).containsExactly(Golden.bytes("reply-page"));
-        assertThat(QueueCodec.decodePage(Golden.bytes("reply-page"))).isEqualTo(page);
+        assertGolden("reply-page", page, QueueCodec::page, QueueCodec::decodePage);
+        assertGolden("reply-limits", SMALL, QueueCodec::limitsReply, QueueCodec::decodeLimits);
     }
 
     @Test
-    void leasedItemsAreTheirGoldenBytes() {
+    void repliesOfLevelTwoAreTheirGoldenBytes() {
         List<LeasedItem> items =
                 List.of(new LeasedItem(LEASE, Item.of(42)), new LeasedItem(new Lease(3, 1043, 2), Item.of("x")));
-        assertThat(WorkCodec.leasedItems(items)).containsExactly(Golden.bytes("reply-leased-items"));
-        assertThat(WorkCodec.decodeLeasedItems(Golden.bytes("reply-leased-items")))
-                .usingRecursiveComparison()
-                .isEqualTo(items);
-    }
-
-    @Test
-    void repliesToATransactionAreTheirGoldenBytes() {
+        assertGolden("reply-leased-items", items, WorkCodec::leasedItems, WorkCodec::decodeLeasedItems);
         List<byte[]> replies = List.of(new byte[0], QueueCodec.number(1));
-        assertThat(WorkCodec.replies(replies)).containsExactly(Golden.bytes("reply-transaction"));
-        assertThat(WorkCodec.decodeReplies(Golden.bytes("reply-transaction")))
-                .usingRecursiveComparison()
-                .isEqualTo(replies);
-    }
-
-    @Test
-    void detailsAreTheirGoldenBytes() {
+        assertGolden("reply-transaction", replies, WorkCodec::replies, WorkCodec::decodeReplies);
         QueuePage.QueueSummary summary = new QueuePage.QueueSummary(1, JOBS, 2, 9, 9, 3);
         QueueTraffic traffic = new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty());
         QueueDetails details = new QueueDetails(summary, 3, 1, 4, 5_000, QueueOptions.DEFAULT, traffic);
-        assertThat(WorkCodec.details(details)).containsExactly(Golden.bytes("reply-details"));
-        assertThat(WorkCodec.decodeDetails(Golden.bytes("reply-details"))).isEqualTo(details);
+        assertGolden("reply-details", details, WorkCodec::details, WorkCodec::decodeDetails);
         QueueDetails.Page page = new QueueDetails.Page(List.of(details), 1, true);
-        assertThat(WorkCodec.page(page)).containsExactly(Golden.bytes("reply-details-page"));
-        assertThat(WorkCodec.decodePage(Golden.bytes("reply-details-page"))).isEqualTo(page);
+        assertGolden("reply-details-page", page, WorkCodec::page, WorkCodec::decodePage);
     }
 
     @Test
-    void limitsAreTheirGoldenBytes() {
-        assertThat(QueueCodec.limitsReply(SMALL)).containsExactly(Golden.bytes("reply-limits"));
-        assertThat(QueueCodec.decodeLimits(Golden.bytes("reply-limits"))).isEqualTo(SMALL);
-    }
-
-    @Test
-    void aFoundingIsItsGoldenBytes() {
-        Founding founding = new Founding(GoldenFramesTest.CLUSTER, SMALL);
-        assertThat(founding.encode()).containsExactly(Golden.bytes("founding"));
-        assertThat(Founding.decode(Golden.bytes("founding"))).isEqualTo(founding);
-    }
-
-    @Test
-    void aLevelIsItsGoldenBytes() {
-        Level level = new Level(2, "0.2.0");
-        assertThat(LevelCodec.encode(level)).containsExactly(Golden.bytes("level"));
-        assertThat(LevelCodec.decode(Golden.bytes("level"))).isEqualTo(level);
+    void aFoundingAndALevelAreTheirGoldenBytes() {
+        assertGolden("founding", new Founding(GoldenFramesTest.CLUSTER, SMALL), Founding::encode, Founding::decode);
+        assertGolden("level", new Level(2, "0.2.0"), LevelCodec::encode, LevelCodec::decode);
     }
 
     @Test
     void aStatusIsItsGoldenBytes() {
-        NodeId n1 = new NodeId("n1");
         NodeStatus status = new NodeStatus(
                 "demo",
                 Optional.of(GoldenFramesTest.CLUSTER),
-                n1,
+                N1.id(),
                 4711,
                 "0.1.0",
                 "running",
                 "leader",
                 2,
-                Optional.of(n1),
+                Optional.of(N1.id()),
                 9,
                 10,
                 -1,
@@ -212,56 +159,23 @@ class GoldenQueueTest {
                 4,
                 5000,
                 List.of(
-                        new NodeStatus.Peer(
-                                n1,
-                                new Endpoints(
-                                        "h:7101",
-                                        "h:7201",
-                                        Optional.of("h:7401"),
-                                        Optional.of("h:7501"),
-                                        Optional.of("h:7301")),
-                                0),
-                        new NodeStatus.Peer(
-                                new NodeId("n2"),
-                                new Endpoints("h:7102", "h:7202", Optional.empty(), Optional.empty(), Optional.empty()),
-                                -1)),
+                        new NodeStatus.Peer(N1.id(), N1.endpoints(), 0),
+                        new NodeStatus.Peer(N2.id(), N2.endpoints(), -1)),
                 NodeLevels.FIRST);
-        assertThat(StatusCodec.encode(status, 1)).containsExactly(Golden.bytes("reply-status"));
-        assertThat(StatusCodec.decodeStatus(Golden.bytes("reply-status"))).isEqualTo(status);
+        assertGolden("reply-status", status, each -> StatusCodec.encode(each, 1), StatusCodec::decodeStatus);
     }
 
     @Test
     void theMembersAreTheirGoldenBytes() {
-        Endpoints first =
-                new Endpoints("h:7101", "h:7201", Optional.of("h:7401"), Optional.of("h:7501"), Optional.of("h:7301"));
-        Endpoints second = new Endpoints("h:7102", "h:7202", Optional.empty(), Optional.empty(), Optional.empty());
-        Endpoints third = new Endpoints("h:7103", "h:7203", Optional.empty(), Optional.empty(), Optional.empty());
-        NodeId n3 = new NodeId("n3");
-        Membership membership = new Membership(
-                UUID.fromString("ffeeddcc-bbaa-9988-7766-554433221100"),
-                12,
-                false,
-                List.of(
-                        new Member(new NodeId("n1"), 1, first),
-                        new Member(new NodeId("n2"), 2, second),
-                        new Member(n3, 1, third)),
-                Set.of(n3));
-        assertThat(StatusCodec.encode(membership)).containsExactly(Golden.bytes("reply-members"));
-        assertThat(StatusCodec.decodeMembership(Golden.bytes("reply-members"))).isEqualTo(membership);
+        Member n3 = GoldenFramesTest.member(3, 1);
+        UUID group = UUID.fromString("ffeeddcc-bbaa-9988-7766-554433221100");
+        Membership membership = new Membership(group, 12, false, List.of(N1, N2, n3), Set.of(n3.id()));
+        assertGolden("reply-members", membership, StatusCodec::encode, StatusCodec::decodeMembership);
     }
 
     @Test
     void aDigestIsItsGoldenBytes() {
-        byte[] chain = new byte[32];
-        byte[] content = new byte[32];
-        for (int i = 0; i < 32; i++) {
-            chain[i] = (byte) i;
-            content[i] = (byte) (32 + i);
-        }
-        Digest digest = new Digest(new Position(9, 0), chain, content);
-        assertThat(StatusCodec.encode(digest)).containsExactly(Golden.bytes("reply-digest"));
-        assertThat(StatusCodec.decodeDigest(Golden.bytes("reply-digest")))
-                .usingRecursiveComparison()
-                .isEqualTo(digest);
+        Digest digest = new Digest(new Position(9, 0), Golden.counting(0, 32), Golden.counting(32, 32));
+        assertGolden("reply-digest", digest, StatusCodec::encode, StatusCodec::decodeDigest);
     }
 }

@@ -3,8 +3,7 @@ package org.ftqueue.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Machine;
@@ -15,93 +14,39 @@ import org.junit.jupiter.api.Test;
 /** Codes stand in logs, snapshots and other people's clients: none may change, disappear or be given twice. */
 class StableCodesTest {
     @Test
-    void everyReasonKeepsItsCode() {
-        Map<String, Integer> golden = new LinkedHashMap<>();
-        golden.put("NO_SUCH_QUEUE", 1);
-        golden.put("QUEUE_EMPTY", 2);
-        golden.put("NOT_AN_INT", 3);
-        golden.put("QUEUE_NOT_EMPTY", 4);
-        golden.put("LIMIT_EXCEEDED", 5);
-        golden.put("TOO_LARGE", 6);
-        golden.put("MALFORMED", 7);
-        golden.put("LEASE_LOST", 8);
-        golden.put("OUT_OF_ORDER", 20);
-        golden.put("REQUEST_ID_REUSED", 21);
-        golden.put("SESSION_EXPIRED", 22);
-        golden.put("WINDOW_FULL", 23);
-        golden.put("ALREADY_FOUNDED", 24);
-        golden.put("BUSY", 40);
-        golden.put("NO_LEADER", 41);
-        golden.put("WRONG_CLUSTER", 42);
-        golden.put("UNSUPPORTED_VERSION", 43);
-        golden.put("STOPPING", 44);
-        golden.put("NO_SUCH_POSITION", 45);
-        golden.put("NO_SPACE", 46);
-        golden.put("NOT_YET", 47);
-        golden.put("NO_SUCH_ACCOUNT", 60);
-        golden.put("ACCOUNT_EXISTS", 61);
-        golden.put("NOT_LOGGED_IN", 62);
-        golden.put("FENCED", 63);
-        golden.put("WRONG_PASSWORD", 64);
-        golden.put("TOO_MANY_ATTEMPTS", 65);
-        golden.put("MAILBOX_FULL", 66);
-        golden.put("MAILBOX_NOT_EMPTY", 67);
-        golden.put("BAD_PATTERN", 68);
-        golden.put("PATTERN_TOO_COMPLEX", 69);
-        golden.put("CHANGE_GOING_ON", 80);
-        golden.put("MEMBERS_DIFFER", 81);
-        golden.put("NOT_JOINING", 82);
-        golden.put("QUORUM_AT_RISK", 83);
-        golden.put("ACCESS_DENIED", 90);
-        golden.put("NO_ADMIN", 91);
-        golden.put("NO_SUCH_GRANT", 92);
+    void everyConstantKeepsItsCode() {
+        assertCodes(Reason.values(), Reason::code, """
+                NO_SUCH_QUEUE=1 QUEUE_EMPTY=2 NOT_AN_INT=3 QUEUE_NOT_EMPTY=4 LIMIT_EXCEEDED=5 TOO_LARGE=6
+                MALFORMED=7 LEASE_LOST=8 OUT_OF_ORDER=20 REQUEST_ID_REUSED=21 SESSION_EXPIRED=22 WINDOW_FULL=23
+                ALREADY_FOUNDED=24 BUSY=40 NO_LEADER=41 WRONG_CLUSTER=42 UNSUPPORTED_VERSION=43 STOPPING=44
+                NO_SUCH_POSITION=45 NO_SPACE=46 NOT_YET=47 NO_SUCH_ACCOUNT=60 ACCOUNT_EXISTS=61 NOT_LOGGED_IN=62
+                FENCED=63 WRONG_PASSWORD=64 TOO_MANY_ATTEMPTS=65 MAILBOX_FULL=66 MAILBOX_NOT_EMPTY=67 BAD_PATTERN=68
+                PATTERN_TOO_COMPLEX=69 CHANGE_GOING_ON=80 MEMBERS_DIFFER=81 NOT_JOINING=82 QUORUM_AT_RISK=83
+                ACCESS_DENIED=90 NO_ADMIN=91 NO_SUCH_GRANT=92
+                """);
+        assertCodes(
+                Envelope.Kind.values(),
+                Envelope.Kind::code,
+                "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8");
+        assertCodes(Machine.values(), Machine::code, "QUEUE=1 CHAT=2 ACCESS=3");
+        assertCodes(Right.values(), Right::code, "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16");
+        assertCodes(Identity.Kind.values(), Identity.Kind::code, "UNKNOWN=0 CLIENT=1 NODE=2");
+    }
 
-        Map<String, Integer> actual = new LinkedHashMap<>();
-        for (Reason reason : Reason.values()) {
-            actual.put(reason.name(), reason.code());
-            assertThat(Reason.ofCode(reason.code())).contains(reason);
-        }
-        assertThat(actual).isEqualTo(golden);
-        assertThat(actual.values()).doesNotHaveDuplicates();
+    private static <E extends Enum<E>> void assertCodes(E[] all, ToIntFunction<E> code, String golden) {
+        assertThat(Arrays.stream(all).map(each -> each.name() + "=" + code.applyAsInt(each)))
+                .containsExactly(golden.split("\\s+"));
     }
 
     @Test
-    void everyKindKeepsItsCode() {
-        Map<String, Integer> golden = new LinkedHashMap<>();
-        golden.put("OPEN", 1);
-        golden.put("CLOSE", 2);
-        golden.put("COMMAND", 3);
-        golden.put("READ", 4);
-        golden.put("KEEP_ALIVE", 5);
-        golden.put("FOUND", 6);
-        golden.put("DIGEST", 7);
-        golden.put("RAISE_LEVEL", 8);
-
-        Map<String, Integer> actual = new LinkedHashMap<>();
-        for (Envelope.Kind kind : Envelope.Kind.values()) {
-            actual.put(kind.name(), kind.code());
-            assertThat(Envelope.Kind.ofCode(kind.code())).contains(kind);
-        }
-        assertThat(actual).isEqualTo(golden);
-    }
-
-    @Test
-    void everyMachineKeepsItsCode() {
-        assertThat(Machine.values()).containsExactly(Machine.QUEUE, Machine.CHAT, Machine.ACCESS);
-        assertThat(Machine.QUEUE.code()).isEqualTo(1);
-        assertThat(Machine.ofCode(1)).contains(Machine.QUEUE);
-        assertThat(Machine.CHAT.code()).isEqualTo(2);
-        assertThat(Machine.ofCode(2)).contains(Machine.CHAT);
-        assertThat(Machine.ACCESS.code()).isEqualTo(3);
-        assertThat(Machine.ofCode(3)).contains(Machine.ACCESS);
-    }
-
-    @Test
-    void everyRightAndKindOfCallerKeepsItsCode() {
-        assertThat(Arrays.stream(Right.values()).map(right -> right + " " + right.code()))
-                .containsExactly("READ 1", "PUSH 2", "TAKE 4", "MANAGE 8", "ADMIN 16");
-        assertThat(Arrays.stream(Identity.Kind.values()).map(kind -> kind + " " + kind.code()))
-                .containsExactly("UNKNOWN 0", "CLIENT 1", "NODE 2");
+    void everyConstantIsFoundByItsCode() {
+        assertThat(Reason.values())
+                .allSatisfy(each -> assertThat(Reason.ofCode(each.code())).contains(each));
+        assertThat(Envelope.Kind.values())
+                .allSatisfy(
+                        each -> assertThat(Envelope.Kind.ofCode(each.code())).contains(each));
+        assertThat(Machine.values())
+                .allSatisfy(each -> assertThat(Machine.ofCode(each.code())).contains(each));
     }
 
     @Test
@@ -115,14 +60,8 @@ class StableCodesTest {
 
     @Test
     void onlyRefusalsOfTheMomentPass() {
-        for (Reason reason : Reason.values()) {
-            assertThat(reason.passing())
-                    .as(reason.name())
-                    .isEqualTo(
-                            switch (reason) {
-                                case BUSY, NO_LEADER, STOPPING, WINDOW_FULL -> true;
-                                default -> false;
-                            });
-        }
+        assertThat(Reason.values())
+                .filteredOn(Reason::passing)
+                .containsExactlyInAnyOrder(Reason.BUSY, Reason.NO_LEADER, Reason.STOPPING, Reason.WINDOW_FULL);
     }
 }

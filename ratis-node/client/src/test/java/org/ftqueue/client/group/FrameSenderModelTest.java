@@ -1,6 +1,8 @@
 package org.ftqueue.client.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.client.group.FrameSenderTest.correlations;
+import static org.ftqueue.client.group.FrameSenderTest.request;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
-import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -19,7 +19,6 @@ import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.RefusalReason;
 import org.ftqueue.wire.datagram.ReplyList;
-import org.ftqueue.wire.datagram.RequestList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -103,9 +102,7 @@ class FrameSenderModelTest {
             if (sender.resting()) {
                 at(now + 5 * MILLI, () -> ask(correlation));
             } else {
-                sender.add(
-                        correlation,
-                        Envelope.read(Machine.QUEUE, Long.toString(correlation).getBytes()));
+                sender.add(correlation, request(correlation));
                 perform(sender.flush(now));
             }
         }
@@ -181,12 +178,6 @@ class FrameSenderModelTest {
                 Packet.Reply reply = new Packet.Reply(id, number, 0, 1, ReplyList.encode(outcomes));
                 deliver(() -> perform(sender.onReply(member, reply, now)));
             }
-        }
-
-        private static List<Long> correlations(Packet.Data frame) {
-            return RequestList.decode(frame.payload()).stream()
-                    .map(envelope -> Long.valueOf(new String(envelope.command())))
-                    .toList();
         }
     }
 }

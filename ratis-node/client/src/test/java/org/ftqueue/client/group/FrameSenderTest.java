@@ -292,11 +292,11 @@ class FrameSenderTest {
     }
 
     /** A query that says which request it is. */
-    private static Envelope request(long correlation) {
+    static Envelope request(long correlation) {
         return Envelope.read(Machine.QUEUE, Long.toString(correlation).getBytes());
     }
 
-    private static List<Long> correlations(Packet.Data frame) {
+    static List<Long> correlations(Packet.Data frame) {
         return RequestList.decode(frame.payload()).stream()
                 .map(envelope -> Long.valueOf(new String(envelope.command())))
                 .toList();

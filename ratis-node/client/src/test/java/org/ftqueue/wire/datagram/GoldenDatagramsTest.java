@@ -40,70 +40,61 @@ class GoldenDatagramsTest {
     private static final QueueCommand.Pop POP = new QueueCommand.Pop(QueueRef.of(9), 1, false);
     private static final byte[] SIZE = QueueCodec.encode(new QueueCommand.Query.Size(QueueRef.of(1)));
 
-    static Map<String, Datagram> datagrams() {
-        Map<String, Datagram> all = new TreeMap<>();
-        joining(all);
-        conversation(all);
-        repair(all);
-        watching(all);
-        changing(all);
-        return all;
+    private static final Map<String, Datagram> DATAGRAMS = new TreeMap<>();
+
+    static {
+        joining();
+        conversation();
+        repair();
+        watching();
+        changing();
     }
 
-    private static void joining(Map<String, Datagram> all) {
+    private static void joining() {
         long configuration = 0x0F1E2D3C4B5A6978L;
         put(
-                all,
                 "hello",
                 new Header(GROUP, 0, 0, 0),
                 new Packet.Hello("demo", 3, configuration, FIRST, List.of(FIRST, SECOND, 0L)));
         put(
-                all,
                 "refused",
                 member(1, 57),
                 new Packet.Refused(THIRD, JoinRefusal.RESTARTED, "member 2 was running here before"));
-        put(all, "client-hello", stranger(), new Packet.ClientHello());
-        put(all, "welcome", member(0, 1), new Packet.Welcome("demo", Phase.RUNNING, 1400, ADDRESSES, ""));
+        put("client-hello", stranger(), new Packet.ClientHello());
+        put("welcome", member(0, 1), new Packet.Welcome("demo", Phase.RUNNING, 1400, ADDRESSES, ""));
         put(
-                all,
                 "welcome-joining",
                 new Header(GROUP, 0, 0, 1),
                 new Packet.Welcome("demo", Phase.JOINING, 1400, ADDRESSES, "the group waits for member 2 of 0..2"));
     }
 
-    private static void conversation(Map<String, Datagram> all) {
-        put(all, "data-open", client(), data(1, 0, 0, ReplyAddress.NONE, Envelope.open()));
-        put(all, "order", member(2, 2), new Packet.Order(2, 1_000_000_000, List.of(frame(1))));
-        put(all, "reply-opened", member(2, 3), reply(1, 2, applied(2, 0, new byte[0])));
+    private static void conversation() {
+        put("data-open", client(), data(1, 0, 0, ReplyAddress.NONE, Envelope.open()));
+        put("order", member(2, 2), new Packet.Order(2, 1_000_000_000, List.of(frame(1))));
+        put("reply-opened", member(2, 3), reply(1, 2, applied(2, 0, new byte[0])));
         Envelope create = command(1, 0, new QueueCommand.Create(Label.of("jobs")));
-        put(all, "data-commands", client(), data(2, 1, 0, ReplyAddress.NONE, create, command(2, 1, POP)));
+        put("data-commands", client(), data(2, 1, 0, ReplyAddress.NONE, create, command(2, 1, POP)));
         Outcome noSuchQueue = Outcome.rejected(new Position(3, 1), Reason.NO_SUCH_QUEUE, "there is no queue with id 9");
         put(
-                all,
                 "reply-commands",
                 member(0, 4),
                 reply(2, 3, applied(3, 0, new byte[] {0, 0, 0, 0, 0, 0, 0, 1}), noSuchQueue));
-        put(all, "reply-part", member(0, 4), new Packet.Reply(frame(2), 3, 1, 3, ascii("abc")));
-        put(
-                all,
-                "refusal",
-                member(1, 3),
-                new Packet.Refusal(frame(2), 4, RefusalReason.BUSY, "8192 frames are waiting"));
+        put("reply-part", member(0, 4), new Packet.Reply(frame(2), 3, 1, 3, ascii("abc")));
+        put("refusal", member(1, 3), new Packet.Refusal(frame(2), 4, RefusalReason.BUSY, "8192 frames are waiting"));
     }
 
-    private static void repair(Map<String, Datagram> all) {
+    private static void repair() {
         ReplyAddress address = new ReplyAddress(0, 0x0000FFFF_C0000207L, 40_000);
-        put(all, "data-forwarded", member(1, 3), data(2, 1, 2, address, Envelope.read(Machine.QUEUE, SIZE)));
+        put("data-forwarded", member(1, 3), data(2, 1, 2, address, Envelope.read(Machine.QUEUE, SIZE)));
         put(
-                all,
                 "nack",
                 member(1, 5),
                 new Packet.Nack(List.of(new Packet.Range(7, 3), new Packet.Range(12, 1)), List.of(frame(3))));
-        put(all, "status", member(1, 5), new Packet.Status(7, 13, 1));
-        put(all, "probe", member(1, 9), new Packet.Probe(9));
+        put("status", member(1, 5), new Packet.Status(7, 13, 1));
+        put("probe", member(1, 9), new Packet.Probe(9));
     }
 
-    private static void watching(Map<String, Datagram> all) {
+    private static void watching() {
         MemberReport report = new MemberReport(
                 "demo",
                 "0.1.0",
@@ -115,26 +106,26 @@ class GoldenDatagramsTest {
                 Map.of(Drop.WRONG_EPOCH, 1L, Drop.WRONG_CRC, 3L),
                 List.of(new MemberReport.Silent(2, 1500)),
                 "member 2 is silent");
-        put(all, "status-query", stranger(), new Packet.StatusQuery(77));
-        put(all, "status-report", member(1, 12), new Packet.StatusReport(77, report));
-        put(all, "local-read", client(), new Packet.LocalRead(78, Machine.QUEUE, SIZE));
+        put("status-query", stranger(), new Packet.StatusQuery(77));
+        put("status-report", member(1, 12), new Packet.StatusReport(77, report));
+        put("local-read", client(), new Packet.LocalRead(78, Machine.QUEUE, SIZE));
         Outcome noSuchQueue =
                 Outcome.rejected(new Position(11, 0), Reason.NO_SUCH_QUEUE, "there is no queue with id 1");
-        put(all, "local-answer", member(1, 12), localAnswer(78, noSuchQueue));
-        put(all, "local-answer-unknown", member(1, 12), localAnswer(79, new Outcome.Unknown("stopping")));
+        put("local-answer", member(1, 12), localAnswer(78, noSuchQueue));
+        put("local-answer-unknown", member(1, 12), localAnswer(79, new Outcome.Unknown("stopping")));
     }
 
-    private static void changing(Map<String, Datagram> all) {
+    private static void changing() {
         ReplyAddress address = new ReplyAddress(0, 0x0000FFFF_7F000001L, 9_003);
-        put(all, "join-query", stranger(), new Packet.JoinQuery(80, 3, address));
-        put(all, "join-offer", member(1, 57), new Packet.JoinOffer(80, "demo", 1400, false));
-        put(all, "state-query", member(3, 0), new Packet.StateQuery(THIRD, address, 9, 0b101));
-        put(all, "state-part", member(1, 57), new Packet.StatePart(THIRD, 9, new byte[] {2, 0, 0, 0, 0}));
-        put(all, "leave-query", stranger(), new Packet.LeaveQuery(81));
+        put("join-query", stranger(), new Packet.JoinQuery(80, 3, address));
+        put("join-offer", member(1, 57), new Packet.JoinOffer(80, "demo", 1400, false));
+        put("state-query", member(3, 0), new Packet.StateQuery(THIRD, address, 9, 0b101));
+        put("state-part", member(1, 57), new Packet.StatePart(THIRD, 9, new byte[] {2, 0, 0, 0, 0}));
+        put("leave-query", stranger(), new Packet.LeaveQuery(81));
     }
 
     static Stream<String> names() {
-        return datagrams().keySet().stream();
+        return DATAGRAMS.keySet().stream();
     }
 
     @Test
@@ -145,7 +136,7 @@ class GoldenDatagramsTest {
     @ParameterizedTest
     @MethodSource("names")
     void aDatagramIsItsGoldenBytes(String name) {
-        Datagram datagram = datagrams().get(name);
+        Datagram datagram = DATAGRAMS.get(name);
         byte[] golden = Golden.bytes(name);
         WireWriter out = new WireWriter();
         PacketCodec.encode(out, datagram.header(), datagram.packet());
@@ -159,24 +150,24 @@ class GoldenDatagramsTest {
     @Test
     void whatIsInsideIsReadAgain() {
         Packet.Data data =
-                (Packet.Data) datagrams().get("datagrams/data-commands").packet();
+                (Packet.Data) DATAGRAMS.get("datagrams/data-commands").packet();
         assertThat(RequestList.decode(data.payload()))
                 .usingRecursiveComparison()
                 .isEqualTo(List.of(command(1, 0, new QueueCommand.Create(Label.of("jobs"))), command(2, 1, POP)));
         Packet.Reply reply =
-                (Packet.Reply) datagrams().get("datagrams/reply-commands").packet();
+                (Packet.Reply) DATAGRAMS.get("datagrams/reply-commands").packet();
         assertThat(ReplyList.decode(reply.bytes()))
                 .hasSize(2)
                 .last()
                 .isEqualTo(new Outcome.Rejected(
                         Optional.of(new Position(3, 1)), Reason.NO_SUCH_QUEUE, "there is no queue with id 9"));
         Packet.LocalAnswer answer = (Packet.LocalAnswer)
-                datagrams().get("datagrams/local-answer-unknown").packet();
+                DATAGRAMS.get("datagrams/local-answer-unknown").packet();
         assertThat(ReplyList.decode(answer.bytes())).containsExactly(new Outcome.Unknown("stopping"));
     }
 
-    private static void put(Map<String, Datagram> all, String name, Header header, Packet packet) {
-        all.put("datagrams/" + name, new Datagram(header, packet));
+    private static void put(String name, Header header, Packet packet) {
+        DATAGRAMS.put("datagrams/" + name, new Datagram(header, packet));
     }
 
     /** What stands in the order instead of requests. */
