@@ -68,7 +68,7 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
       <exclusions>
-        <!-- Details of errors, which this door has in its responses. -->
+        <!-- Details of errors, which our service has in its responses. -->
         <exclusion>
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
