@@ -1,7 +1,11 @@
 package org.ftqueue.ordering.raft.disk;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,13 +26,16 @@ public final class MetadataChecksumWriter implements AutoCloseable {
 
     private MetadataChecksum written;
 
+    /** The bytes of the two files when there was last nothing to write. Parsing them at each look was a fifth of an idle node's work. */
+    private List<ByteBuffer> settled = List.of();
+
     /** For a directory that was examined, whether there is anything in it or not. */
     public MetadataChecksumWriter(RaftDirectory directory) {
         this.directory = directory;
         thread.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    synchronized void look() {
         try {
             renew();
         } catch (IOException e) {
@@ -40,11 +47,27 @@ public final class MetadataChecksumWriter implements AutoCloseable {
         if (!Files.exists(directory.metadata())) {
             return;
         }
+        List<ByteBuffer> files = List.of(bytes(directory.metadata()), bytes(directory.configuration()));
+        if (files.equals(settled)) {
+            return;
+        }
         MetadataChecksum now = MetadataChecksum.of(directory);
         MetadataChecksum next = written == null ? now : written.renewed(now);
-        if (!next.equals(written)) {
+        if (next.equals(written)) {
+            settled = files;
+        } else {
+            settled = List.of();
             next.write(directory);
             written = next;
+        }
+    }
+
+    /** None of a file that is not there. */
+    private static ByteBuffer bytes(Path file) throws IOException {
+        try {
+            return ByteBuffer.wrap(Files.readAllBytes(file));
+        } catch (NoSuchFileException notYet) {
+            return ByteBuffer.allocate(0);
         }
     }
 
