@@ -36,7 +36,8 @@ final class Group {
         this.fate = fate;
         this.listener = listener;
         for (SequencerSettings one : settings) {
-            cores.add(new SequencerCore(one, Randomness.seeded(seed + one.self()), 0));
+            cores.add(new SequencerCore(
+                    one, StartingPoint.founding(one.members()), Randomness.seeded(seed + one.self()), 0));
         }
     }
 
