@@ -47,10 +47,10 @@ class CrashTest {
             CausalClient alice =
                     DataCentres.get(CausalClient.connect(relay.address(), "alice", Duration.ofMillis(300)));
             run.put(run.client("bystander", 1), "other", "write");
+            relay.refuseNewConnections();
             relay.loseNext();
             CompletableFuture<Write> put = alice.put("k", "v", told -> {});
             run.lines(1).await("applied k 2@1");
-            relay.cut();
             assertThatThrownBy(() -> DataCentres.get(put))
                     .isInstanceOf(OutcomeUnknownException.class)
                     .hasMessageContaining("did not answer in 300 ms");

@@ -12,19 +12,19 @@ import org.ftqueue.client.NodeAddress;
 final class Relay implements AutoCloseable {
     private static final int CHUNK_BYTES = 1 << 16;
 
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final NodeAddress home;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile boolean losesNext;
 
     Relay(NodeAddress home) throws IOException {
         this.home = home;
-        this.door = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
+        this.listener = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
         run(this::accept);
     }
 
     NodeAddress address() {
-        return new NodeAddress("127.0.0.1", door.getLocalPort());
+        return new NodeAddress("127.0.0.1", listener.getLocalPort());
     }
 
     /** What the home says next does not arrive, and the connection ends there. */
@@ -33,8 +33,8 @@ final class Relay implements AutoCloseable {
     }
 
     private void accept() throws IOException {
-        while (!door.isClosed()) {
-            Socket client = door.accept();
+        while (!listener.isClosed()) {
+            Socket client = listener.accept();
             Socket server = new Socket(home.host(), home.port());
             sockets.add(client);
             sockets.add(server);
@@ -75,16 +75,16 @@ final class Relay implements AutoCloseable {
         thread.start();
     }
 
-    /** Lets nothing through any more. */
-    void cut() throws IOException {
-        door.close();
-        for (Socket socket : sockets) {
-            socket.close();
-        }
+    /** Connections that are there go on. */
+    void refuseNewConnections() throws IOException {
+        listener.close();
     }
 
     @Override
     public void close() throws IOException {
-        cut();
+        listener.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
     }
 }
