@@ -443,10 +443,10 @@
         <version>3.0.0</version>
         <configuration>
           <java>
+            <!-- It also removes unused imports. -->
             <palantirJavaFormat>
               <version>${palantir-format.version}</version>
             </palantirJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>
