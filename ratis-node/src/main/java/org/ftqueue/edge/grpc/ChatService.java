@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.api.AccountPage;
@@ -12,7 +11,6 @@ import org.ftqueue.api.ChatCommand.Query;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.chat.PasswordThread;
 import org.ftqueue.grpc.v1.AcknowledgeRequest;
 import org.ftqueue.grpc.v1.AcknowledgeResponse;
@@ -41,6 +39,9 @@ import org.ftqueue.wire.ChatCodec;
 
 /** The chat. Called on the event threads of the connections; answers on event threads. Nothing here blocks. */
 final class ChatService extends ChatGrpc.ChatImplBase {
+    private static final PageStream.Listing<Query.ListAccounts, ListAccountsResponse> ACCOUNTS =
+            new PageStream.Listing<>(Machine.CHAT, ChatCodec::encode, ChatResponses::accounts, ChatService::nextPage);
+
     private final Calls calls;
     private final PasswordCalls passwords;
     private final Receiving receiving;
@@ -97,14 +98,7 @@ final class ChatService extends ChatGrpc.ChatImplBase {
 
     @Override
     public void listAccounts(ListAccountsRequest request, StreamObserver<ListAccountsResponse> call) {
-        Calls.accept(
-                call,
-                () -> ChatRequests.listAccounts(request),
-                first -> PageStream.start(
-                        (ServerCallStreamObserver<ListAccountsResponse>) call,
-                        first,
-                        new Accounts(request.getStale()),
-                        calls.thread()));
+        PageStream.list(calls, call, ACCOUNTS, request.getStale(), () -> ChatRequests.listAccounts(request));
     }
 
     @Override
@@ -116,31 +110,11 @@ final class ChatService extends ChatGrpc.ChatImplBase {
         calls.read(call, Machine.CHAT, stale, () -> ChatCodec.encode(query.get()), response);
     }
 
-    private final class Accounts implements PageStream.Listing<Query.ListAccounts, ListAccountsResponse> {
-        private final boolean stale;
-        private final Origin origin = CallOrigin.current();
-
-        Accounts(boolean stale) {
-            this.stale = stale;
-        }
-
-        @Override
-        public void read(Query.ListAccounts query, Consumer<Outcome> answer) {
-            calls.read(Machine.CHAT, stale, ChatCodec.encode(query), origin, answer);
-        }
-
-        @Override
-        public ListAccountsResponse response(Outcome outcome) {
-            return ChatResponses.accounts(outcome);
-        }
-
-        @Override
-        public Optional<Query.ListAccounts> after(Query.ListAccounts query, Outcome.Applied applied) {
-            AccountPage page = ChatCodec.decodeAccountPage(applied.reply());
-            return page.more()
-                    ? Optional.of(new Query.ListAccounts(query.pattern(), page.lastKey(), query.rows()))
-                    : Optional.empty();
-        }
+    private static Optional<Query.ListAccounts> nextPage(Query.ListAccounts query, byte[] reply) {
+        AccountPage page = ChatCodec.decodeAccountPage(reply);
+        return page.more()
+                ? Optional.of(new Query.ListAccounts(query.pattern(), page.lastKey(), query.rows()))
+                : Optional.empty();
     }
 
     // ---- push

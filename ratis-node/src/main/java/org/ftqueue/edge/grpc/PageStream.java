@@ -1,9 +1,14 @@
 package org.ftqueue.edge.grpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
 
 /**
@@ -14,42 +19,60 @@ import org.ftqueue.env.EventThread;
  * @param <R> is one
  */
 final class PageStream<Q, R> {
+    private final Calls calls;
     private final ServerCallStreamObserver<R> call;
     private final Listing<Q, R> listing;
+    private final boolean stale;
     private final EventThread thread;
+    private final Origin origin = CallOrigin.current();
     private Q next;
     private boolean reading;
     private boolean ended;
 
-    /** What is listed. */
-    interface Listing<Q, R> {
-        /** @param answer called once, on any thread */
-        void read(Q query, Consumer<Outcome> answer);
+    /**
+     * What is listed.
+     *
+     * @param after what asks for the next page, given a query and the reply to it; empty after the last
+     */
+    record Listing<Q, R>(
+            Machine machine,
+            Function<Q, byte[]> query,
+            Function<Outcome, R> response,
+            BiFunction<Q, byte[], Optional<Q>> after) {}
 
-        R response(Outcome outcome);
-
-        /** What asks for the page after this one; empty if it is the last. */
-        Optional<Q> after(Q query, Outcome.Applied page);
-    }
-
-    private PageStream(ServerCallStreamObserver<R> call, Q first, Listing<Q, R> listing, EventThread thread) {
+    private PageStream(Calls calls, ServerCallStreamObserver<R> call, Listing<Q, R> listing, boolean stale) {
+        this.calls = calls;
         this.call = call;
-        this.next = first;
         this.listing = listing;
-        this.thread = thread;
+        this.stale = stale;
+        this.thread = calls.thread();
     }
 
-    static <Q, R> void start(ServerCallStreamObserver<R> call, Q first, Listing<Q, R> listing, EventThread thread) {
-        PageStream<Q, R> stream = new PageStream<>(call, first, listing, thread);
-        call.setOnCancelHandler(() -> thread.execute(() -> stream.ended = true));
-        call.setOnReadyHandler(() -> thread.execute(stream::readIfWanted));
-        thread.execute(stream::readIfWanted);
+    /** Answers with one page after the other. On the thread that brings the call. */
+    static <Q, R> void list(
+            Calls calls, StreamObserver<R> call, Listing<Q, R> listing, boolean stale, Supplier<Q> first) {
+        Calls.accept(
+                call,
+                first,
+                query -> new PageStream<>(calls, (ServerCallStreamObserver<R>) call, listing, stale).start(query));
+    }
+
+    private void start(Q first) {
+        next = first;
+        call.setOnCancelHandler(() -> thread.execute(() -> ended = true));
+        call.setOnReadyHandler(() -> thread.execute(this::readIfWanted));
+        thread.execute(this::readIfWanted);
     }
 
     private void readIfWanted() {
         if (!reading && !ended && call.isReady()) {
             reading = true;
-            listing.read(next, outcome -> thread.execute(() -> page(outcome)));
+            calls.read(
+                    listing.machine(),
+                    stale,
+                    listing.query().apply(next),
+                    origin,
+                    outcome -> thread.execute(() -> page(outcome)));
         }
     }
 
@@ -58,9 +81,10 @@ final class PageStream<Q, R> {
         if (ended) {
             return;
         }
-        call.onNext(listing.response(outcome));
-        Optional<Q> after =
-                outcome instanceof Outcome.Applied applied ? listing.after(next, applied) : Optional.empty();
+        call.onNext(listing.response().apply(outcome));
+        Optional<Q> after = outcome instanceof Outcome.Applied applied
+                ? listing.after().apply(next, applied.reply())
+                : Optional.empty();
         if (after.isPresent()) {
             next = after.get();
             readIfWanted();

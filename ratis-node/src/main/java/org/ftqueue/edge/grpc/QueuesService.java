@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
@@ -13,7 +12,6 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.edge.NodeDirectory;
-import org.ftqueue.edge.Origin;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
 import org.ftqueue.grpc.v1.AwaitItemResponse;
 import org.ftqueue.grpc.v1.CloseSessionRequest;
@@ -52,6 +50,9 @@ import org.ftqueue.wire.QueueCodec;
 
 /** The queues. Called on the event threads of the connections; answers on event threads. Nothing here blocks. */
 final class QueuesService extends QueuesGrpc.QueuesImplBase {
+    private static final PageStream.Listing<Query.ListQueues, ListResponse> QUEUES =
+            new PageStream.Listing<>(Machine.QUEUE, QueueCodec::encode, Responses::page, QueuesService::nextPage);
+
     private final NodeDirectory node;
     private final Calls calls;
     private final ItemWaits waits;
@@ -140,41 +141,14 @@ final class QueuesService extends QueuesGrpc.QueuesImplBase {
 
     @Override
     public void list(ListRequest request, StreamObserver<ListResponse> call) {
-        Calls.accept(
-                call,
-                () -> Requests.list(request),
-                first -> PageStream.start(
-                        (ServerCallStreamObserver<ListResponse>) call,
-                        first,
-                        new Queues(request.getStale()),
-                        calls.thread()));
+        PageStream.list(calls, call, QUEUES, request.getStale(), () -> Requests.list(request));
     }
 
-    private final class Queues implements PageStream.Listing<Query.ListQueues, ListResponse> {
-        private final boolean stale;
-        private final Origin origin = CallOrigin.current();
-
-        Queues(boolean stale) {
-            this.stale = stale;
-        }
-
-        @Override
-        public void read(Query.ListQueues query, Consumer<Outcome> answer) {
-            calls.read(Machine.QUEUE, stale, QueueCodec.encode(query), origin, answer);
-        }
-
-        @Override
-        public ListResponse response(Outcome outcome) {
-            return Responses.page(outcome);
-        }
-
-        @Override
-        public Optional<Query.ListQueues> after(Query.ListQueues query, Outcome.Applied applied) {
-            QueuePage page = QueueCodec.decodePage(applied.reply());
-            return page.more()
-                    ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
-                    : Optional.empty();
-        }
+    private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, byte[] reply) {
+        QueuePage page = QueueCodec.decodePage(reply);
+        return page.more()
+                ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
+                : Optional.empty();
     }
 
     // ---- waiting, status

@@ -1,14 +1,10 @@
 package org.ftqueue.edge.grpc;
 
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
-import org.ftqueue.edge.Origin;
 import org.ftqueue.grpc.v1.AckRequest;
 import org.ftqueue.grpc.v1.AckResponse;
 import org.ftqueue.grpc.v1.ExtendRequest;
@@ -35,6 +31,12 @@ import org.ftqueue.wire.WorkCodec;
 
 /** Items that stay until their work is done. Called and answering as {@link QueuesService}. */
 final class WorkService extends WorkGrpc.WorkImplBase {
+    private static final PageStream.Listing<Query.ListQueues, ListQueuesResponse> QUEUES = new PageStream.Listing<>(
+            Machine.QUEUE,
+            query -> QueueCodec.encode(new Query.ListDetails(query)),
+            WorkResponses::page,
+            WorkService::nextPage);
+
     private final Calls calls;
 
     WorkService(Calls calls) {
@@ -93,40 +95,13 @@ final class WorkService extends WorkGrpc.WorkImplBase {
 
     @Override
     public void listQueues(ListQueuesRequest request, StreamObserver<ListQueuesResponse> call) {
-        Calls.accept(
-                call,
-                () -> WorkRequests.listQueues(request),
-                first -> PageStream.start(
-                        (ServerCallStreamObserver<ListQueuesResponse>) call,
-                        first,
-                        new Queues(request.getStale()),
-                        calls.thread()));
+        PageStream.list(calls, call, QUEUES, request.getStale(), () -> WorkRequests.listQueues(request));
     }
 
-    private final class Queues implements PageStream.Listing<Query.ListQueues, ListQueuesResponse> {
-        private final boolean stale;
-        private final Origin origin = CallOrigin.current();
-
-        Queues(boolean stale) {
-            this.stale = stale;
-        }
-
-        @Override
-        public void read(Query.ListQueues query, Consumer<Outcome> answer) {
-            calls.read(Machine.QUEUE, stale, QueueCodec.encode(new Query.ListDetails(query)), origin, answer);
-        }
-
-        @Override
-        public ListQueuesResponse response(Outcome outcome) {
-            return WorkResponses.page(outcome);
-        }
-
-        @Override
-        public Optional<Query.ListQueues> after(Query.ListQueues query, Outcome.Applied applied) {
-            QueueDetails.Page page = WorkCodec.decodePage(applied.reply());
-            return page.more()
-                    ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
-                    : Optional.empty();
-        }
+    private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, byte[] reply) {
+        QueueDetails.Page page = WorkCodec.decodePage(reply);
+        return page.more()
+                ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
+                : Optional.empty();
     }
 }
