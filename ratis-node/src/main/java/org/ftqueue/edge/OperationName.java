@@ -6,10 +6,10 @@ import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
 
 /** The names under which requests are counted: few, whatever clients send. */
-final class OperationName {
+public final class OperationName {
     private OperationName() {}
 
-    static String of(Envelope envelope) {
+    public static String of(Envelope envelope) {
         return switch (envelope.kind()) {
             case OPEN -> "session-open";
             case CLOSE -> "session-close";

@@ -11,6 +11,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.edge.OperationName;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;
@@ -52,27 +53,19 @@ final class RequestText {
                 case RAISE_LEVEL ->
                     "raise the level to "
                             + LevelCodec.decode(envelope.command()).number();
-                case READ -> operationName(envelope);
+                case READ -> OperationName.of(envelope);
                 case COMMAND ->
                     switch (envelope.machine()) {
                         case QUEUE ->
-                            operationName(envelope) + queue(QueueCodec.decodeCommand(envelope.command()), payload);
+                            OperationName.of(envelope) + queue(QueueCodec.decodeCommand(envelope.command()), payload);
                         case CHAT ->
-                            operationName(envelope) + chat(ChatCodec.decodeCommand(envelope.command()), payload);
+                            OperationName.of(envelope) + chat(ChatCodec.decodeCommand(envelope.command()), payload);
                         case ACCESS -> "access: " + AccessCodec.decodeCommand(envelope.command());
                     };
             };
         } catch (WireException | IllegalArgumentException e) {
             return "malformed";
         }
-    }
-
-    private static String operationName(Envelope envelope) {
-        return switch (envelope.machine()) {
-            case QUEUE -> QueueCodec.operationName(envelope.command());
-            case CHAT -> ChatCodec.operationName(envelope.command());
-            case ACCESS -> AccessCodec.operationName(envelope.command());
-        };
     }
 
     private static String queue(QueueCommand command, boolean payload) {

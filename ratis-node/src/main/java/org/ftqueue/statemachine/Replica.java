@@ -69,37 +69,29 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
                 new QueueStateMachine.Changes() {
                     @Override
                     public void itemsArrived(int queueId) {
-                        waiters().changed(queueId);
+                        waiters.changed(queueId);
                     }
 
                     @Override
                     public void queueDestroyed(int queueId) {
-                        waiters().changed(queueId);
+                        waiters.changed(queueId);
                     }
                 },
                 traffic);
         this.chat = new ChatStateMachine(new ChatStateMachine.Changes() {
             @Override
             public void mailArrived(LoginId recipient) {
-                watchers().mailArrived(recipient);
+                watchers.mailArrived(recipient);
             }
 
             @Override
             public void loginEnded(LoginId login, Reason why) {
-                watchers().loginEnded(login, why);
+                watchers.loginEnded(login, why);
             }
         });
         this.waiters = new ItemWaiters(queues);
         this.watchers = new LoginWatchers(chat);
         this.host = new StateMachineHost(queues, chat, this::rememberDigest);
-    }
-
-    private ItemWaiters waiters() {
-        return waiters;
-    }
-
-    private LoginWatchers watchers() {
-        return watchers;
     }
 
     // ---- Delivery

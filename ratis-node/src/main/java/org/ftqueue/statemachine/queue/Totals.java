@@ -49,11 +49,6 @@ final class Totals {
         return items;
     }
 
-    /** Sum of the lengths of the items. */
-    long bytes() {
-        return bytes;
-    }
-
     /** About the memory that they take. */
     long heldBytes() {
         return bytes + tracked * TRACKED_BYTES;
