@@ -2,13 +2,16 @@ package org.ftqueue.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ftqueue.statemachine.SessionRulesTest.assertRejected;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
@@ -24,23 +27,35 @@ import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replicas that get the same entries are the same, and show it; replicas that do not, show that. */
 @Slow
 class DeterminismTest {
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Workload.SEEDS);
+    }
+
+    /** Replies are arrays, which equal themselves only. */
+    private static List<Object> comparable(List<Outcome> outcomes) {
+        return outcomes.stream()
+                .<Object>map(outcome -> outcome instanceof Outcome.Applied applied
+                        ? List.of(applied.position(), ByteBuffer.wrap(applied.reply()))
+                        : outcome)
+                .toList();
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void theSameEntriesGiveTheSameAnswersAndDigestsAtEveryEntry(long seed) {
         Rig one = new Rig();
         Rig two = new Rig();
         int applied = 0;
         for (OrderedEntry entry : new Workload(seed).entries(1_000)) {
             List<Outcome> answers = one.deliver(entry);
-            assertThat(two.deliver(entry))
+            assertThat(comparable(two.deliver(entry)))
                     .as("seed %s entry %s", seed, entry.index())
-                    .usingRecursiveComparison()
-                    .isEqualTo(answers);
+                    .isEqualTo(comparable(answers));
             applied += (int)
                     answers.stream().filter(Outcome.Applied.class::isInstance).count();
             assertThat(two.snapshot())
@@ -134,10 +149,7 @@ class DeterminismTest {
         assertThat(rig.one(founding)).isInstanceOf(Outcome.Applied.class);
         assertThat(rig.host.clusterId()).contains(id);
         Envelope second = Envelope.found(new Founding(new UUID(1, 1), QueueLimits.DEFAULT).encode());
-        assertThat(rig.one(second))
-                .isInstanceOfSatisfying(
-                        Outcome.Rejected.class,
-                        rejected -> assertThat(rejected.reason()).isEqualTo(Reason.ALREADY_FOUNDED));
+        assertRejected(Reason.ALREADY_FOUNDED, rig.one(second));
         assertThat(rig.host.clusterId()).contains(id);
         byte[] query = QueueCodec.encode(new QueueCommand.Query.Limits());
         Outcome.Applied limits = (Outcome.Applied) rig.one(Envelope.read(Machine.QUEUE, query));
@@ -147,10 +159,7 @@ class DeterminismTest {
     @Test
     void bytesThatAreNoFoundingFoundNothing() {
         Rig rig = new Rig();
-        assertThat(rig.one(Envelope.found(new byte[3])))
-                .isInstanceOfSatisfying(
-                        Outcome.Rejected.class,
-                        rejected -> assertThat(rejected.reason()).isEqualTo(Reason.MALFORMED));
+        assertRejected(Reason.MALFORMED, rig.one(Envelope.found(new byte[3])));
         assertThat(rig.host.clusterId()).isEmpty();
     }
 

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.Golden;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotTest {
@@ -39,8 +41,12 @@ class SnapshotTest {
         assertThat(restored.snapshot()).isEqualTo(new Rig().snapshot());
     }
 
+    static LongStream seeds() {
+        return LongStream.range(11, 11 + Workload.SEEDS);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    @MethodSource("seeds")
     void aSnapshotAtAnyEntryAndTheRestIsTheReplayOfAll(long seed) throws Exception {
         List<OrderedEntry> entries = new Workload(seed).entries(600);
         Rig straight = new Rig();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever a peer types, it is a command or refused in one line. */
 @Slow
 class DamagedLinesTest {
-    private static final int ROUNDS = 100_000;
+    private static final int ROUNDS = Integer.getInteger("ftq.damaged.messages", 100_000);
     private static final long SEED = 20_261_121;
 
     /** A line for each kind of {@link LineCommand}, with every field that it can have. */

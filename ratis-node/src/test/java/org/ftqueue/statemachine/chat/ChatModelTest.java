@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** Clever code against dumb code, frozen and restored at every turn. */
 class ChatModelTest {
-    private static final int SEEDS = 200;
+    /** 50, and 200 with {@code -Pfull}. */
+    private static final int SEEDS = Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 10);
+
     private static final int COMMANDS = 1_000;
 
     private record Freeze(StateMachine.Frozen frozen, byte[] atOnce) {}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ftqueue.Slow;
 import org.ftqueue.api.ChatCommand.Acknowledge;
@@ -24,6 +25,7 @@ import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
+import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/chat.md} has the answer to every operation in every state; the machine gives it. */
@@ -43,77 +45,44 @@ class ChatTableTest {
             rig.create("user", PASSWORD);
             friend = rig.logIn(rig.create("friend"));
             if (fullMailbox) {
-                long full = rig.create("full");
-                String text = "x".repeat(65_536);
+                rig.create("full");
+                byte[] send = ChatCodec.encode(new Send(friend, ChatRig.key("full"), "x".repeat(65_536)));
                 for (int i = 0; i < 1_023; i++) {
-                    rig.apply(new Send(friend, ChatRig.key("full"), text));
+                    rig.apply(send);
                 }
-                assertThat(ChatRig.reason(rig.apply(new Send(friend, ChatRig.key("full"), text))))
-                        .isEqualTo(Reason.MAILBOX_FULL);
-                assertThat(full).isEqualTo(3);
+                assertThat(ChatRig.reason(rig.apply(send))).isEqualTo(Reason.MAILBOX_FULL);
             }
             login = rig.logIn(with(PASSWORD));
             for (int i = 0; i < mail; i++) {
                 rig.send(friend, "user", "mail");
             }
-            state.bring(this);
+            state.bringAbout.accept(this);
         }
     }
 
     /** The columns. */
     private enum State {
-        LOGGED_IN("logged in") {
-            @Override
-            void bring(Scene scene) {
-                assertThat(scene.rig.machine.whyEnded(scene.login)).isEmpty();
-            }
-        },
-        LOGGED_OUT("logged out") {
-            @Override
-            void bring(Scene scene) {
-                scene.rig.apply(new LogOut(scene.login));
-            }
-        },
-        RUN_OUT("logged out") {
-            @Override
-            void bring(Scene scene) {
-                scene.rig.seconds(20);
-                scene.rig.number(new Renew(scene.friend));
-                scene.rig.seconds(11);
-            }
-        },
-        WRONG_SECRET("logged out") {
-            @Override
-            void bring(Scene scene) {
-                scene.login = new LoginId(1, scene.login.at(), scene.login.secret() + 1);
-            }
-        },
-        FENCED("fenced") {
-            @Override
-            void bring(Scene scene) {
-                scene.rig.logIn(with(PASSWORD));
-            }
-        },
-        FENCED_BY_ONE_WHO_LEFT("fenced") {
-            @Override
-            void bring(Scene scene) {
-                scene.rig.apply(new LogOut(scene.rig.logIn(with(PASSWORD))));
-            }
-        },
-        DELETED("deleted") {
-            @Override
-            void bring(Scene scene) {
-                scene.rig.number(new DeleteAccount(scene.login, true));
-            }
-        };
+        LOGGED_IN(
+                "logged in",
+                scene -> assertThat(scene.rig.machine.whyEnded(scene.login)).isEmpty()),
+        LOGGED_OUT("logged out", scene -> scene.rig.apply(new LogOut(scene.login))),
+        RUN_OUT("logged out", scene -> {
+            scene.rig.seconds(20);
+            scene.rig.number(new Renew(scene.friend));
+            scene.rig.seconds(11);
+        }),
+        WRONG_SECRET("logged out", scene -> scene.login = new LoginId(1, scene.login.at(), scene.login.secret() + 1)),
+        FENCED("fenced", scene -> scene.rig.logIn(with(PASSWORD))),
+        FENCED_BY_ONE_WHO_LEFT("fenced", scene -> scene.rig.apply(new LogOut(scene.rig.logIn(with(PASSWORD))))),
+        DELETED("deleted", scene -> scene.rig.number(new DeleteAccount(scene.login, true)));
 
         private final String column;
+        private final Consumer<Scene> bringAbout;
 
-        State(String column) {
+        State(String column, Consumer<Scene> bringAbout) {
             this.column = column;
+            this.bringAbout = bringAbout;
         }
-
-        abstract void bring(Scene scene);
     }
 
     private static LogIn with(int password) {

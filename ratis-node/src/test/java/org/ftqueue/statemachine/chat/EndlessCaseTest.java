@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
@@ -65,14 +68,19 @@ class EndlessCaseTest {
     void noOtherCharacterHasCasesThatGoInCircles() throws ReflectiveOperationException {
         Method next = Class.forName("com.google.re2j.Unicode").getDeclaredMethod("simpleFold", int.class);
         next.setAccessible(true);
+        List<Integer> endless = new ArrayList<>();
         for (int point = 0; point <= Character.MAX_CODE_POINT; point++) {
             int other = (int) next.invoke(null, point);
             for (int steps = 0; steps < LONGEST_CIRCLE && other != point; steps++) {
                 other = (int) next.invoke(null, other);
             }
-            assertThat(other != point)
-                    .as("U+%04X goes in circles", point)
-                    .isEqualTo(point >= EndlessCase.FIRST && point <= EndlessCase.LAST);
+            if (other != point) {
+                endless.add(point);
+            }
         }
+        assertThat(endless)
+                .isEqualTo(IntStream.rangeClosed(EndlessCase.FIRST, EndlessCase.LAST)
+                        .boxed()
+                        .toList());
     }
 }

@@ -1,11 +1,10 @@
 package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -29,7 +28,6 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.access.AccessStateMachine;
-import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.QueueCodec;
@@ -291,11 +289,5 @@ final class AccessRun {
         } else {
             enabled = command instanceof AccessCommand.Enable;
         }
-    }
-
-    private static byte[] write(StateMachine.Frozen frozen) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        frozen.writeTo(new DataOutputStream(out));
-        return out.toByteArray();
     }
 }

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,7 +30,9 @@ import org.junit.jupiter.api.Test;
 
 /** Clever code against dumb code. */
 class QueueModelTest {
-    private static final int SEEDS = 200;
+    /** 50, and 200 with {@code -Pfull}. */
+    private static final int SEEDS = Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 10);
+
     private static final int COMMANDS = 2_000;
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
@@ -140,7 +143,7 @@ class QueueModelTest {
         assertThat(machine.itemCount()).isEqualTo(model.itemCount());
     }
 
-    private static byte[] write(StateMachine.Frozen frozen) throws IOException {
+    static byte[] write(StateMachine.Frozen frozen) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         frozen.writeTo(new DataOutputStream(out));
         return out.toByteArray();
@@ -148,7 +151,7 @@ class QueueModelTest {
 
     private static void assertAgree(
             long seed, Position at, Object asked, Outcome outcome, Expected expected, TreeSet<String> seen) {
-        String what = "seed " + seed + " at " + at + ": " + asked;
+        Supplier<String> what = () -> "seed " + seed + " at " + at + ": " + asked;
         Reason reason = outcome instanceof Outcome.Rejected rejected ? rejected.reason() : null;
         assertThat(reason).as(what).isEqualTo(expected.reason());
         if (outcome instanceof Outcome.Applied applied) {
