@@ -15,6 +15,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.Caller;
 import org.ftqueue.wire.AccessCodec;
 
 /**
@@ -62,10 +63,21 @@ public final class KeyCheck {
     }
 
     /**
-     * Who holds the key. Completes on any thread, in seconds, and exceptionally with {@link RejectedException}: for good if the reason
-     * is {@link Reason#ACCESS_DENIED}, or because nobody can tell now.
+     * Who holds the key that a caller has shown. Completes on any thread, in seconds, and exceptionally with {@link RejectedException}:
+     * for good if the reason is {@link Reason#ACCESS_DENIED}, or because nobody can tell now.
      */
-    public CompletableFuture<Identity> holder(AccessKey key) {
+    public CompletableFuture<Identity> holder(String text, Caller caller) {
+        AccessKey key;
+        try {
+            key = AccessKey.parse(text);
+        } catch (IllegalArgumentException noKey) {
+            return denied(noKey.getMessage());
+        }
+        if (caller.equals(Caller.PLAIN)) {
+            return denied(
+                    "access keys are taken over TLS only; others may have read this one, so revoke it: ftq access revoke-key "
+                            + key.id());
+        }
         CompletableFuture<Identity> answer = new CompletableFuture<>();
         try {
             answer.complete(local.holder(key.id(), key.hash()));
@@ -81,6 +93,10 @@ public final class KeyCheck {
             }
         }
         return answer;
+    }
+
+    private static CompletableFuture<Identity> denied(String why) {
+        return CompletableFuture.failedFuture(new RejectedException(Reason.ACCESS_DENIED, why));
     }
 
     /** Has something ordered, behind which this node knows all keys that there are now. */

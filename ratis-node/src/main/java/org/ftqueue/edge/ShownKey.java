@@ -5,8 +5,6 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.env.Connection;
-import org.ftqueue.tls.AccessKey;
-import org.ftqueue.tls.Caller;
 
 /** The access key of one connection, from when it is shown until it ends. Confined to the connection's thread. */
 public final class ShownKey {
@@ -24,12 +22,6 @@ public final class ShownKey {
         this.connection = connection;
     }
 
-    /** What somebody is told who sends a key for all to read. */
-    public static String withoutTls(AccessKey key) {
-        return "access keys are taken over TLS only; others may have read this one, so revoke it: ftq access revoke-key "
-                + key.id();
-    }
-
     /**
      * Finds out whose key it is.
      *
@@ -41,18 +33,7 @@ public final class ShownKey {
             keys.refused(Origin.of(connection), why);
             refused.accept(why);
         };
-        AccessKey key;
-        try {
-            key = AccessKey.parse(text);
-        } catch (IllegalArgumentException noKey) {
-            end.accept(new RejectedException(Reason.ACCESS_DENIED, noKey.getMessage()));
-            return;
-        }
-        if (connection.caller().equals(Caller.PLAIN)) {
-            end.accept(new RejectedException(Reason.ACCESS_DENIED, withoutTls(key)));
-            return;
-        }
-        keys.holder(key)
+        keys.holder(text, connection.caller())
                 .whenComplete((holder, failure) -> onThread(() -> {
                     if (closed) {
                         return;

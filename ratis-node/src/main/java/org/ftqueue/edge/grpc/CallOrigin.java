@@ -56,7 +56,9 @@ final class CallOrigin implements ServerInterceptor {
             return withKey(authorization.substring(BEARER.length()), caller, origin, call, headers, next);
         }
         if (caller.equals(Caller.ANONYMOUS) && !node.takesPlainConnections()) {
-            return refuse(origin, call, ShownKey.MISSING);
+            keys.refused(origin, new RejectedException(Reason.ACCESS_DENIED, ShownKey.MISSING));
+            call.close(Status.UNAUTHENTICATED.withDescription(ShownKey.MISSING), new Metadata());
+            return new ServerCall.Listener<>() {};
         }
         return Contexts.interceptCall(Context.current().withValue(KEY, origin), call, headers, next);
     }
@@ -68,18 +70,9 @@ final class CallOrigin implements ServerInterceptor {
             ServerCall<Q, R> call,
             Metadata headers,
             ServerCallHandler<Q, R> next) {
-        AccessKey key;
-        try {
-            key = AccessKey.parse(text);
-        } catch (IllegalArgumentException noKey) {
-            return refuse(origin, call, noKey.getMessage());
-        }
-        if (caller.equals(Caller.PLAIN)) {
-            return refuse(origin, call, ShownKey.withoutTls(key));
-        }
         Context context = Context.current();
         KeyCall<Q, R> waiting = new KeyCall<>(call, origin, keys, currentThread.get());
-        waiting.begin(key, (holder, checked) -> {
+        waiting.begin(text, caller, (holder, checked) -> {
             Runnable identified = call.getAttributes().get(CallerCheck.IDENTIFIED);
             if (identified != null) {
                 identified.run();
@@ -88,11 +81,5 @@ final class CallOrigin implements ServerInterceptor {
             return Contexts.interceptCall(of, checked, headers, next);
         });
         return waiting;
-    }
-
-    private <Q> ServerCall.Listener<Q> refuse(Origin origin, ServerCall<Q, ?> call, String why) {
-        keys.refused(origin, new RejectedException(Reason.ACCESS_DENIED, why));
-        call.close(Status.UNAUTHENTICATED.withDescription(why), new Metadata());
-        return new ServerCall.Listener<>() {};
     }
 }

@@ -12,7 +12,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.Caller;
 
 /**
  * A call whose caller has shown an access key. It begins when it is known whose key that is; what gRPC tells before that waits. It
@@ -39,8 +39,8 @@ final class KeyCall<Q, R> extends ServerCall.Listener<Q> {
     }
 
     /** @param start calls the service, at once if this node knows the key */
-    void begin(AccessKey key, BiFunction<Identity, ServerCall<Q, R>, ServerCall.Listener<Q>> start) {
-        keys.holder(key).whenComplete((holder, refusal) -> {
+    void begin(String key, Caller caller, BiFunction<Identity, ServerCall<Q, R>, ServerCall.Listener<Q>> start) {
+        keys.holder(key, caller).whenComplete((holder, refusal) -> {
             if (thread.isCurrent()) {
                 known(holder, refusal, start);
             } else {

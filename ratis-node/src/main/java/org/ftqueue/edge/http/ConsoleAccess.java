@@ -9,9 +9,7 @@ import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.edge.ShownKey;
 import org.ftqueue.env.Connection;
-import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Caller;
 
 /**
@@ -84,18 +82,7 @@ public final class ConsoleAccess {
 
     private void withKey(String text, HttpRequest request, Connection connection, Consumer<Page> answer) {
         Origin origin = Origin.of(connection);
-        AccessKey key;
-        try {
-            key = AccessKey.parse(text);
-        } catch (IllegalArgumentException noKey) {
-            refuse(origin, noKey.getMessage(), answer);
-            return;
-        }
-        if (connection.caller().equals(Caller.PLAIN)) {
-            refuse(origin, ShownKey.withoutTls(key), answer);
-            return;
-        }
-        keys.holder(key)
+        keys.holder(text, connection.caller())
                 .whenComplete((holder, failure) -> connection.thread().execute(() -> {
                     if (failure == null) {
                         ask(request, new Origin(holder, origin.address()), connection, answer);
@@ -106,11 +93,6 @@ public final class ConsoleAccess {
                         answer.accept(Page.plain(definite ? Page.UNAUTHORIZED : Page.UNAVAILABLE, why.getMessage()));
                     }
                 }));
-    }
-
-    private void refuse(Origin origin, String why, Consumer<Page> answer) {
-        keys.refused(origin, new RejectedException(Reason.ACCESS_DENIED, why));
-        answer.accept(Page.plain(Page.UNAUTHORIZED, why));
     }
 
     private void ask(HttpRequest request, Origin origin, Connection connection, Consumer<Page> answer) {
