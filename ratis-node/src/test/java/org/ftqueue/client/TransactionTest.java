@@ -8,17 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.LeasedItem;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.QueueCommand.Acknowledge;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.UnreliableCluster.Lost;
-import org.ftqueue.wire.LevelCodec;
+import org.ftqueue.statemachine.Rig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,39 +31,34 @@ class TransactionTest {
 
     @BeforeEach
     void pushTwoItems() {
-        cluster.order(Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST)));
-        answered(client.push(QUEUE, List.of(Item.of("a"), Item.of("b"))));
-    }
-
-    private <T> T answered(CompletableFuture<T> answer) {
-        while (!answer.isDone()) {
-            cluster.pass(10);
-        }
-        return answer.join();
+        cluster.order(Rig.raiseLevel());
+        cluster.answered(client.push(QUEUE, List.of(Item.of("a"), Item.of("b"))));
     }
 
     @Test
     void eachOperationHasItsResult() {
-        LeasedItem a = answered(client.take(List.of(QUEUE), 1, SECOND, SECOND)).get(0);
+        LeasedItem a =
+                cluster.answered(client.take(List.of(QUEUE), 1, SECOND, SECOND)).get(0);
         transaction.settle(new Acknowledge(a.lease()));
         Transaction.Result<Long> size = transaction.push(QUEUE, List.of(Item.of("c"), Item.of("d")));
         Transaction.Result<List<byte[]>> popped = transaction.pop(QUEUE, 2);
         assertThatThrownBy(size::get).isInstanceOf(IllegalStateException.class);
-        answered(transaction.commit());
+        cluster.answered(transaction.commit());
         assertThat(size.get()).isEqualTo(3);
         assertThat(popped.get()).extracting(Item::text).containsExactly("b", "c");
     }
 
     @Test
     void oneStepAcknowledgesAnItemAndTakesTheNext() {
-        LeasedItem a = answered(client.take(List.of(QUEUE), 1, SECOND, SECOND)).get(0);
+        LeasedItem a =
+                cluster.answered(client.take(List.of(QUEUE), 1, SECOND, SECOND)).get(0);
         transaction.settle(new Acknowledge(a.lease()));
         Transaction.Result<List<LeasedItem>> next = transaction.take(List.of(QUEUE), 1, SECOND);
         Transaction.Result<List<LeasedItem>> none = transaction.take(List.of(QUEUE), 1, SECOND);
-        answered(transaction.commit());
+        cluster.answered(transaction.commit());
         assertThat(next.get()).extracting(item -> Item.text(item.item())).containsExactly("b");
         assertThat(none.get()).isEmpty();
-        assertThatThrownBy(() -> answered(client.settle(new Acknowledge(a.lease()))))
+        assertThatThrownBy(() -> cluster.answered(client.settle(new Acknowledge(a.lease()))))
                 .cause()
                 .isInstanceOf(RejectedException.class);
     }
@@ -74,14 +67,14 @@ class TransactionTest {
     void nothingIsDoneIfOneOperationIsRefused() {
         Transaction.Result<List<byte[]>> popped = transaction.pop(QUEUE, 2);
         transaction.push(QueueRef.of(99), List.of(Item.of("c")));
-        assertThatThrownBy(() -> answered(transaction.commit()))
+        assertThatThrownBy(() -> cluster.answered(transaction.commit()))
                 .isInstanceOf(CompletionException.class)
                 .cause()
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         refusal -> assertThat(refusal.reason()).isEqualTo(Reason.NO_SUCH_QUEUE));
         assertThatThrownBy(popped::get).isInstanceOf(IllegalStateException.class);
-        assertThat(answered(client.size(QUEUE))).isEqualTo(2);
+        assertThat(cluster.answered(client.size(QUEUE))).isEqualTo(2);
     }
 
     @Test
@@ -90,11 +83,11 @@ class TransactionTest {
         cluster.lose(Lost.ANSWERS_TO_COMMANDS);
         CompletableFuture<Void> commit = transaction.commit();
         OutcomeUnknownException unknown = (OutcomeUnknownException)
-                answered(commit.handle((nothing, failure) -> failure)).getCause();
+                cluster.answered(commit.handle((nothing, failure) -> failure)).getCause();
         cluster.lose(Lost.NOTHING);
-        answered(transaction.ask(unknown.requestId().orElseThrow()));
+        cluster.answered(transaction.ask(unknown.requestId().orElseThrow()));
         assertThat(popped.get()).extracting(Item::text).containsExactly("a");
-        assertThat(answered(client.size(QUEUE))).isEqualTo(1);
+        assertThat(cluster.answered(client.size(QUEUE))).isEqualTo(1);
     }
 
     /** Before it is sent: no connection carries it, and the client goes on. */
@@ -103,7 +96,7 @@ class TransactionTest {
         for (int i = 0; i < 2; i++) {
             transaction.push(QUEUE, List.of(new byte[Item.MAX_BYTES]));
         }
-        assertThatThrownBy(() -> answered(transaction.commit())).hasMessageContaining("the limit is");
-        assertThat(answered(client.size(QUEUE))).isEqualTo(2);
+        assertThatThrownBy(() -> cluster.answered(transaction.commit())).hasMessageContaining("the limit is");
+        assertThat(cluster.answered(client.size(QUEUE))).isEqualTo(2);
     }
 }

@@ -37,21 +37,21 @@ class UnknownOutcomeTest {
     void theNextCommandDoesNotTakeTheAnswerAway(Lost lost) {
         UnreliableCluster cluster = new UnreliableCluster();
         FtqClient client = cluster.client(OPTIONS);
-        answered(cluster, client.submit(push("a", "b", "c")));
+        cluster.answered(client.submit(push("a", "b", "c")));
         cluster.lose(lost);
-        Answer unknown = answered(cluster, client.submit(POP));
+        Answer unknown = cluster.answered(client.submit(POP));
         cluster.lose(Lost.NOTHING);
 
-        Answer next = answered(cluster, client.submit(push("d")));
+        Answer next = cluster.answered(client.submit(push("d")));
 
         RequestId id = unknown.request().orElseThrow();
         assertThat(next.outcome()).isInstanceOf(Outcome.Applied.class);
         assertThat(next.request().orElseThrow().session()).isNotEqualTo(id.session());
         FtqClient other = cluster.client(OPTIONS);
         for (int again = 0; again < 2; again++) {
-            assertThat(items(answered(cluster, other.ask(id, POP)))).containsExactly("a");
+            assertThat(items(cluster.answered(other.ask(id, POP)))).containsExactly("a");
         }
-        assertThat(items(answered(cluster, client.submit(new Pop(QUEUE, 9, false)))))
+        assertThat(items(cluster.answered(client.submit(new Pop(QUEUE, 9, false)))))
                 .containsExactly("b", "c", "d");
     }
 
@@ -59,7 +59,7 @@ class UnknownOutcomeTest {
     void whatWasSentBesideItKeepsItsAnswer() {
         UnreliableCluster cluster = new UnreliableCluster();
         FtqClient client = cluster.client(OPTIONS);
-        answered(cluster, client.submit(push("a", "b", "c")));
+        cluster.answered(client.submit(push("a", "b", "c")));
         cluster.lose(Lost.COMMANDS);
         CompletableFuture<Answer> first = client.submit(POP);
         cluster.pass(DEADLINE_MILLIS / 2);
@@ -73,7 +73,7 @@ class UnknownOutcomeTest {
         assertThat(items(second.join())).containsExactly("b");
         assertThat(items(third.join())).containsExactly("c");
         RequestId id = first.join().request().orElseThrow();
-        assertThat(items(answered(cluster, client.ask(id, POP)))).containsExactly("a");
+        assertThat(items(cluster.answered(client.ask(id, POP)))).containsExactly("a");
     }
 
     /** Otherwise every operation would end in the same way. */
@@ -81,14 +81,14 @@ class UnknownOutcomeTest {
     void aNodeThatIsSilentForLongerThanADeadlineIsLeftAllTheSame() {
         UnreliableCluster cluster = new UnreliableCluster();
         FtqClient client = cluster.client(OPTIONS.withAttemptTimeout(Duration.ofMillis(2 * DEADLINE_MILLIS)));
-        answered(cluster, client.submit(push("a")));
+        cluster.answered(client.submit(push("a")));
         cluster.pauseConnectedNodes();
 
         Query size = new Query.Size(QUEUE);
-        assertThat(answered(cluster, client.read(size)).outcome()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(cluster.answered(client.read(size)).outcome()).isInstanceOf(Outcome.Unknown.class);
         cluster.pass(DEADLINE_MILLIS + 100);
 
-        assertThat(answered(cluster, client.read(size)).outcome()).isInstanceOf(Outcome.Applied.class);
+        assertThat(cluster.answered(client.read(size)).outcome()).isInstanceOf(Outcome.Applied.class);
     }
 
     @Test
@@ -98,14 +98,14 @@ class UnknownOutcomeTest {
         cluster.lose(Lost.ANSWERS_TO_COMMANDS);
         int hours = 2;
         for (int second = 0; second < hours * 3_600; second += 2) {
-            assertThat(answered(cluster, client.submit(push("a"))).outcome()).isNotInstanceOf(Outcome.Applied.class);
+            assertThat(cluster.answered(client.submit(push("a"))).outcome()).isNotInstanceOf(Outcome.Applied.class);
             cluster.pass(DEADLINE_MILLIS);
         }
 
         assertThat(cluster.sessions()).isBetween(100, 100 + hours * 120 + 2);
         cluster.lose(Lost.NOTHING);
         cluster.pass(30_000);
-        assertThat(answered(cluster, client.submit(push("b"))).outcome()).isInstanceOf(Outcome.Applied.class);
+        assertThat(cluster.answered(client.submit(push("b"))).outcome()).isInstanceOf(Outcome.Applied.class);
     }
 
     /** Items that were pushed are popped once or are still there, and those of one client take effect in its order. */
@@ -157,7 +157,7 @@ class UnknownOutcomeTest {
                 .sorted(Comparator.comparing((Sent sent) -> sent.request().session())
                         .thenComparing(sent -> sent.request().number()))
                 .forEach(sent -> {
-                    Answer answer = answered(cluster, asker.ask(sent.request(), sent.command()));
+                    Answer answer = cluster.answered(asker.ask(sent.request(), sent.command()));
                     assertThat(answer.outcome())
                             .as("seed %d: %s, asked again", seed, sent.request())
                             .matches(outcome -> outcome instanceof Outcome.Applied
@@ -166,7 +166,7 @@ class UnknownOutcomeTest {
                     applied.add(new Sent(sent.command(), CompletableFuture.completedFuture(answer)));
                 });
         Pop rest = new Pop(QUEUE, 100, false);
-        applied.add(new Sent(rest, CompletableFuture.completedFuture(answered(cluster, asker.submit(rest)))));
+        applied.add(new Sent(rest, CompletableFuture.completedFuture(cluster.answered(asker.submit(rest)))));
 
         List<String> pushed = new ArrayList<>();
         List<String> popped = new ArrayList<>();
@@ -188,12 +188,5 @@ class UnknownOutcomeTest {
         return answer.outcome() instanceof Outcome.Applied applied
                 ? Replies.items(applied).stream().map(Item::text).toList()
                 : List.of();
-    }
-
-    private static Answer answered(UnreliableCluster cluster, CompletableFuture<Answer> answer) {
-        while (!answer.isDone()) {
-            cluster.pass(10);
-        }
-        return answer.join();
     }
 }

@@ -2,8 +2,8 @@ package org.ftqueue.client;
 
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.ftqueue.EventQueue;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
@@ -17,8 +17,8 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.ordering.OrderedEntry;
-import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.QueueCodec;
 
@@ -80,6 +80,14 @@ final class UnreliableCluster implements EventThread {
         }
     }
 
+    /** Lets time pass until it is there. */
+    <T> T answered(CompletableFuture<T> answer) {
+        while (!answer.isDone()) {
+            pass(10);
+        }
+        return answer.join();
+    }
+
     void lose(Lost what) {
         lost = what;
     }
@@ -102,20 +110,8 @@ final class UnreliableCluster implements EventThread {
 
     /** Orders it now, and answers. */
     Outcome order(Envelope envelope) {
-        Outcome[] answer = new Outcome[1];
         OrderedEntry entry = new OrderedEntry(++index, events.nowNanos(), List.of(fingerprinted(envelope)), 0);
-        replica.deliver(entry, new ReplicatedStateMachine.Answers() {
-            @Override
-            public void now(int ordinal, Outcome outcome) {
-                answer[0] = outcome;
-            }
-
-            @Override
-            public void later(int ordinal, Supplier<Outcome> evaluation) {
-                answer[0] = evaluation.get();
-            }
-        });
-        return answer[0];
+        return Rig.deliver(replica, entry).get(0);
     }
 
     int sessions() {

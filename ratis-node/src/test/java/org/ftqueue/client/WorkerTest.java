@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -28,7 +27,7 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.UnreliableCluster.Lost;
-import org.ftqueue.wire.LevelCodec;
+import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +52,7 @@ class WorkerTest {
 
     @BeforeEach
     void prepare() {
-        cluster.order(Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST)));
+        cluster.order(Rig.raiseLevel());
         order(new QueueCommand.Create(Label.of("results")));
     }
 

@@ -1,29 +1,53 @@
 package org.ftqueue.edge;
 
-import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.tls.Caller;
+import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.FrameAssembler;
+import org.ftqueue.wire.FrameCodec;
+import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.WireWriter;
 
-/** A connection without a network: it keeps what is sent, and is congested when a test says so. */
-public final class FakeConnection implements Connection {
-    public boolean congested;
+/** A connection without a network: it keeps what is sent. */
+public class FakeConnection implements Connection {
     public boolean closed;
     public int unfinishedBytes;
     public Caller caller = Caller.PLAIN;
     private final EventThread thread;
-    private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
+    private final FrameAssembler sent = new FrameAssembler();
     public String peer = "/127.0.0.1:40000";
 
     public FakeConnection(EventThread thread) {
         this.thread = thread;
     }
 
+    /** Bytes that a client has sent. */
+    public record Bytes(byte[] content) implements Received {
+        public static Bytes of(ClientFrame frame) {
+            WireWriter out = new WireWriter();
+            FrameCodec.encode(out, frame);
+            return new Bytes(out.toByteArray());
+        }
+
+        @Override
+        public int count() {
+            return content.length;
+        }
+
+        @Override
+        public void copyTo(byte[] target, int at) {
+            System.arraycopy(content, 0, target, at, content.length);
+        }
+    }
+
     /** What was sent since the last call. */
-    public byte[] takeSent() {
-        byte[] bytes = sent.toByteArray();
-        sent.reset();
-        return bytes;
+    public List<NodeFrame> takeSent() {
+        List<NodeFrame> frames = new ArrayList<>();
+        sent.drain(body -> frames.add(FrameCodec.decodeNode(body)));
+        return frames;
     }
 
     @Override
@@ -33,12 +57,13 @@ public final class FakeConnection implements Connection {
 
     @Override
     public void send(byte[] bytes, int offset, int count) {
-        sent.write(bytes, offset, count);
+        System.arraycopy(bytes, offset, sent.room(count), sent.writeAt(), count);
+        sent.added(count);
     }
 
     @Override
     public boolean congested() {
-        return congested;
+        return false;
     }
 
     @Override

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.NodeId;
@@ -13,12 +15,16 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.OrderingEngine;
 
 /** An engine that does what a test says: it keeps what is submitted until the test answers it. */
-public final class FakeEngine implements OrderingEngine {
+public class FakeEngine implements OrderingEngine {
     /** An envelope that waits for its answer. */
     public record Submitted(Envelope envelope, CompletableFuture<Outcome> outcome) {}
 
-    public final List<Submitted> submitted = new ArrayList<>();
-    private final List<Runnable> listeners = new ArrayList<>();
+    public final List<Submitted> submitted = new CopyOnWriteArrayList<>();
+
+    /** Answers on the spot; null leaves it to the test. */
+    public volatile Function<Envelope, Outcome> answer = envelope -> null;
+
+    final List<Runnable> listeners = new ArrayList<>();
     private Leadership leadership = Leadership.NONE;
     private boolean accepting;
 
@@ -32,20 +38,29 @@ public final class FakeEngine implements OrderingEngine {
         listeners.forEach(Runnable::run);
     }
 
+    public void answersAll(Outcome outcome) {
+        answer = envelope -> outcome;
+    }
+
+    public Submitted last() {
+        return submitted.get(submitted.size() - 1);
+    }
+
     public List<Long> numbers() {
         return submitted.stream().map(each -> each.envelope().number()).toList();
     }
 
     @Override
-    public void submit(Envelope envelope, Consumer<Outcome> answer) {
+    public void submit(Envelope envelope, Consumer<Outcome> client) {
         if (turnedAwayAtOnce > 0) {
             turnedAwayAtOnce--;
-            answer.accept(Outcome.rejected(Reason.NO_LEADER, "does not lead"));
+            client.accept(Outcome.rejected(Reason.NO_LEADER, "does not lead"));
             return;
         }
         Submitted each = new Submitted(envelope, new CompletableFuture<>());
         submitted.add(each);
-        each.outcome().thenAccept(answer);
+        each.outcome().thenAccept(client);
+        Optional.ofNullable(answer.apply(envelope)).ifPresent(each.outcome()::complete);
     }
 
     @Override

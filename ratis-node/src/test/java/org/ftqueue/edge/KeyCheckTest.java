@@ -6,41 +6,33 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.LocalView;
-import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.AccessKey;
-import org.junit.jupiter.api.BeforeEach;
+import org.ftqueue.tls.Caller;
 import org.junit.jupiter.api.Test;
 
 /** A node that has not heard yet of a key does not refuse it. */
 class KeyCheckTest {
-    private static final NodeId SELF = new NodeId("n1");
     private static final AccessKey KEY = AccessKey.of(new byte[AccessKey.RANDOM_BYTES]);
     private static final Identity ANN = Identity.withKey("ann", KEY.id());
 
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
-    private final FakeEngine engine = new FakeEngine();
     private final Follower follower = new Follower();
-    private final KeyCheck keys =
-            new KeyCheck((OneNode) () -> follower, LocalRouter.of(engine, SELF, clock, thread, Duration.ofSeconds(2)));
+    private final KeyCheck keys = new KeyCheck(follower, follower.router(clock, thread));
 
     /** Knows the key from index 10 on. */
-    private static final class Follower implements LocalView {
+    private static final class Follower extends FakeNode {
         private long applied = 9;
         private boolean revoked;
 
@@ -67,37 +59,16 @@ class KeyCheckTest {
         public Outcome staleRead(Machine machine, byte[] query) {
             return new Outcome.Applied(new Position(applied, 0), new byte[0]);
         }
-
-        @Override
-        public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
-            throw new AssertionError("nobody waits");
-        }
-
-        @Override
-        public long nextTicket() {
-            return 1;
-        }
-
-        @Override
-        public Watch watchLogin(LoginId login, LoginListener listener) {
-            throw new AssertionError("nobody logs in");
-        }
-
-        @Override
-        public Optional<Digest> digestAt(long index) {
-            return Optional.empty();
-        }
     }
 
-    @BeforeEach
-    void lead() {
-        engine.leads(SELF, true);
+    private CompletableFuture<Identity> holder(AccessKey key) {
+        return keys.holder(key.text(), Caller.ANONYMOUS);
     }
 
     /** To the only thing that this node has asked for. */
     private void answer(Outcome outcome) {
-        assertThat(engine.submitted).hasSize(1);
-        FakeEngine.Submitted asked = engine.submitted.remove(0);
+        assertThat(follower.submitted).hasSize(1);
+        FakeEngine.Submitted asked = follower.submitted.remove(0);
         assertThat(asked.envelope().kind()).isEqualTo(Envelope.Kind.READ);
         asked.outcome().complete(outcome);
     }
@@ -105,16 +76,26 @@ class KeyCheckTest {
     @Test
     void aKeyThatIsKnownIsGoodAtOnce() {
         follower.applied = 10;
-        assertThat(keys.holder(KEY)).isCompletedWithValue(ANN);
-        assertThat(engine.submitted).isEmpty();
+        assertThat(holder(KEY)).isCompletedWithValue(ANN);
+        assertThat(follower.submitted).isEmpty();
     }
 
     @Test
-    void oneThatIsNotIsJudgedWhenTheNodeHasAppliedWhatWasOrderedBefore() {
-        CompletableFuture<Identity> good = keys.holder(KEY);
+    void whatIsNoKeyOrCameWithoutTlsIsRefusedAtOnce() {
+        follower.applied = 10;
+        assertThatThrownBy(() -> keys.holder("no key", Caller.ANONYMOUS).getNow(null))
+                .hasCauseInstanceOf(RejectedException.class);
+        assertThatThrownBy(() -> keys.holder(KEY.text(), Caller.PLAIN).getNow(null))
+                .hasMessageContaining("over TLS only");
+        assertThat(follower.submitted).isEmpty();
+    }
+
+    @Test
+    void aKeyThatIsNotKnownIsJudgedWhenTheNodeHasAppliedWhatWasOrderedBefore() {
+        CompletableFuture<Identity> good = holder(KEY);
         byte[] random = new byte[AccessKey.RANDOM_BYTES];
         random[9] = 1;
-        CompletableFuture<Identity> forged = keys.holder(AccessKey.of(random));
+        CompletableFuture<Identity> forged = holder(AccessKey.of(random));
         answer(new Outcome.Applied(new Position(10, 0), new byte[0]));
         thread.pass(Duration.ofSeconds(1));
         assertThat(good).isNotDone();
@@ -128,7 +109,7 @@ class KeyCheckTest {
 
     @Test
     void whereNobodyCanTellItIsNoVerdict() {
-        CompletableFuture<Identity> answer = keys.holder(KEY);
+        CompletableFuture<Identity> answer = holder(KEY);
         answer(Outcome.rejected(Reason.BUSY, "too much to do"));
         assertThatThrownBy(answer::join)
                 .hasCauseInstanceOf(RejectedException.class)

@@ -36,6 +36,7 @@ class RequestRouterTest {
     private static final NodeId SELF = new NodeId("n1");
     private static final NodeId OTHER = new NodeId("n2");
     private static final NodeId THIRD = new NodeId("n3");
+    private static final Origin BILLING = new Origin(Identity.client("billing"), "h:1");
     private static final Duration PATIENCE = Duration.ofMillis(1_800);
     private static final Outcome APPLIED = new Outcome.Applied(new Position(1, 0), new byte[0]);
     private static final Outcome TURNED_AWAY = Outcome.rejected(Reason.NO_LEADER, "does not lead");
@@ -155,10 +156,10 @@ class RequestRouterTest {
     @Test
     void aLeaderIsFoundWithoutBeingTold() {
         route(1);
-        FakeEngine silent = engine;
-        silent.leads(null, false);
-        timer.pass(Duration.ofMillis(60));
+        engine.listeners.clear();
         engine.leads(OTHER, false);
+        assertThat(forwarded).isEmpty();
+        timer.pass(Duration.ofMillis(60));
         assertThat(forwardedNumbers()).containsExactly(1L);
     }
 
@@ -312,11 +313,10 @@ class RequestRouterTest {
     /** A byte for each request would be a byte in each log. */
     @Test
     void theOrderHasNamesWhileAccessControlIsOn() {
-        Origin billing = new Origin(Identity.client("billing"), "h:1");
         engine.leads(SELF, true);
-        router.route(request(1, 1), billing, outcome -> answered(1, outcome));
+        router.route(request(1, 1), BILLING, outcome -> answered(1, outcome));
         accessControlled = true;
-        router.route(request(2, 1), billing, outcome -> answered(2, outcome));
+        router.route(request(2, 1), BILLING, outcome -> answered(2, outcome));
         router.route(request(3, 1), outcome -> answered(3, outcome));
         assertThat(engine.submitted)
                 .extracting(each -> each.envelope().caller())
@@ -326,9 +326,8 @@ class RequestRouterTest {
 
     @Test
     void aLeaderHearsFromOtherNodesWhoAsks() {
-        Origin billing = new Origin(Identity.client("billing"), "h:1");
         engine.leads(OTHER, false);
-        router.route(request(1, 1), billing, outcome -> answered(1, outcome));
+        router.route(request(1, 1), BILLING, outcome -> answered(1, outcome));
         router.route(request(2, 1), outcome -> answered(2, outcome));
         assertThat(forwarded)
                 .extracting(each -> each.envelope().caller())
@@ -338,9 +337,8 @@ class RequestRouterTest {
     /** It was on its way while access control was enabled, and goes there again with its name. */
     @Test
     void aRequestThatHadNoNameIsSentAgain() {
-        Origin billing = new Origin(Identity.client("billing"), "h:1");
         engine.leads(SELF, true);
-        router.route(request(1, 1), billing, outcome -> answered(1, outcome));
+        router.route(request(1, 1), BILLING, outcome -> answered(1, outcome));
         accessControlled = true;
         engine.submitted.get(0).outcome().complete(TURNED_AWAY);
         timer.pass(Duration.ofMillis(100));

@@ -7,14 +7,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Member;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
@@ -23,10 +21,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.Answer;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.statemachine.Replica;
@@ -69,7 +64,7 @@ class ClusterSeedTest {
                 assertThat(own.index()).isEqualTo(1_000_000_000_000L);
             }
             assertThat(state().freeze().contentDigest()).isEqualTo(content);
-            FtqClient client = patient(cluster.startAll());
+            FtqClient client = cluster.startAll().patientClient();
 
             assertThat(client.push(QueueRef.of(Label.of("jobs")), List.of(Item.of(43)))
                             .get())
@@ -77,13 +72,11 @@ class ClusterSeedTest {
             int created = client.create(Label.of("another")).get();
             assertThat(created).as("ids go on").isEqualTo(2);
             UUID clusterId = inheritance(cluster.config()).clusterId();
-            for (NodeAddress node : cluster.addresses()) {
-                NodeStatus status =
-                        NodeProbe.status(node, Duration.ofSeconds(5)).get();
-                assertThat(status.clusterId()).contains(clusterId);
+            for (NodeConfig node : cluster.config().nodes()) {
+                assertThat(cluster.status(node.id()).clusterId()).contains(clusterId);
             }
 
-            cluster.config().nodes().forEach(node -> cluster.stop(node.id()));
+            cluster.stopAll();
             cluster.startAll();
             assertThat(client.size(QueueRef.of(Label.of("jobs"))).get()).isEqualTo(2);
         }
@@ -96,7 +89,7 @@ class ClusterSeedTest {
             for (NodeConfig node : cluster.config().nodes()) {
                 inheritance(cluster.config()).writeTo(cluster.config().dataOf(node.id()), node.id());
             }
-            FtqClient client = patient(cluster.startAll());
+            FtqClient client = cluster.startAll().patientClient();
             SessionId known = new SessionId(new Position(300, 0));
             QueueCommand pop = new QueueCommand.Pop(QueueRef.of(9), 1, false);
             QueueCommand push = new QueueCommand.Push(QueueRef.of(1), List.of(Item.of("again")));
@@ -116,10 +109,6 @@ class ClusterSeedTest {
             }
             assertThat(client.size(QueueRef.of(1)).get()).isEqualTo(2);
         }
-    }
-
-    private static FtqClient patient(ThreeNodes cluster) {
-        return cluster.client(ClientOptions.of(cluster.addresses()).withDeadline(Duration.ofSeconds(40)));
     }
 
     private static Reason reason(Answer answer) {

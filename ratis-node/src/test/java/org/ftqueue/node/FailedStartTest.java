@@ -1,12 +1,12 @@
 package org.ftqueue.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
@@ -14,9 +14,10 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Slow
@@ -26,68 +27,26 @@ class FailedStartTest {
     @TempDir
     Path data;
 
-    private static ServerSocket port() throws Exception {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    }
-
-    private ClusterConfig config(int raft, int binary) {
-        return new ClusterConfig(
-                "demo",
-                data,
-                List.of(new NodeConfig(N1, "127.0.0.1", raft, binary)),
-                RaftConfig.DEFAULT,
-                QueueLimits.DEFAULT);
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "binary", "http"})
+    void aNodeWhosePortIsTakenSaysWhichAndLeavesNothingBehind(String which) throws Exception {
+        ClusterConfig config;
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ToIntFunction<String> port = name -> name.equals(which) ? taken.getLocalPort() : FreePorts.take();
+            NodeConfig node = new NodeConfig(N1, "127.0.0.1", port.applyAsInt("raft"), port.applyAsInt("binary"))
+                    .withHttp(port.applyAsInt("http"));
+            config = new ClusterConfig("demo", data, List.of(node), RaftConfig.DEFAULT, QueueLimits.DEFAULT);
+            // Epoll, which the binary server uses, adds its own words.
+            String why = (which.equals("binary") ? ".*" : "") + "Address already in use";
+            assertThatThrownBy(() -> start(config))
+                    .isInstanceOf(NodeStartException.class)
+                    .hasMessageMatching("node n1 cannot start: cannot listen on 127\\.0\\.0\\.1:" + taken.getLocalPort()
+                            + ": " + why);
+        }
+        start(config).close();
     }
 
     private static FtqNode start(ClusterConfig config) {
         return FtqNode.start(config, N1, StartMode.BOOTSTRAP, waiting -> {});
-    }
-
-    @Test
-    void aNodeWhosePortIsTakenSaysWhichAndLeavesNothingBehind() throws Exception {
-        ClusterConfig config;
-        int free = FreePorts.take();
-        try (ServerSocket taken = port()) {
-            config = config(free, taken.getLocalPort());
-            assertThatThrownBy(() -> start(config))
-                    .isInstanceOf(NodeStartException.class)
-                    .hasMessageContaining("127.0.0.1:" + taken.getLocalPort());
-        }
-        try (FtqNode node = start(config)) {
-            assertThat(node).isNotNull();
-        }
-    }
-
-    @Test
-    void aNodeWhoseRaftPortIsTakenLeavesNothingBehindEither() throws Exception {
-        ClusterConfig config;
-        int free = FreePorts.take();
-        try (ServerSocket taken = port()) {
-            config = config(taken.getLocalPort(), free);
-            assertThatThrownBy(() -> start(config))
-                    .isInstanceOf(NodeStartException.class)
-                    .hasMessageContaining("127.0.0.1:" + taken.getLocalPort());
-        }
-        try (FtqNode node = start(config)) {
-            assertThat(node).isNotNull();
-        }
-    }
-
-    @Test
-    void aNodeWhosePortForWatchersIsTakenDoesNotStartEither() throws Exception {
-        int raft = FreePorts.take();
-        int binary = FreePorts.take();
-        try (ServerSocket taken = port()) {
-            NodeConfig node = new NodeConfig(N1, "127.0.0.1", raft, binary).withHttp(taken.getLocalPort());
-            ClusterConfig config =
-                    new ClusterConfig("demo", data, List.of(node), RaftConfig.DEFAULT, QueueLimits.DEFAULT);
-            assertThatThrownBy(() -> start(config))
-                    .isInstanceOf(NodeStartException.class)
-                    .hasMessage("node n1 cannot start: cannot listen on 127.0.0.1:" + taken.getLocalPort()
-                            + ": Address already in use");
-        }
-        try (FtqNode node = start(config(raft, binary))) {
-            assertThat(node).isNotNull();
-        }
     }
 }

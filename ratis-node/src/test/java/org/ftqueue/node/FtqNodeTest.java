@@ -93,7 +93,7 @@ class FtqNodeTest {
         CompletableFuture.allOf(pushes.toArray(new CompletableFuture<?>[0])).get(20, TimeUnit.SECONDS);
         assertDigestsEqual(client);
 
-        cluster.config().nodes().forEach(node -> cluster.stop(node.id()));
+        cluster.stopAll();
         cluster.startAll();
 
         assertThat(client.size(queue).get(20, TimeUnit.SECONDS)).isEqualTo(2000);

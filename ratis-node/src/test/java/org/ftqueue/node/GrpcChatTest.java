@@ -2,6 +2,7 @@ package org.ftqueue.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.edge.grpc.ChatMessages.SECRET;
+import static org.ftqueue.node.ThreeNodes.N1;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -11,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.ftqueue.api.ChatCommand;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.RequestId;
@@ -19,6 +19,7 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
 import org.ftqueue.edge.grpc.ChatMessages;
+import org.ftqueue.edge.grpc.GrpcCall;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.grpc.v1.ChatGrpc.ChatBlockingStub;
 import org.ftqueue.grpc.v1.Command;
@@ -227,7 +228,7 @@ class GrpcChatTest extends GrpcCluster {
         ByteString login = logIn(anna);
         SendRequest send = ChatMessages.send(next(), login, anna, "a note");
         SendResponse first = ask(chats.get(0), ChatBlockingStub::send, send);
-        cluster.stop(new NodeId("n1"));
+        cluster.stop(N1);
         assertThat(ask(chats.get(1), ChatBlockingStub::send, send)).isEqualTo(first);
         assertThat(ask(chats.get(2), ChatBlockingStub::readInbox, ChatMessages.inbox(login))
                         .getApplied()

@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.edge.grpc.GrpcCall;
 import org.ftqueue.grpc.v1.ChatGrpc;
 import org.ftqueue.grpc.v1.ChatGrpc.ChatBlockingStub;
 import org.ftqueue.grpc.v1.Command;

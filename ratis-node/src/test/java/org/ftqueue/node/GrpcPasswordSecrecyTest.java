@@ -84,7 +84,7 @@ class GrpcPasswordSecrecyTest extends GrpcCluster {
         patiently()
                 .until(() -> filesWith("anna".getBytes(StandardCharsets.UTF_8)).stream()
                         .anyMatch(file -> file.toString().contains("/sm/")));
-        cluster.config().nodes().forEach(node -> cluster.stop(node.id()));
+        cluster.stopAll();
 
         assertThat(filesWith(MESSAGE.getBytes(StandardCharsets.UTF_8)))
                 .as("the search finds what is there, on each of three nodes")

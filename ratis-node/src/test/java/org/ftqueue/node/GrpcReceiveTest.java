@@ -2,6 +2,7 @@ package org.ftqueue.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.ftqueue.node.ThreeNodes.N1;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
@@ -9,7 +10,6 @@ import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.edge.grpc.ChatMessages;
 import org.ftqueue.grpc.v1.ChatGrpc.ChatBlockingStub;
 import org.ftqueue.grpc.v1.ChatMessage;
@@ -114,7 +114,7 @@ class GrpcReceiveTest extends GrpcCluster {
         send(chats.get(0), "a");
         Iterator<ReceiveResponse> first = receive(chats.get(0), bert, 0);
         long seen = first.next().getMessage().getId();
-        cluster.stop(new NodeId("n1"));
+        cluster.stop(N1);
         StatusRuntimeException stopped = catchThrowableOfType(StatusRuntimeException.class, first::next);
         assertThat(stopped.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
 

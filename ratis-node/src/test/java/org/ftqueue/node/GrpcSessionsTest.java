@@ -1,6 +1,8 @@
 package org.ftqueue.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.node.ThreeNodes.N1;
+import static org.ftqueue.node.ThreeNodes.N2;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
@@ -8,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -102,7 +103,7 @@ class GrpcSessionsTest extends GrpcCluster {
         PopResponse first = ask(nodes.get(0), QueuesBlockingStub::pop, pop);
         assertThat(first.getApplied().getItemsList()).containsExactly(ByteString.copyFromUtf8("a"));
 
-        cluster.stop(new NodeId("n1"));
+        cluster.stop(N1);
         assertThat(ask(nodes.get(1), QueuesBlockingStub::pop, pop)).isEqualTo(first);
         assertThat(ask(nodes.get(2), QueuesBlockingStub::pop, pop())
                         .getApplied()
@@ -113,8 +114,8 @@ class GrpcSessionsTest extends GrpcCluster {
     @Test
     void aNodeWithoutAQuorumSaysSo() {
         talk("Create label: \"jobs~\" => id: #");
-        cluster.stop(new NodeId("n1"));
-        cluster.stop(new NodeId("n2"));
+        cluster.stop(N1);
+        cluster.stop(N2);
         SizeRequest size = SizeRequest.newBuilder().setQueue(jobs).build();
         Rejected rejected = patiently()
                 .until(() -> nodes.get(2).size(size), SizeResponse::hasRejected)

@@ -1,6 +1,7 @@
 package org.ftqueue.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.node.ThreeNodes.N1;
 
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Slow
 class OwnIdentityTest {
-    private static final NodeId N1 = new NodeId("n1");
 
     @TempDir
     Path data;
@@ -31,7 +31,7 @@ class OwnIdentityTest {
             UUID founded = Awaitility.await()
                     .until(() -> known(cluster.config()), Optional::isPresent)
                     .orElseThrow();
-            cluster.config().nodes().forEach(node -> cluster.stop(node.id()));
+            cluster.stopAll();
 
             OwnIdentity first = forgetful(cluster.config(), N1);
             assertThat(first.loggedClusterId()).contains(founded);
@@ -41,7 +41,7 @@ class OwnIdentityTest {
 
             cluster.startAll();
             cluster.client().create(Label.of("jobs")).get(20, TimeUnit.SECONDS);
-            cluster.config().nodes().forEach(node -> cluster.stop(node.id()));
+            cluster.stopAll();
             long certain = 0;
             for (NodeConfig node : cluster.config().nodes()) {
                 certain += forgetful(cluster.config(), node.id()).get().clusterId().stream()

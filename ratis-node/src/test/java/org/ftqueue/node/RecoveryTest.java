@@ -2,22 +2,22 @@ package org.ftqueue.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ftqueue.node.ThreeNodes.N1;
+import static org.ftqueue.node.ThreeNodes.N2;
+import static org.ftqueue.node.ThreeNodes.N3;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Member;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.statemachine.Replica;
@@ -30,9 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Slow
 class RecoveryTest {
-    private static final NodeId N1 = new NodeId("n1");
-    private static final NodeId N2 = new NodeId("n2");
-    private static final NodeId N3 = new NodeId("n3");
     private static final int PUSHES = 100;
 
     @TempDir
@@ -44,8 +41,7 @@ class RecoveryTest {
         Path two = data.resolve("n2");
         Path three = data.resolve("n3");
         try (ThreeNodes cluster = new ThreeNodes(data, 40).startAll()) {
-            FtqClient client =
-                    cluster.client(ClientOptions.of(cluster.addresses()).withDeadline(Duration.ofSeconds(40)));
+            FtqClient client = cluster.patientClient();
             QueueRef queue = QueueRef.of(client.create(Label.of("jobs")).get());
             push(client, queue);
             assertThatThrownBy(() -> Recovery.of(List.of(one)))

@@ -1,6 +1,9 @@
 package org.ftqueue.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.node.ThreeNodes.N1;
+import static org.ftqueue.node.ThreeNodes.N2;
+import static org.ftqueue.node.ThreeNodes.N3;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,12 +16,9 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
-import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
-import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,9 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Slow
 class SentSnapshotTest {
-    private static final NodeId N1 = new NodeId("n1");
-    private static final NodeId N2 = new NodeId("n2");
-    private static final NodeId LATE = new NodeId("n3");
+    private static final NodeId LATE = N3;
     private static final int SNAPSHOT_EVERY = 10;
 
     @TempDir
@@ -55,11 +53,11 @@ class SentSnapshotTest {
 
         // No node writes another one, whose MD5 would be right.
         try (ThreeNodes cluster = new ThreeNodes(withoutSnapshots(config)).startAll()) {
-            long goal = status(cluster, N1).committedIndex();
+            long goal = cluster.status(N1).committedIndex();
             Awaitility.await("the late node to have everything")
                     .atMost(Duration.ofSeconds(40))
-                    .until(() -> status(cluster, LATE).appliedIndex() >= goal);
-            assertThat(status(cluster, LATE).snapshotIndex()).isGreaterThan(SNAPSHOT_EVERY);
+                    .until(() -> cluster.status(LATE).appliedIndex() >= goal);
+            assertThat(cluster.status(LATE).snapshotIndex()).isGreaterThan(SNAPSHOT_EVERY);
         }
     }
 
@@ -84,10 +82,5 @@ class SentSnapshotTest {
             }
             return digests.size();
         }
-    }
-
-    private static NodeStatus status(ThreeNodes cluster, NodeId node) {
-        NodeConfig asked = cluster.config().node(node).orElseThrow();
-        return NodeProbe.status(cluster.address(asked), Duration.ofSeconds(5)).join();
     }
 }

@@ -3,6 +3,9 @@ package org.ftqueue.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.ftqueue.node.ThreeNodes.N1;
+import static org.ftqueue.node.ThreeNodes.N2;
+import static org.ftqueue.node.ThreeNodes.N3;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.FreePorts;
@@ -20,7 +22,6 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
-import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.NodeProbe;
@@ -36,9 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Slow
 class StartupMembershipCheckTest {
-    private static final NodeId N1 = new NodeId("n1");
-    private static final NodeId N2 = new NodeId("n2");
-    private static final NodeId N3 = new NodeId("n3");
 
     @TempDir
     Path data;
@@ -52,14 +50,8 @@ class StartupMembershipCheckTest {
     }
 
     private static Membership membership(ThreeNodes cluster, NodeId node) {
-        NodeConfig asked = cluster.config().node(node).orElseThrow();
-        return NodeProbe.membership(cluster.address(asked), Duration.ofSeconds(5))
+        return NodeProbe.membership(cluster.address(node), Duration.ofSeconds(5))
                 .join();
-    }
-
-    private static NodeStatus status(ThreeNodes cluster, NodeId node) {
-        NodeConfig asked = cluster.config().node(node).orElseThrow();
-        return NodeProbe.status(cluster.address(asked), Duration.ofSeconds(5)).join();
     }
 
     private static String refusal(ThreeNodes cluster, NodeId node, StartMode startMode) {
@@ -81,7 +73,7 @@ class StartupMembershipCheckTest {
                     .startsWith("n1 waits for n2 (cannot connect to " + binary(cluster, N2) + ") and n3 (")
                     .endsWith("): cluster test begins when 2 of its 3 nodes are there");
             assertThat(alone).isNotDone();
-            assertThat(status(cluster, N1).state()).isEqualTo("starting");
+            assertThat(cluster.status(N1).state()).isEqualTo("starting");
 
             cluster.start(N2);
             alone.join();
@@ -103,18 +95,18 @@ class StartupMembershipCheckTest {
             assertThat(refusal(cluster, N3, StartMode.BOOTSTRAP)).contains("belongs to cluster test already");
 
             cluster.start(N3, StartMode.JOIN);
-            assertThat(status(cluster, N3).state()).isEqualTo("waiting");
+            assertThat(cluster.status(N3).state()).isEqualTo("waiting");
             Member newcomer = membership(cluster, N3).member(N3).orElseThrow();
             assertThat(newcomer.incarnation()).isGreaterThan(1);
             ClusterAdmin admin = new ClusterAdmin(cluster.addresses(), Duration.ofSeconds(30));
             Membership now = admin.members();
             admin.change(now, now.member(N3), Optional.of(newcomer), false);
-            patiently().until(() -> status(cluster, N3).state().equals("running"));
+            patiently().until(() -> cluster.status(N3).state().equals("running"));
             assertThat(membership(cluster, N1).member(N3)).contains(newcomer);
 
             cluster.stop(N3);
             cluster.start(N3, StartMode.REFUSE);
-            patiently().until(() -> status(cluster, N3).state().equals("running"));
+            patiently().until(() -> cluster.status(N3).state().equals("running"));
         }
     }
 
@@ -127,11 +119,11 @@ class StartupMembershipCheckTest {
         try (ThreeNodes cluster = new ThreeNodes(data, 1000)) {
             CompletableFuture<FtqNode> first = CompletableFuture.supplyAsync(() -> cluster.start(N1));
             cluster.start(N2);
-            patiently().until(() -> status(cluster, N1).leader().isPresent());
+            patiently().until(() -> cluster.status(N1).leader().isPresent());
             // Comes late and follows, which is the harder case: Raft does not tell it that it was removed.
             FtqNode leaving = cluster.start(N3);
             first.join();
-            patiently().until(() -> status(cluster, N3).state().equals("running"));
+            patiently().until(() -> cluster.status(N3).state().equals("running"));
             ClusterAdmin admin = new ClusterAdmin(cluster.addresses(), Duration.ofSeconds(30));
             Membership now = admin.members();
             admin.change(now, now.member(N3), Optional.empty(), false);
@@ -176,20 +168,11 @@ class StartupMembershipCheckTest {
         List<NodeConfig> nodes = List.of(
                 new NodeConfig(N1, "127.0.0.1", ports.get(0), ports.get(1)),
                 new NodeConfig(N2, "127.0.0.1", ports.get(2), ports.get(3)));
-        List<CompletableFuture<String>> refusals = Stream.of(N1, N2)
-                .map(id -> new ClusterConfig(
-                        "of-" + id, data.resolve(id.value()), nodes, RaftConfig.DEFAULT, QueueLimits.DEFAULT))
-                .map(config -> CompletableFuture.supplyAsync(() -> catchThrowableOfType(
-                                NodeStartException.class,
-                                () -> FtqNode.start(
-                                        config,
-                                        new NodeId(config.name().substring(3)),
-                                        StartMode.BOOTSTRAP,
-                                        line -> {}))
-                        .getMessage()))
-                .toList();
-        assertThat(refusals.get(0).join()).contains("has n2 of cluster of-n1, n2 of cluster of-n2 answers");
-        assertThat(refusals.get(1).join()).contains("has n1 of cluster of-n2, n1 of cluster of-n1 answers");
+        CompletableFuture<String> one = refusedBeginning("of-n1", N1, nodes);
+        CompletableFuture<String> two = refusedBeginning("of-n2", N2, nodes);
+
+        assertThat(one.join()).contains("has n2 of cluster of-n1, n2 of cluster of-n2 answers");
+        assertThat(two.join()).contains("has n1 of cluster of-n2, n1 of cluster of-n1 answers");
     }
 
     /** Who belongs to the cluster would otherwise be what the file of its first leader says. */
@@ -200,9 +183,8 @@ class StartupMembershipCheckTest {
                 new NodeConfig(N1, "127.0.0.1", ports.get(0), ports.get(1)),
                 new NodeConfig(N2, "127.0.0.1", ports.get(2), ports.get(3)),
                 new NodeConfig(N3, "127.0.0.1", ports.get(4), ports.get(5)));
-        CompletableFuture<String> longer = CompletableFuture.supplyAsync(() -> refusedBeginning(N1, three));
-        CompletableFuture<String> shorter =
-                CompletableFuture.supplyAsync(() -> refusedBeginning(N2, three.subList(0, 2)));
+        CompletableFuture<String> longer = refusedBeginning("test", N1, three);
+        CompletableFuture<String> shorter = refusedBeginning("test", N2, three.subList(0, 2));
 
         assertThat(longer.join())
                 .isEqualTo(
@@ -214,10 +196,10 @@ class StartupMembershipCheckTest {
                                 + " begins with the same file on every node");
     }
 
-    private String refusedBeginning(NodeId id, List<NodeConfig> nodes) {
-        ClusterConfig config = new ClusterConfig("test", data, nodes, RaftConfig.DEFAULT, QueueLimits.DEFAULT);
-        return catchThrowableOfType(
+    private CompletableFuture<String> refusedBeginning(String cluster, NodeId id, List<NodeConfig> nodes) {
+        ClusterConfig config = new ClusterConfig(cluster, data, nodes, RaftConfig.DEFAULT, QueueLimits.DEFAULT);
+        return CompletableFuture.supplyAsync(() -> catchThrowableOfType(
                         NodeStartException.class, () -> FtqNode.start(config, id, StartMode.BOOTSTRAP, line -> {}))
-                .getMessage();
+                .getMessage());
     }
 }

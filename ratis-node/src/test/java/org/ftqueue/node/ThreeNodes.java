@@ -1,6 +1,7 @@
 package org.ftqueue.node;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,16 +10,22 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 
 /** A cluster of three nodes in this JVM, on free ports. */
 final class ThreeNodes implements AutoCloseable {
+    static final NodeId N1 = new NodeId("n1");
+    static final NodeId N2 = new NodeId("n2");
+    static final NodeId N3 = new NodeId("n3");
+
     private final ClusterConfig config;
     private final Map<NodeId, FtqNode> running = new ConcurrentSkipListMap<>();
     private final List<FtqClient> clients = new ArrayList<>();
@@ -78,20 +85,34 @@ final class ThreeNodes implements AutoCloseable {
         running.remove(id).close();
     }
 
+    void stopAll() {
+        List.copyOf(running.keySet()).forEach(this::stop);
+    }
+
+    NodeStatus status(NodeId id) {
+        return NodeProbe.status(address(id), Duration.ofSeconds(5)).join();
+    }
+
     ClusterConfig config() {
         return config;
     }
 
     List<NodeAddress> addresses() {
-        return config.nodes().stream().map(this::address).toList();
+        return config.nodes().stream().map(node -> address(node.id())).toList();
     }
 
-    NodeAddress address(NodeConfig node) {
+    NodeAddress address(NodeId id) {
+        NodeConfig node = config.node(id).orElseThrow();
         return new NodeAddress(node.host(), node.binaryPort());
     }
 
     FtqClient client() {
         return client(ClientOptions.of(addresses()));
+    }
+
+    /** Waits for nodes that start with much to do. */
+    FtqClient patientClient() {
+        return client(ClientOptions.of(addresses()).withDeadline(Duration.ofSeconds(40)));
     }
 
     FtqClient client(ClientOptions options) {
@@ -103,6 +124,6 @@ final class ThreeNodes implements AutoCloseable {
     @Override
     public void close() {
         clients.forEach(FtqClient::close);
-        List.copyOf(running.keySet()).forEach(this::stop);
+        stopAll();
     }
 }

@@ -7,7 +7,6 @@ import static org.ftqueue.statemachine.SessionRulesTest.assertRejected;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.ChatCommand;
@@ -15,21 +14,16 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,36 +34,23 @@ class AccessControlTest {
     private static final Identity BEN = Identity.client("ben");
     private static final Identity N1 = Identity.node("n1");
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
+    private static final QueueCommand POP = new QueueCommand.Pop(JOBS, 1, false);
 
     private Rig rig = new Rig();
 
     @BeforeEach
     void aClusterWithAQueue() {
-        rig.one(Envelope.found(new Founding(new UUID(1, 2), QueueLimits.DEFAULT).encode()));
-        raise();
-        SessionId session = rig.open();
-        rig.command(session, 1, 0, create("jobs"));
-    }
-
-    private void raise() {
-        rig.one(Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST)));
+        rig.one(Rig.founding());
+        rig.one(Rig.raiseLevel());
+        rig.command(rig.open(), 1, 0, create("jobs"));
     }
 
     private static QueueCommand push(String item) {
         return new QueueCommand.Push(JOBS, List.of(Item.of(item)));
     }
 
-    private Outcome by(Identity caller, Envelope envelope) {
-        return rig.one(envelope.by(Optional.of(caller)));
-    }
-
-    private SessionId open(Identity caller) {
-        return new SessionId(((Outcome.Applied) by(caller, Envelope.open())).position());
-    }
-
     private Outcome change(Identity caller, AccessCommand command) {
-        SessionId session = open(caller);
-        return by(caller, Envelope.command(Machine.ACCESS, new RequestId(session, 1), 0, AccessCodec.encode(command)));
+        return rig.by(caller, Rig.request(rig.open(caller), 1, 0, command));
     }
 
     private static AccessCommand grant(String name, String rights, String pattern) {
@@ -88,22 +69,21 @@ class AccessControlTest {
     @Test
     void rightsChangeAtTheirPlaceInTheOrder() {
         enable();
-        SessionId session = open(BEN);
-        assertRejected(Reason.ACCESS_DENIED, by(BEN, Rig.request(session, 1, 0, push("a"))));
+        SessionId session = rig.open(BEN);
+        assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, Rig.request(session, 1, 0, push("a"))));
         change(ANN, grant("ben", "push", "j*"));
-        assertApplied(by(BEN, Rig.request(session, 2, 0, push("b"))));
+        assertApplied(rig.by(BEN, Rig.request(session, 2, 0, push("b"))));
         change(ANN, revoke("ben", "push"));
-        assertRejected(Reason.ACCESS_DENIED, by(BEN, Rig.request(session, 3, 0, push("c"))));
+        assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, Rig.request(session, 3, 0, push("c"))));
     }
 
     /** In one entry, too: a batch has the requests of many. */
     @Test
     void rightsChangeWithinAnEntry() {
         enable();
-        SessionId bens = open(BEN);
-        SessionId anns = open(ANN);
-        Envelope granting = Envelope.command(
-                Machine.ACCESS, new RequestId(anns, 1), 0, AccessCodec.encode(grant("ben", "push", "jobs")));
+        SessionId bens = rig.open(BEN);
+        SessionId anns = rig.open(ANN);
+        Envelope granting = Rig.request(anns, 1, 0, grant("ben", "push", "jobs"));
         List<Outcome> outcomes = rig.deliver(
                 Rig.request(bens, 1, 0, push("a")).by(Optional.of(BEN)),
                 granting.by(Optional.of(ANN)),
@@ -116,37 +96,34 @@ class AccessControlTest {
     void aRequestAskedAgainGetsItsFirstAnswerWhateverTheRightsAreNow() throws Exception {
         enable();
         change(ANN, grant("ben", "push", "jobs"));
-        SessionId session = open(BEN);
-        Outcome pushed = by(BEN, Rig.request(session, 1, 0, push("a")));
-        Outcome refused = by(BEN, Rig.request(session, 2, 0, new QueueCommand.Pop(JOBS, 1, false)));
+        SessionId session = rig.open(BEN);
+        Outcome pushed = rig.by(BEN, Rig.request(session, 1, 0, push("a")));
+        Outcome refused = rig.by(BEN, Rig.request(session, 2, 0, POP));
         assertApplied(pushed);
         assertRejected(Reason.ACCESS_DENIED, refused);
         change(ANN, revoke("ben", "push"));
         change(ANN, grant("ben", "take", "jobs"));
         rig = Rig.restored(rig.snapshot());
-        assertThat(by(BEN, Rig.request(session, 1, 0, push("a"))))
+        assertThat(rig.by(BEN, Rig.request(session, 1, 0, push("a"))))
                 .usingRecursiveComparison()
                 .isEqualTo(pushed);
-        assertThat(by(BEN, Rig.request(session, 2, 0, new QueueCommand.Pop(JOBS, 1, false))))
-                .isEqualTo(refused);
-        assertApplied(by(BEN, Rig.request(session, 3, 0, new QueueCommand.Pop(JOBS, 1, false))));
+        assertThat(rig.by(BEN, Rig.request(session, 2, 0, POP))).isEqualTo(refused);
+        assertApplied(rig.by(BEN, Rig.request(session, 3, 0, POP)));
     }
 
     @Test
     void aSessionIsThereForItsOwnerOnly() throws Exception {
         enable();
-        SessionId session = open(ANN);
-        assertApplied(by(ANN, Rig.request(session, 1, 0, push("secret"))));
-        assertApplied(by(ANN, Rig.request(session, 2, 0, new QueueCommand.Pop(JOBS, 1, false))));
+        SessionId session = rig.open(ANN);
+        assertApplied(rig.by(ANN, Rig.request(session, 1, 0, push("secret"))));
+        assertApplied(rig.by(ANN, Rig.request(session, 2, 0, POP)));
         rig = Rig.restored(rig.snapshot());
         for (Identity other : List.of(BEN, N1, Identity.UNKNOWN, Identity.client("n1"))) {
-            assertRejected(
-                    Reason.SESSION_EXPIRED,
-                    by(other, Rig.request(session, 2, 0, new QueueCommand.Pop(JOBS, 1, false))));
-            assertRejected(Reason.SESSION_EXPIRED, by(other, Envelope.keepAlive(session)));
-            assertRejected(Reason.SESSION_EXPIRED, by(other, Envelope.close(session)));
+            assertRejected(Reason.SESSION_EXPIRED, rig.by(other, Rig.request(session, 2, 0, POP)));
+            assertRejected(Reason.SESSION_EXPIRED, rig.by(other, Envelope.keepAlive(session)));
+            assertRejected(Reason.SESSION_EXPIRED, rig.by(other, Envelope.close(session)));
         }
-        assertApplied(by(ANN, Envelope.close(session)));
+        assertApplied(rig.by(ANN, Envelope.close(session)));
     }
 
     /** The client goes on where it was; nobody gets by a session's id what he could not get by rights. */
@@ -154,12 +131,12 @@ class AccessControlTest {
     void aSessionFromBeforeIsForThoseWithTheRights() {
         SessionId session = rig.open();
         assertApplied(rig.command(session, 1, 0, push("secret")));
-        Outcome popped = rig.command(session, 2, 0, new QueueCommand.Pop(JOBS, 1, false));
+        Outcome popped = rig.command(session, 2, 0, POP);
         enable();
-        Envelope again = Rig.request(session, 2, 0, new QueueCommand.Pop(JOBS, 1, false));
-        assertRejected(Reason.ACCESS_DENIED, by(BEN, again));
-        assertThat(by(ANN, again)).usingRecursiveComparison().isEqualTo(popped);
-        assertApplied(by(ANN, Rig.request(session, 3, 0, push("b"))));
+        Envelope again = Rig.request(session, 2, 0, POP);
+        assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, again));
+        assertThat(rig.by(ANN, again)).usingRecursiveComparison().isEqualTo(popped);
+        assertApplied(rig.by(ANN, Rig.request(session, 3, 0, push("b"))));
     }
 
     /** It was on its way while access control was enabled. */
@@ -172,7 +149,7 @@ class AccessControlTest {
         assertThat(refusal.position()).isEmpty();
         byte[] size = QueueCodec.encode(new QueueCommand.Query.Size(JOBS));
         assertThat(rig.one(Envelope.read(Machine.QUEUE, size))).isEqualTo(refusal);
-        assertApplied(by(ANN, Rig.request(session, 1, 0, push("a"))));
+        assertApplied(rig.by(ANN, Rig.request(session, 1, 0, push("a"))));
     }
 
     @Test
@@ -190,7 +167,7 @@ class AccessControlTest {
     @Test
     void aNodeIsAlwaysAdmin() {
         enable();
-        assertApplied(by(N1, Rig.request(open(N1), 1, 0, push("a"))));
+        assertApplied(rig.by(N1, Rig.request(rig.open(N1), 1, 0, push("a"))));
         assertApplied(change(N1, grant("ben", "admin", "*")));
         assertApplied(change(N1, new AccessCommand.Disable()));
         assertApplied(rig.command(rig.open(), 1, 0, push("b")));
@@ -200,15 +177,15 @@ class AccessControlTest {
     void chatNeedsNoRight() {
         enable();
         byte[] list = ChatCodec.encode(new ChatCommand.Query.ListAccounts(NamePattern.ALL, Optional.empty(), 10));
-        assertApplied(by(BEN, Envelope.read(Machine.CHAT, list)));
-        assertApplied(by(Identity.UNKNOWN, Envelope.read(Machine.CHAT, list)));
+        assertApplied(rig.by(BEN, Envelope.read(Machine.CHAT, list)));
+        assertApplied(rig.by(Identity.UNKNOWN, Envelope.read(Machine.CHAT, list)));
     }
 
     @Test
     void digestsAreForAdmins() {
         enable();
-        assertRejected(Reason.ACCESS_DENIED, by(BEN, Envelope.digest()));
-        assertApplied(by(ANN, Envelope.digest()));
+        assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, Envelope.digest()));
+        assertApplied(rig.by(ANN, Envelope.digest()));
         assertThat(rig.digests).hasSize(1);
     }
 
@@ -221,7 +198,7 @@ class AccessControlTest {
         Rig restored = Rig.restored(rig.snapshot());
         assertThat(restored.snapshot()).isEqualTo(rig.snapshot());
         rig = restored;
-        assertRejected(Reason.ACCESS_DENIED, by(BEN, Rig.request(open(BEN), 1, 0, push("a"))));
+        assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, Rig.request(rig.open(BEN), 1, 0, push("a"))));
     }
 
     @Test
@@ -229,23 +206,23 @@ class AccessControlTest {
         enable();
         change(ANN, grant("ben", "push", "jobs"));
         byte[] show = AccessCodec.encode(new AccessCommand.Query.Show());
-        Outcome.Applied all = (Outcome.Applied) by(ANN, Envelope.read(Machine.ACCESS, show));
+        Outcome.Applied all = (Outcome.Applied) rig.by(ANN, Envelope.read(Machine.ACCESS, show));
         assertThat(AccessCodec.decodeRules(all.reply()).grants()).hasSize(2);
-        Outcome.Applied own = (Outcome.Applied) by(BEN, Envelope.read(Machine.ACCESS, show));
+        Outcome.Applied own = (Outcome.Applied) rig.by(BEN, Envelope.read(Machine.ACCESS, show));
         assertThat(AccessCodec.decodeRules(own.reply()).grants())
                 .containsExactly(new AccessGrant("ben", Rights.parse("push"), "jobs"));
-        Outcome.Applied none = (Outcome.Applied) by(Identity.UNKNOWN, Envelope.read(Machine.ACCESS, show));
+        Outcome.Applied none = (Outcome.Applied) rig.by(Identity.UNKNOWN, Envelope.read(Machine.ACCESS, show));
         assertThat(AccessCodec.decodeRules(none.reply()).grants()).isEmpty();
     }
 
     @Test
     void listingsHaveWhatTheCallerMayRead() {
         enable();
-        SessionId session = open(ANN);
-        by(ANN, Rig.request(session, 1, 0, create("mail")));
+        SessionId session = rig.open(ANN);
+        rig.by(ANN, Rig.request(session, 1, 0, create("mail")));
         change(ANN, grant("ben", "read", "m*"));
         byte[] list = QueueCodec.encode(new QueueCommand.Query.ListQueues("*", 0, 10));
-        Outcome.Applied page = (Outcome.Applied) by(BEN, Envelope.read(Machine.QUEUE, list));
+        Outcome.Applied page = (Outcome.Applied) rig.by(BEN, Envelope.read(Machine.QUEUE, list));
         assertThat(QueueCodec.decodePage(page.reply()).queues())
                 .extracting(queue -> queue.label().toString())
                 .containsExactly("mail");

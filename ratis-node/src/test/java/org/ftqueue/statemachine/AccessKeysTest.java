@@ -9,7 +9,6 @@ import static org.ftqueue.statemachine.SessionRulesTest.assertRejected;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.ChatCommand;
@@ -18,21 +17,16 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.LevelCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,26 +49,14 @@ class AccessKeysTest {
 
     @BeforeEach
     void aClusterWithAQueue() {
-        rig.one(Envelope.found(new Founding(new UUID(1, 2), QueueLimits.DEFAULT).encode()));
-        rig.one(Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST)));
+        rig.one(Rig.founding());
+        rig.one(Rig.raiseLevel());
         rig.command(rig.open(), 1, 0, create("jobs"));
-        nodes = open(N1);
-    }
-
-    private Outcome by(Identity caller, Envelope envelope) {
-        return rig.one(envelope.by(Optional.of(caller)));
-    }
-
-    private SessionId open(Identity caller) {
-        return new SessionId(((Outcome.Applied) by(caller, Envelope.open())).position());
+        nodes = rig.open(N1);
     }
 
     private Outcome change(AccessCommand command) {
-        number++;
-        return by(
-                N1,
-                Envelope.command(
-                        Machine.ACCESS, new RequestId(nodes, number), number - 1, AccessCodec.encode(command)));
+        return rig.by(N1, Rig.request(nodes, ++number, number - 1, command));
     }
 
     private Outcome addKey(int id, Duration lifetime) {
@@ -102,10 +84,10 @@ class AccessKeysTest {
         addKey(1, Duration.ZERO);
         addKey(2, Duration.ZERO);
         enable();
-        SessionId session = open(ANN);
-        assertApplied(by(Identity.client("ann"), Rig.request(session, 1, 0, PUSH)));
-        assertApplied(by(Identity.withKey("ann", id(2)), Rig.request(session, 2, 0, PUSH)));
-        assertRejected(Reason.SESSION_EXPIRED, by(Identity.client("ben"), Rig.request(session, 3, 0, PUSH)));
+        SessionId session = rig.open(ANN);
+        assertApplied(rig.by(Identity.client("ann"), Rig.request(session, 1, 0, PUSH)));
+        assertApplied(rig.by(Identity.withKey("ann", id(2)), Rig.request(session, 2, 0, PUSH)));
+        assertRejected(Reason.SESSION_EXPIRED, rig.by(Identity.client("ben"), Rig.request(session, 3, 0, PUSH)));
     }
 
     /** Whether or not access control is on, and for chat, which needs no right. */
@@ -116,15 +98,15 @@ class AccessKeysTest {
             if (enabled) {
                 enable();
             }
-            SessionId session = open(ANN);
-            Outcome pushed = by(ANN, Rig.request(session, 1, 0, PUSH));
+            SessionId session = rig.open(ANN);
+            Outcome pushed = rig.by(ANN, Rig.request(session, 1, 0, PUSH));
             assertApplied(pushed);
             assertApplied(change(new AccessCommand.RevokeKey(id(1))));
-            assertRejected(Reason.ACCESS_DENIED, by(ANN, Rig.request(session, 2, 1, PUSH)));
-            assertRejected(Reason.ACCESS_DENIED, by(ANN, Envelope.open()));
-            assertRejected(Reason.ACCESS_DENIED, by(ANN, Envelope.digest()));
+            assertRejected(Reason.ACCESS_DENIED, rig.by(ANN, Rig.request(session, 2, 1, PUSH)));
+            assertRejected(Reason.ACCESS_DENIED, rig.by(ANN, Envelope.open()));
+            assertRejected(Reason.ACCESS_DENIED, rig.by(ANN, Envelope.digest()));
             byte[] list = ChatCodec.encode(new ChatCommand.Query.ListAccounts(NamePattern.ALL, Optional.empty(), 10));
-            assertRejected(Reason.ACCESS_DENIED, by(ANN, Envelope.read(Machine.CHAT, list)));
+            assertRejected(Reason.ACCESS_DENIED, rig.by(ANN, Envelope.read(Machine.CHAT, list)));
         }
         assertRejected(Reason.NO_SUCH_GRANT, change(new AccessCommand.RevokeKey(id(1))));
     }
@@ -134,10 +116,10 @@ class AccessKeysTest {
     void whatWasExecutedGetsItsFirstAnswerAgain() {
         addKey(1, Duration.ZERO);
         enable();
-        SessionId session = open(ANN);
-        Outcome pushed = by(ANN, Rig.request(session, 1, 0, PUSH));
+        SessionId session = rig.open(ANN);
+        Outcome pushed = rig.by(ANN, Rig.request(session, 1, 0, PUSH));
         change(new AccessCommand.RevokeKey(id(1)));
-        assertThat(by(ANN, Rig.request(session, 1, 0, PUSH)))
+        assertThat(rig.by(ANN, Rig.request(session, 1, 0, PUSH)))
                 .usingRecursiveComparison()
                 .isEqualTo(pushed);
     }
@@ -146,13 +128,13 @@ class AccessKeysTest {
     void aKeyEndsByReplicatedTime() throws Exception {
         addKey(1, DAY);
         assertThat(rig.host.needsTime()).isTrue();
-        SessionId session = open(ANN);
+        SessionId session = rig.open(ANN);
         rig.after(DAY.minusMillis(1));
-        assertApplied(by(ANN, Rig.request(session, 1, 0, PUSH)));
+        assertApplied(rig.by(ANN, Rig.request(session, 1, 0, PUSH)));
         rig.after(Duration.ofMillis(1));
         Rig restored = Rig.restored(rig.snapshot());
         assertThat(restored.snapshot()).isEqualTo(rig.snapshot());
-        Outcome refused = by(ANN, Rig.request(session, 2, 1, PUSH));
+        Outcome refused = rig.by(ANN, Rig.request(session, 2, 1, PUSH));
         assertRejected(Reason.ACCESS_DENIED, refused);
         assertThat(refused.toString()).contains("access key 00000001 of 'ann' has ended");
     }
@@ -163,10 +145,10 @@ class AccessKeysTest {
         addKey(2, Duration.ZERO);
         enable();
         Envelope query = Envelope.read(Machine.ACCESS, AccessCodec.encode(new AccessCommand.Query.Keys()));
-        Outcome.Applied keys = (Outcome.Applied) by(ANN, query);
+        Outcome.Applied keys = (Outcome.Applied) rig.by(ANN, query);
         assertThat(AccessCodec.decodeKeys(keys.reply())).extracting(KeyInfo::id).containsExactly(id(1), id(2));
         assertThat(AccessCodec.decodeKeys(keys.reply()).get(0).leftMillis()).hasValue(DAY.toMillis());
-        assertRejected(Reason.ACCESS_DENIED, by(Identity.client("ben"), query));
+        assertRejected(Reason.ACCESS_DENIED, rig.by(Identity.client("ben"), query));
     }
 
     @Test

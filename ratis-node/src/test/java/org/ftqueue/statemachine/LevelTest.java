@@ -6,7 +6,6 @@ import static org.ftqueue.statemachine.Rig.create;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.UUID;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -14,13 +13,11 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.NewerVersionException;
-import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.Test;
@@ -34,7 +31,7 @@ class LevelTest {
     private final Rig rig = new Rig();
 
     private SessionId begin() {
-        rig.one(Envelope.found(new Founding(new UUID(1, 2), QueueLimits.DEFAULT).encode()));
+        rig.one(Rig.founding());
         SessionId session = rig.open();
         rig.command(session, 1, 0, create("failed"));
         rig.command(session, 2, 0, create("jobs"));

@@ -3,15 +3,11 @@ package org.ftqueue.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import java.io.ByteArrayInputStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatCommand.Acknowledge;
-import org.ftqueue.api.ChatCommand.CreateAccount;
 import org.ftqueue.api.ChatCommand.DeleteAccount;
 import org.ftqueue.api.ChatCommand.LogIn;
 import org.ftqueue.api.ChatCommand.LogOut;
@@ -26,53 +22,15 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
-import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.ChatCodec;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a node tells those who watch a login, from what it has applied itself. */
-class LoginWatchersTest {
-    private static final SessionId SESSION = new SessionId(new Position(1, 0));
-
-    private final Replica replica = new Replica(Runnable::run);
+class LoginWatchersTest extends ChatReplica {
     private final List<String> told = new ArrayList<>();
-    private long index;
-    private long number;
-    private long second;
-    private LoginId anna;
-    private LoginId bert;
-
-    @BeforeEach
-    void twoUsersAreLoggedIn() {
-        deliver(Envelope.open());
-        apply(new CreateAccount(UserName.parse("anna"), Optional.empty()));
-        apply(new CreateAccount(UserName.parse("bert"), Optional.empty()));
-        anna = logIn(1);
-        bert = logIn(2);
-    }
-
-    private void deliver(Envelope... envelopes) {
-        replica.deliver(
-                Rig.entry(++index, TimeUnit.SECONDS.toNanos(second), List.of(envelopes)),
-                ReplicatedStateMachine.Answers.IGNORED);
-    }
-
-    private void apply(ChatCommand... commands) {
-        List<Envelope> envelopes = new ArrayList<>();
-        for (ChatCommand command : commands) {
-            number++;
-            envelopes.add(Rig.request(SESSION, number, number - 1, command));
-        }
-        deliver(envelopes.toArray(new Envelope[0]));
-    }
-
-    private LoginId logIn(long account) {
-        apply(new LogIn(account, 7, Optional.empty()));
-        return new LoginId(account, new Position(index, 0), 7);
-    }
+    private final LoginId anna = logIn(1);
+    private final LoginId bert = logIn(2);
 
     private LocalView.Watch watch(LoginId login, String name) {
         return replica.watchLogin(login, new LocalView.LoginListener() {
@@ -90,15 +48,6 @@ class LoginWatchersTest {
 
     private Send send(String to) {
         return new Send(anna, UserName.parse(to).key(), "x");
-    }
-
-    private byte[] snapshot() {
-        return Rig.write(replica.freeze());
-    }
-
-    private void restore(byte[] snapshot) throws Exception {
-        replica.restore(new ByteArrayInputStream(snapshot));
-        index = replica.deliveredIndex();
     }
 
     @Test
@@ -163,10 +112,9 @@ class LoginWatchersTest {
     void aLeaseThatRunsOutIsTold() {
         watch(bert, "bert");
         watch(anna, "anna");
-        second = 20;
+        seconds(20);
         apply(new Renew(anna));
-        second = 31;
-        deliver();
+        seconds(11);
         assertThat(told).containsExactly("bert NOT_LOGGED_IN");
         assertThat(replica.needsTime()).isTrue();
     }
@@ -175,14 +123,13 @@ class LoginWatchersTest {
     void timeGoesOnWhileSomebodyIsLoggedIn() {
         deliver(Envelope.close(SESSION));
         assertThat(replica.needsTime()).isTrue();
-        second = 31;
-        deliver();
+        seconds(31);
         assertThat(replica.needsTime()).isFalse();
     }
 
     @Test
     void aNodeThatHasNotAppliedTheLoginWaitsForIt() {
-        LoginId next = new LoginId(2, new Position(index + 2, 0), 7);
+        LoginId next = new LoginId(2, new Position(index() + 2, 0), 7);
         LocalView.Watch cancelled = watch(next, "cancelled");
         watch(next, "bert");
         cancelled.cancel();
@@ -190,7 +137,7 @@ class LoginWatchersTest {
         assertThat(told).isEmpty();
         assertThat(logIn(2)).isEqualTo(next);
         assertThat(told).containsExactly("bert mail");
-        LoginId never = new LoginId(2, new Position(index + 1, 0), 8);
+        LoginId never = new LoginId(2, new Position(index() + 1, 0), 8);
         watch(never, "nobody");
         deliver();
         assertThat(told).containsExactly("bert mail", "nobody NOT_LOGGED_IN");
@@ -276,10 +223,9 @@ class LoginWatchersTest {
 
     @Test
     void aRequestThatIsRepeatedLogsInOnce() {
-        number++;
-        Envelope logIn = Rig.request(SESSION, number, number - 1, new LogIn(2, 9, Optional.empty()));
+        Envelope logIn = next(new LogIn(2, 9, Optional.empty()));
         deliver(logIn);
-        LoginId login = new LoginId(2, new Position(index, 0), 9);
+        LoginId login = new LoginId(2, new Position(index(), 0), 9);
         watch(login, "bert");
         deliver(logIn);
         assertThat(told).isEmpty();

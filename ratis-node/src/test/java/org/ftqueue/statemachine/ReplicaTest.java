@@ -2,7 +2,6 @@ package org.ftqueue.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Push;
@@ -22,7 +20,6 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,46 +27,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node tells of its own state, and how it wakes those who wait for items. */
-class ReplicaTest {
+class ReplicaTest extends ReplicaRig {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
-    private static final SessionId SESSION = new SessionId(new Position(1, 0));
+    private static final Pop POP = new Pop(JOBS, 1, false);
 
-    private final Replica replica = new Replica(Runnable::run);
     private final List<String> woken = new ArrayList<>();
-    private long index;
-    private long number;
 
     @BeforeEach
-    void openASessionAndCreateAQueue() {
-        deliver(Envelope.open());
+    void createAQueue() {
         apply(Rig.create("jobs"));
-    }
-
-    private void deliver(Envelope... envelopes) {
-        replica.deliver(Rig.entry(++index, 0, List.of(envelopes)), ReplicatedStateMachine.Answers.IGNORED);
-    }
-
-    private void apply(QueueCommand... commands) {
-        List<Envelope> envelopes = new ArrayList<>();
-        for (QueueCommand command : commands) {
-            number++;
-            envelopes.add(Rig.request(SESSION, number, number - 1, command));
-        }
-        deliver(envelopes.toArray(new Envelope[0]));
     }
 
     private static Push push(int items) {
         return new Push(JOBS, Collections.nCopies(items, Item.of(1)));
     }
 
-    private static final Pop POP = new Pop(JOBS, 1, false);
-
     private LocalView.Waiter await(String name, long afterIndex, long ticket) {
         return replica.awaitItem(JOBS, afterIndex, ticket, () -> woken.add(name));
     }
 
     private LocalView.Waiter await(String name) {
-        return await(name, index, replica.nextTicket());
+        return await(name, index(), replica.nextTicket());
     }
 
     @Test
@@ -168,7 +146,7 @@ class ReplicaTest {
     void aTicketKeepsThePlaceInTheLine() {
         long early = replica.nextTicket();
         await("late");
-        await("early", index, early);
+        await("early", index(), early);
         apply(push(1));
         assertThat(woken).containsExactly("early");
     }
@@ -177,7 +155,7 @@ class ReplicaTest {
     @ValueSource(ints = {1, 2, 5})
     void aWaiterWhoSawALaterStateWaitsUntilThisNodeHasIt(int ahead) {
         apply(push(1));
-        await("ahead", index + ahead, replica.nextTicket());
+        await("ahead", index() + ahead, replica.nextTicket());
         assertThat(woken)
                 .as("the item was seen taken at a position that this node has not reached")
                 .isEmpty();
@@ -192,7 +170,7 @@ class ReplicaTest {
 
     @Test
     void aWaiterWhoIsAheadAndLeavesIsNotWoken() {
-        await("ahead", index + 1, replica.nextTicket()).cancel();
+        await("ahead", index() + 1, replica.nextTicket()).cancel();
         apply(push(1));
         apply(push(1));
         assertThat(woken).isEmpty();
@@ -229,7 +207,7 @@ class ReplicaTest {
         elsewhere.command(session, 2, 1, push(1));
         await("a");
         await("b");
-        replica.restore(new ByteArrayInputStream(elsewhere.snapshot()));
+        restore(elsewhere.snapshot());
         assertThat(woken).containsExactly("a");
     }
 
@@ -239,7 +217,7 @@ class ReplicaTest {
         Outcome.Applied size =
                 (Outcome.Applied) replica.staleRead(Machine.QUEUE, QueueCodec.encode(new Query.Size(JOBS)));
         assertThat(QueueCodec.decodeNumber(size.reply())).isEqualTo(3);
-        assertThat(size.position()).isEqualTo(new Position(index, 0));
+        assertThat(size.position()).isEqualTo(new Position(index(), 0));
         byte[] list = QueueCodec.encode(new Query.ListQueues("*", 0, 10));
         QueuePage page = QueueCodec.decodePage(((Outcome.Applied) replica.staleRead(Machine.QUEUE, list)).reply());
         assertThat(page.queues()).hasSize(1);
@@ -247,14 +225,14 @@ class ReplicaTest {
 
     @Test
     void theLastSixtyFourDigestsAreRemembered() {
-        long first = index + 1;
+        long first = index() + 1;
         for (int i = 0; i < 65; i++) {
             deliver(Envelope.digest());
         }
         assertThat(replica.digestAt(first)).isEmpty();
         assertThat(replica.digestAt(first + 1)).isPresent();
-        assertThat(replica.digestAt(index)).map(Digest::position).contains(new Position(index, 0));
-        assertThat(replica.digestAt(index + 1)).isEmpty();
+        assertThat(replica.digestAt(index())).map(Digest::position).contains(new Position(index(), 0));
+        assertThat(replica.digestAt(index() + 1)).isEmpty();
     }
 
     @Test
@@ -262,7 +240,7 @@ class ReplicaTest {
         apply(push(3));
         apply(POP);
         Replica.Figures figures = replica.figures();
-        assertThat(figures.appliedIndex()).isEqualTo(index);
+        assertThat(figures.appliedIndex()).isEqualTo(index());
         assertThat(figures.sessions()).isEqualTo(1);
         assertThat(figures.queues()).isEqualTo(1);
         assertThat(figures.items()).isEqualTo(2);

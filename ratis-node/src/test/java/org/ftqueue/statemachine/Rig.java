@@ -8,14 +8,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
+import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderedEntry;
@@ -24,12 +30,15 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.chat.Unheard;
 import org.ftqueue.statemachine.queue.Ignored;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.Founding;
+import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.LogEntryCodec;
 import org.ftqueue.wire.QueueCodec;
 
 /** One host, driven entry by entry as an engine drives it. */
-final class Rig {
+public final class Rig {
     final List<Digest> digests = new ArrayList<>();
     final StateMachineHost host = new StateMachineHost(
             new QueueStateMachine(Ignored.CHANGES),
@@ -45,7 +54,6 @@ final class Rig {
         return this;
     }
 
-    /** Delivers one entry; its outcomes, those that take a while evaluated at the end. */
     List<Outcome> deliver(Envelope... envelopes) {
         return deliver(entry(index + 1, stampNanos, List.of(envelopes)));
     }
@@ -53,8 +61,13 @@ final class Rig {
     List<Outcome> deliver(OrderedEntry entry) {
         index = entry.index();
         stampNanos = Math.max(stampNanos, entry.stampNanos());
+        return deliver(host, entry);
+    }
+
+    /** Delivers one entry; its outcomes, those that take a while evaluated at the end. */
+    public static List<Outcome> deliver(ReplicatedStateMachine state, OrderedEntry entry) {
         Object[] outcomes = new Object[entry.envelopes().size()];
-        host.deliver(entry, new ReplicatedStateMachine.Answers() {
+        state.deliver(entry, new ReplicatedStateMachine.Answers() {
             @Override
             public void now(int ordinal, Outcome outcome) {
                 outcomes[ordinal] = outcome;
@@ -72,6 +85,14 @@ final class Rig {
 
     Outcome one(Envelope envelope) {
         return deliver(envelope).get(0);
+    }
+
+    Outcome by(Identity caller, Envelope envelope) {
+        return one(envelope.by(Optional.of(caller)));
+    }
+
+    SessionId open(Identity caller) {
+        return new SessionId(((Outcome.Applied) by(caller, Envelope.open())).position());
     }
 
     /** Opens a session. */
@@ -92,7 +113,20 @@ final class Rig {
         return Envelope.command(Machine.CHAT, new RequestId(session, number), acknowledged, ChatCodec.encode(command));
     }
 
-    static QueueCommand create(String label) {
+    public static Envelope request(SessionId session, long number, long acknowledged, AccessCommand command) {
+        return Envelope.command(
+                Machine.ACCESS, new RequestId(session, number), acknowledged, AccessCodec.encode(command));
+    }
+
+    public static Envelope founding() {
+        return Envelope.found(new Founding(new UUID(1, 2), QueueLimits.DEFAULT).encode());
+    }
+
+    public static Envelope raiseLevel() {
+        return Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST));
+    }
+
+    public static QueueCommand create(String label) {
         return new QueueCommand.Create(Label.of(label));
     }
 

@@ -5,53 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.RequestId;
-import org.ftqueue.api.SessionId;
-import org.ftqueue.ordering.ReplicatedStateMachine.Answers;
-import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WorkCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a replica tells of its queues beside their state. */
-class TrafficMeterTest {
+class TrafficMeterTest extends ReplicaRig {
     private static final QueueRef JOBS = QueueRef.of(1);
     private static final Runnable NOTHING = () -> {};
 
-    private long nanos = 1_000;
-    private final Replica replica = new Replica(Runnable::run, () -> nanos);
-    private SessionId session;
-    private long index;
-    private long number;
-
     @BeforeEach
-    void open() {
-        deliver(Envelope.open());
-        session = new SessionId(new Position(index, 0));
-        deliver(Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST)));
-        apply(new QueueCommand.Create(Label.of("jobs")));
-    }
-
-    private void deliver(Envelope envelope) {
-        replica.deliver(Rig.entry(++index, 0, List.of(envelope)), Answers.IGNORED);
-    }
-
-    private void apply(QueueCommand command) {
-        deliver(Envelope.command(
-                Machine.QUEUE, new RequestId(session, ++number), number - 1, QueueCodec.encode(command)));
+    void createAQueue() {
+        deliver(Rig.raiseLevel());
+        apply(Rig.create("jobs"));
     }
 
     private void push(int items) {

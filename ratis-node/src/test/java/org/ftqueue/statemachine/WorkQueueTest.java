@@ -12,7 +12,6 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -33,7 +32,6 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WorkCodec;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +49,7 @@ class WorkQueueTest {
 
     @BeforeEach
     void create() {
-        rig.one(Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST)));
+        rig.one(Rig.raiseLevel());
         session = rig.open();
         apply(Rig.create("jobs"));
     }

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,20 +25,17 @@ import org.ftqueue.edge.AccessTable;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.edge.KeyCheck;
-import org.ftqueue.edge.OperationNames;
+import org.ftqueue.edge.OperationName;
 import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.env.Connection;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.EveryRequest;
-import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WireWriter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,11 +58,13 @@ class BinaryAccessTest {
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
     private GuardedNode node;
+    private RequestRouter router;
     private AccessTable table;
 
     @BeforeEach
     void start() throws IOException {
         node = new GuardedNode(directory);
+        router = node.router(clock, thread);
         table = AccessTable.of("binary protocol");
     }
 
@@ -85,7 +82,6 @@ class BinaryAccessTest {
 
         /** @param nodeLink what it says; its certificate need not */
         Client(Caller caller, boolean nodeLink, String key) {
-            RequestRouter router = node.router(clock, thread);
             connection = new BinaryConnection(
                     node,
                     router,
@@ -99,31 +95,12 @@ class BinaryAccessTest {
 
         /** The answer, if there is one at once. */
         Optional<Outcome> send(ClientFrame frame) {
-            WireWriter out = new WireWriter(64);
-            FrameCodec.encode(out, frame);
             wire.takeSent();
-            connection.received(new Connection.Received() {
-                @Override
-                public int count() {
-                    return out.length();
-                }
-
-                @Override
-                public void copyTo(byte[] target, int at) {
-                    System.arraycopy(out.array(), 0, target, at, out.length());
-                }
-            });
-            byte[] bytes = wire.takeSent();
-            FrameAssembler assembler = new FrameAssembler();
-            System.arraycopy(bytes, 0, assembler.room(bytes.length), assembler.writeAt(), bytes.length);
-            assembler.added(bytes.length);
-            List<Outcome> answers = new ArrayList<>();
-            assembler.drain(body -> {
-                if (FrameCodec.decodeNode(body) instanceof NodeFrame.Answer answer) {
-                    answers.add(answer.outcome());
-                }
-            });
-            return answers.stream().findFirst();
+            connection.received(FakeConnection.Bytes.of(frame));
+            return wire.takeSent().stream()
+                    .filter(NodeFrame.Answer.class::isInstance)
+                    .map(answer -> ((NodeFrame.Answer) answer).outcome())
+                    .findFirst();
         }
     }
 
@@ -149,6 +126,10 @@ class BinaryAccessTest {
         return rights.isEmpty() ? Caller.PLAIN : Caller.client(GuardedNode.named(rights));
     }
 
+    private static String operation(EveryRequest request) {
+        return OperationName.of(Envelope.read(request.machine(), request.bytes()));
+    }
+
     private static boolean isDenied(Outcome outcome) {
         return outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.ACCESS_DENIED;
     }
@@ -164,7 +145,7 @@ class BinaryAccessTest {
     @Test
     void commandsAndQueriesNeedWhatTheTableSays() throws IOException {
         for (EveryRequest each : EveryRequest.all()) {
-            String operation = OperationNames.of(each.machine(), each.bytes());
+            String operation = operation(each);
             // The queue of the sample exists, and the row is about one that does not.
             EveryRequest request = operation.equals("create") ? CREATE : each;
             for (Rights held : GuardedNode.everyRights()) {
@@ -189,7 +170,7 @@ class BinaryAccessTest {
     }
 
     private boolean allows(EveryRequest request, Rights held) {
-        String operation = OperationNames.of(request.machine(), request.bytes());
+        String operation = operation(request);
         if (operation.equals("transaction")) {
             QueueCommand.Transaction parts = (QueueCommand.Transaction) QueueCodec.decodeCommand(request.bytes());
             return parts.operations().stream()
@@ -239,7 +220,7 @@ class BinaryAccessTest {
     void everyRowIsAboutSomething() {
         Set<String> known = new TreeSet<>(
                 Set.of("session-open", "session-keep-alive", "session-close", "digest", "all that begin with `chat-`"));
-        EveryRequest.all().forEach(each -> known.add(OperationNames.of(each.machine(), each.bytes())));
+        EveryRequest.all().forEach(each -> known.add(operation(each)));
         EveryRequest.frames().forEach(frame -> known.add(EveryRequest.name(frame)));
         assertThat(known).containsAll(table.operations());
     }

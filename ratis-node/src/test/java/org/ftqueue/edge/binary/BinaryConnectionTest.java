@@ -3,21 +3,17 @@ package org.ftqueue.edge.binary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Reason;
 import org.ftqueue.edge.FakeConnection;
-import org.ftqueue.edge.FakeEngine;
+import org.ftqueue.edge.FakeConnection.Bytes;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.edge.KeyCheck;
-import org.ftqueue.edge.LocalRouter;
 import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.env.Connection;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireWriter;
@@ -31,8 +27,8 @@ class BinaryConnectionTest {
     private final BinaryConnection connection = connection();
 
     private BinaryConnection connection() {
-        QuietNode node = new QuietNode();
-        RequestRouter router = LocalRouter.of(new FakeEngine(), QuietNode.SELF, clock, thread, Duration.ofSeconds(2));
+        FakeNode node = new FakeNode();
+        RequestRouter router = node.router(clock, thread);
         return new BinaryConnection(
                 node,
                 router,
@@ -43,32 +39,8 @@ class BinaryConnectionTest {
                 new HashSet<>());
     }
 
-    private static List<NodeFrame> sent(FakeConnection wire) {
-        FrameAssembler assembler = new FrameAssembler();
-        byte[] bytes = wire.takeSent();
-        System.arraycopy(bytes, 0, assembler.room(bytes.length), assembler.writeAt(), bytes.length);
-        assembler.added(bytes.length);
-        List<NodeFrame> frames = new ArrayList<>();
-        assembler.drain(body -> frames.add(FrameCodec.decodeNode(body)));
-        return frames;
-    }
-
-    private record Bytes(byte[] content) implements Connection.Received {
-        @Override
-        public int count() {
-            return content.length;
-        }
-
-        @Override
-        public void copyTo(byte[] target, int at) {
-            System.arraycopy(content, 0, target, at, content.length);
-        }
-    }
-
     private static Bytes hello() {
-        WireWriter out = new WireWriter(64);
-        FrameCodec.encode(out, new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "test"));
-        return new Bytes(out.toByteArray());
+        return Bytes.of(new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "test"));
     }
 
     @Test
@@ -100,7 +72,7 @@ class BinaryConnectionTest {
             BinaryConnection connection = connection();
             connection.opened(wire);
             connection.received(new Bytes(hello.toByteArray()));
-            assertThat(sent(wire))
+            assertThat(wire.takeSent())
                     .containsExactly(new NodeFrame.Goodbye(
                             Reason.UNSUPPORTED_VERSION, "this node speaks protocol versions 1 to 2, not 3"));
             assertThat(wire.closed).isTrue();
@@ -116,7 +88,7 @@ class BinaryConnectionTest {
         connection.received(new Bytes(new byte[] {0, 0, 1, 0, 9}));
         assertThat(wire.unfinishedBytes).isEqualTo(5);
         connection.cutOff("too slow");
-        assertThat(sent(wire)).containsExactly(new NodeFrame.Goodbye(Reason.BUSY, "too slow"));
+        assertThat(wire.takeSent()).containsExactly(new NodeFrame.Goodbye(Reason.BUSY, "too slow"));
         assertThat(wire.closed).isTrue();
     }
 

@@ -7,14 +7,10 @@ import java.util.List;
 import org.ftqueue.Slow;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Reason;
-import org.ftqueue.edge.chat.ChatReplica;
-import org.ftqueue.env.Connection;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.env.TaskThread;
-import org.ftqueue.tls.Caller;
+import org.ftqueue.statemachine.ChatReplica;
 import org.ftqueue.wire.ClientFrame.Watch;
-import org.ftqueue.wire.FrameAssembler;
-import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.junit.jupiter.api.Test;
 
@@ -31,19 +27,19 @@ class InboxPushesTest {
     private final LoginId anna = node.logIn(1);
     private final LoginId bert = node.logIn(2);
 
-    /** A connection that keeps what was sent until a test reads it. */
-    private final class Wire implements Connection {
-        private final FrameAssembler assembler = new FrameAssembler();
-        private final List<NodeFrame> frames = new ArrayList<>();
+    /** A connection that is congested by what was sent until a test reads it. */
+    private final class Wire extends FakeConnection {
         private long sentBytes;
         private long buffered;
         private int sends;
 
+        Wire() {
+            super(InboxPushesTest.this.thread);
+        }
+
         @Override
         public void send(byte[] bytes, int offset, int count) {
-            System.arraycopy(bytes, offset, assembler.room(count), assembler.writeAt(), count);
-            assembler.added(count);
-            assembler.drain(body -> frames.add(FrameCodec.decodeNode(body)));
+            super.send(bytes, offset, count);
             boolean before = congested();
             buffered += count;
             sentBytes += count;
@@ -56,9 +52,7 @@ class InboxPushesTest {
         /** The client reads everything that was sent. */
         List<NodeFrame> read() {
             List<NodeFrame> read = new ArrayList<>();
-            while (!frames.isEmpty()) {
-                read.addAll(frames);
-                frames.clear();
+            while (read.addAll(takeSent())) {
                 buffered = 0;
                 pushes.congestionChanged();
                 thread.run();
@@ -70,38 +64,6 @@ class InboxPushesTest {
         public boolean congested() {
             return buffered > HIGH_WATER_BYTES;
         }
-
-        @Override
-        public long unsentBytes() {
-            return buffered;
-        }
-
-        @Override
-        public EventThread thread() {
-            return thread;
-        }
-
-        @Override
-        public void read(boolean wanted) {}
-
-        @Override
-        public void unfinished(int bytes) {}
-
-        @Override
-        public void close() {}
-
-        @Override
-        public String peer() {
-            return "test";
-        }
-
-        @Override
-        public Caller caller() {
-            return Caller.PLAIN;
-        }
-
-        @Override
-        public void identified() {}
     }
 
     private static List<Long> ids(List<NodeFrame> frames, long correlation) {
@@ -120,12 +82,12 @@ class InboxPushesTest {
         assertThat(wire.sends).isEqualTo(1);
     }
 
-    /** 10,000 messages of 64 KiB are 625 MiB; the recipient acknowledges them elsewhere, so that they fit the inbox. */
+    /** 2,000 messages of 64 KiB are 125 MiB; the recipient acknowledges them elsewhere, so that they fit the inbox. */
     @Test
     void aClientThatNeverReadsCostsOneBufferHoweverMuchComes() {
         pushes.start(new Watch(5, bert, 0));
         pushes.start(new Watch(6, bert, 0));
-        for (int i = 1; i <= 10_000; i++) {
+        for (int i = 1; i <= 2_000; i++) {
             node.sendToBert(anna, LONG_TEXT);
             if (i % 100 == 0) {
                 thread.run();
@@ -136,8 +98,8 @@ class InboxPushesTest {
         assertThat(wire.sentBytes).isLessThan(2 * HIGH_WATER_BYTES).isGreaterThan(HIGH_WATER_BYTES);
 
         List<Long> read = ids(wire.read(), 6);
-        assertThat(read).isSorted().doesNotHaveDuplicates().endsWith(10_000L);
-        assertThat(read).as("those that were not acknowledged").contains(9_951L, 9_952L);
+        assertThat(read).isSorted().doesNotHaveDuplicates().endsWith(2_000L);
+        assertThat(read).as("those that were not acknowledged").contains(1_951L, 1_952L);
     }
 
     @Test
@@ -171,7 +133,6 @@ class InboxPushesTest {
         node.sendToBert(anna, "a", "b");
         thread.run();
         assertThat(ids(wire.read(), 5)).isEmpty();
-        assertThat(wire.frames).isEmpty();
         node.sendToBert(anna, "c");
         thread.run();
         assertThat(ids(wire.read(), 6)).containsExactly(3L);

@@ -24,6 +24,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
@@ -49,7 +50,7 @@ class LeaderLinkTest {
     void listen() throws IOException {
         silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         HostAndPort door = new HostAndPort(silent.getInetAddress().getHostAddress(), silent.getLocalPort());
-        links = new LeaderLinks(sockets, node -> Optional.of(door), new QuietNode());
+        links = new LeaderLinks(sockets, node -> Optional.of(door), new FakeNode());
     }
 
     @AfterEach
@@ -139,7 +140,7 @@ class LeaderLinkTest {
 
     @Test
     void aNodeThatIsNotKnownGetsNothing() throws Exception {
-        LeaderLinks nowhere = new LeaderLinks(sockets, node -> Optional.empty(), new QuietNode());
+        LeaderLinks nowhere = new LeaderLinks(sockets, node -> Optional.empty(), new FakeNode());
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         nowhere.forward(STOPPED, Envelope.open(), answer::complete);
         assertThat(answer.get(10, TimeUnit.SECONDS))

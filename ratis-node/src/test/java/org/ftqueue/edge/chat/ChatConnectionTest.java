@@ -10,29 +10,27 @@ import org.ftqueue.api.AccountInfo;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.InboxPage;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.edge.FakeEngine;
-import org.ftqueue.edge.LocalRouter;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
+import org.ftqueue.statemachine.ChatReplica;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a user's desk asks of the cluster, which the test answers. */
 class ChatConnectionTest {
-    private static final NodeId SELF = new NodeId("n1");
     private static final UserName BERT = UserName.parse("bert");
 
-    private final FakeEngine engine = new FakeEngine();
+    private final FakeNode engine = new FakeNode();
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
 
@@ -41,11 +39,7 @@ class ChatConnectionTest {
 
     private final List<String> told = new ArrayList<>();
     private final ChatConnection desk = new ChatConnections(
-                    LocalRouter.of(engine, SELF, clock, thread, Duration.ofSeconds(2)),
-                    new ChatReplica().replica,
-                    passwords,
-                    Randomness.seeded(1),
-                    clock)
+                    engine.router(clock, thread), new ChatReplica().replica, passwords, Randomness.seeded(1), clock)
             .open(thread, new Listener());
 
     private long index = 1_000;
@@ -62,11 +56,6 @@ class ChatConnectionTest {
         public void loggedOut(Reason why) {
             told.add(why.name());
         }
-    }
-
-    @BeforeEach
-    void lead() {
-        engine.leads(SELF, true);
     }
 
     /** Answers whatever was asked as a cluster would in which only bert exists; what the answers lead to as well. */

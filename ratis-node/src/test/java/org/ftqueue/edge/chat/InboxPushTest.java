@@ -11,6 +11,7 @@ import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.TaskThread;
+import org.ftqueue.statemachine.ChatReplica;
 import org.junit.jupiter.api.Test;
 
 /** What a connection gets of an inbox, when, and what holds it up. */
@@ -151,7 +152,7 @@ class InboxPushTest {
 
     @Test
     void waitsForTheLoginOnANodeThatIsBehind() {
-        LoginId ahead = new LoginId(2, new Position(node.nextIndex(), 0), 7);
+        LoginId ahead = new LoginId(2, new Position(node.index() + 1, 0), 7);
         start(ahead, 0);
         thread.run();
         assertThat(got).isEmpty();

@@ -9,38 +9,26 @@ import java.util.Optional;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.LoginId;
-import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
-import org.ftqueue.edge.FakeEngine;
-import org.ftqueue.edge.LocalRouter;
-import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NodeSessionTest {
-    private static final NodeId SELF = new NodeId("n1");
     private static final byte[] NOTHING = {};
     private static final Outcome LOST = new Outcome.Unknown("the leader is gone");
     private static final Outcome BUSY = Outcome.rejected(Reason.BUSY, "later");
     private static final ChatCommand RENEW = new ChatCommand.Renew(new LoginId(1, new Position(9, 0), 7));
 
-    private final FakeEngine engine = new FakeEngine();
+    private final FakeNode engine = new FakeNode();
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
     private final List<Outcome> answers = new ArrayList<>();
 
-    private final RequestRouter router = LocalRouter.of(engine, SELF, clock, thread, Duration.ofSeconds(2));
-
-    private final NodeSession session = new NodeSession(router, thread, clock);
-
-    @BeforeEach
-    void lead() {
-        engine.leads(SELF, true);
-    }
+    private final NodeSession session = new NodeSession(engine.router(clock, thread), thread, clock);
 
     private static Outcome applied(long index) {
         return new Outcome.Applied(new Position(index, 0), NOTHING);
@@ -55,12 +43,12 @@ class NodeSessionTest {
     }
 
     private Envelope last() {
-        return engine.submitted.get(engine.submitted.size() - 1).envelope();
+        return engine.last().envelope();
     }
 
     /** Answers what was sent last; a second passes, so that what is to be sent again is. */
     private void answer(Outcome outcome) {
-        engine.submitted.get(engine.submitted.size() - 1).outcome().complete(outcome);
+        engine.last().outcome().complete(outcome);
         thread.pass(Duration.ofSeconds(1));
     }
 

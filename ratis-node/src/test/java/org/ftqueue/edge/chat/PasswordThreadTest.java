@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.Reason;
@@ -23,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class PasswordThreadTest {
     private static final PasswordRecipe CHEAP = new PasswordRecipe(1, new byte[16]);
 
+    private final SlowSalts salts = new SlowSalts();
     private final PasswordHashing hashing = new PasswordHashing(Randomness.seeded(1), 1_000);
 
     @Test
@@ -37,11 +36,9 @@ class PasswordThreadTest {
 
     @Test
     void whoComesWhenTooManyWaitIsTurnedAwayAndAfterTheEndEverybody() throws Exception {
-        CountDownLatch started = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
-        PasswordThread thread = new PasswordThread(new PasswordHashing(new SlowSalt(started, goOn)));
+        PasswordThread thread = new PasswordThread(new PasswordHashing(salts));
         thread.create("holds the thread".toCharArray());
-        started.await();
+        salts.asked.get();
         List<CompletableFuture<byte[]>> waiting = new ArrayList<>();
         for (int i = 0; i < PasswordThread.MAX_WAITING; i++) {
             waiting.add(thread.hash(CHEAP, "x".toCharArray()));
@@ -52,16 +49,14 @@ class PasswordThreadTest {
         thread.close();
         waiting.forEach(each -> assertRejected(Reason.STOPPING, each));
         assertRejected(Reason.STOPPING, thread.hash(CHEAP, "late".toCharArray()));
-        goOn.countDown();
+        salts.let();
     }
 
     @Test
     void whoeverGoesAwayMakesRoomAndIsNotHashed() throws Exception {
-        CountDownLatch started = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
-        try (PasswordThread thread = new PasswordThread(new PasswordHashing(new SlowSalt(started, goOn)))) {
+        try (PasswordThread thread = new PasswordThread(new PasswordHashing(salts))) {
             CompletableFuture<StoredPassword> first = thread.create("holds the thread".toCharArray());
-            started.await();
+            salts.asked.get();
             char[] password = "goes away".toCharArray();
             CompletableFuture<byte[]> gone = thread.hash(CHEAP, password);
             List<CompletableFuture<byte[]>> waiting = new ArrayList<>();
@@ -73,7 +68,7 @@ class PasswordThreadTest {
             waiting.add(thread.hash(CHEAP, "in its place".toCharArray()));
             // What is under way is not given up, but nobody gets it.
             first.cancel(false);
-            goOn.countDown();
+            salts.let();
             CompletableFuture.allOf(waiting.toArray(CompletableFuture[]::new)).join();
             assertThat(first).isCancelled();
         }
@@ -85,30 +80,6 @@ class PasswordThreadTest {
             assertThatThrownBy(() -> thread.hash(CHEAP, new char[0]).join())
                     .hasCauseInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("1 to 1024 bytes");
-        }
-    }
-
-    /** Chance that comes when the test says so. */
-    private record SlowSalt(CountDownLatch asked, CountDownLatch goOn) implements Randomness {
-        @Override
-        public byte[] bytes(int count) {
-            asked.countDown();
-            try {
-                goOn.await();
-            } catch (InterruptedException closed) {
-                Thread.currentThread().interrupt();
-            }
-            return new byte[count];
-        }
-
-        @Override
-        public int below(int bound) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public UUID uuid() {
-            throw new UnsupportedOperationException();
         }
     }
 

@@ -5,7 +5,6 @@ import org.ftqueue.grpc.v1.AcknowledgeRequest;
 import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.CreateAccountRequest;
 import org.ftqueue.grpc.v1.DeleteAccountRequest;
-import org.ftqueue.grpc.v1.GetAccountRequest;
 import org.ftqueue.grpc.v1.LogInRequest;
 import org.ftqueue.grpc.v1.LogOutRequest;
 import org.ftqueue.grpc.v1.ReadInboxRequest;
@@ -74,10 +73,6 @@ public final class ChatMessages {
 
     public static RenewRequest renew(Command command, ByteString login) {
         return RenewRequest.newBuilder().setCommand(command).setLogin(login).build();
-    }
-
-    public static GetAccountRequest account(String name) {
-        return GetAccountRequest.newBuilder().setName(name).build();
     }
 
     public static ReadInboxRequest inbox(ByteString login) {

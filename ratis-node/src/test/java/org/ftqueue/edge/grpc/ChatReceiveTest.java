@@ -1,8 +1,9 @@
 package org.ftqueue.edge.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.edge.grpc.GrpcTestServer.LOGIN;
+import static org.ftqueue.edge.grpc.GrpcTestServer.LOGIN_BYTES;
 
-import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.util.List;
@@ -11,10 +12,10 @@ import java.util.stream.LongStream;
 import org.ftqueue.Slow;
 import org.ftqueue.api.ChatCommand.Query;
 import org.ftqueue.api.InboxPage;
-import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.ChatGrpc;
 import org.ftqueue.grpc.v1.ReceiveRequest;
 import org.ftqueue.grpc.v1.ReceiveResponse;
@@ -32,8 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(60)
 @Slow
 class ChatReceiveTest {
-    private static final LoginId LOGIN = new LoginId(7, new Position(40, 2), 99);
-    private static final ByteString LOGIN_BYTES = ByteString.copyFrom(ChatCodec.encodeLogin(LOGIN));
     private static final int PAGE = 4;
     private static final String LONG_TEXT = "x".repeat(64 << 10);
 
@@ -41,15 +40,13 @@ class ChatReceiveTest {
     private volatile long lastId;
 
     @AutoClose
-    private GrpcTestServer door;
+    private final GrpcTestServer door = new GrpcTestServer();
 
-    private ManagedChannel channel;
+    private final ManagedChannel channel = door.channel();
 
     @BeforeEach
-    void open() throws Exception {
-        door = new GrpcTestServer();
+    void answerFromTheInbox() {
         door.node.stale = this::inbox;
-        channel = door.channel();
     }
 
     /** An inbox of long messages up to {@link #lastId}. */
@@ -75,7 +72,7 @@ class ChatReceiveTest {
 
     private void mailThrough(long id) {
         lastId = id;
-        watching().listener.mailArrived();
+        watching().listener().mailArrived();
     }
 
     private static List<Long> ids(Collected<ReceiveRequest, ReceiveResponse> messages) {
@@ -88,7 +85,7 @@ class ChatReceiveTest {
     void messagesComeInTheirOrderWithAllThatIsKnownOfThem() {
         Collected<ReceiveRequest, ReceiveResponse> messages = Collected.eagerly();
         receive(messages, 0);
-        assertThat(watching().login).isEqualTo(LOGIN);
+        assertThat(watching().login()).isEqualTo(LOGIN);
         mailThrough(2);
         GrpcTestServer.await().until(() -> messages.responses.size() == 2);
         mailThrough(11);
@@ -122,7 +119,7 @@ class ChatReceiveTest {
         GrpcTestServer.await().until(() -> messages.responses.size() == 1);
         for (int i = 0; i < 100; i++) {
             door.client().status(StatusRequest.getDefaultInstance());
-            watching().listener.mailArrived();
+            watching().listener().mailArrived();
         }
         assertThat(pagesRead.get())
                 .as("pages read of %s for a client that took one message", all / PAGE)
@@ -141,7 +138,7 @@ class ChatReceiveTest {
     void theEndOfTheLoginIsTheLastWord(Reason why) throws Exception {
         Collected<ReceiveRequest, ReceiveResponse> messages = Collected.eagerly();
         receive(messages, 0);
-        watching().listener.loginEnded(why);
+        watching().listener().loginEnded(why);
         assertThat(messages.end().isOk()).isTrue();
         assertThat(messages.responses).hasSize(1);
         ReceiveResponse.Ended ended = messages.responses.get(0).getEnded();
@@ -155,14 +152,14 @@ class ChatReceiveTest {
         receive(messages, 0);
         messages.cancel();
         assertThat(messages.end().getCode()).isEqualTo(Status.Code.CANCELLED);
-        GrpcTestServer.await().until(() -> watching().cancelled);
+        GrpcTestServer.await().until(watching().cancelled()::get);
     }
 
     @Test
     void aConnectionThatBreaksIsWatchedNoMore() {
         receive(Collected.eagerly(), 0);
         channel.shutdownNow();
-        GrpcTestServer.await().until(() -> watching().cancelled);
+        GrpcTestServer.await().until(watching().cancelled()::get);
     }
 
     @Test
@@ -173,6 +170,6 @@ class ChatReceiveTest {
         Status end = messages.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(end.getDescription()).isEqualTo("node n1 is stopping");
-        assertThat(watching().cancelled).isTrue();
+        assertThat(watching().cancelled()).isTrue();
     }
 }

@@ -4,29 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -35,16 +26,10 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.edge.AccessTable;
 import org.ftqueue.edge.GuardedNode;
-import org.ftqueue.edge.KeyCheck;
-import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.edge.chat.PasswordThread;
-import org.ftqueue.env.Clock;
-import org.ftqueue.env.PasswordHashing;
-import org.ftqueue.env.Randomness;
-import org.ftqueue.env.Sockets;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
 import org.ftqueue.grpc.v1.AwaitItemResponse;
 import org.ftqueue.grpc.v1.ChatGrpc;
+import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.ListAccountsRequest;
 import org.ftqueue.grpc.v1.OpenSessionRequest;
 import org.ftqueue.grpc.v1.Queue;
@@ -98,49 +83,22 @@ class GrpcAccessTest {
     private Path directory;
 
     private GuardedNode node;
-    private Sockets sockets;
-    private PasswordThread passwords;
-    private RequestRouter router;
-    private byte[] certificates;
-    private GrpcServer server;
-    private ManagedChannel channel;
-
+    private GrpcTestServer door;
+    private Channel channel;
     /** Without a certificate. */
-    private ManagedChannel anonymous;
+    private Channel anonymous;
 
     @BeforeEach
     void connect() throws IOException {
         node = new GuardedNode(directory);
-        Path own = TestIdentities.N1.in(directory);
-        sockets = Sockets.forNode(2, "door").with(Optional.of(Tls.ofNode(own, "jobs", "n1", false, line -> {})));
-        passwords = new PasswordThread(new PasswordHashing(Randomness.seeded(1), 1_000));
-        router = node.router(Clock.system(), sockets.nextThread());
-        listen(new KeyCheck(node, router));
-        String billing = Files.readString(TestIdentities.BILLING.in(directory));
-        certificates = billing.substring(billing.indexOf("-----BEGIN CERT")).getBytes(StandardCharsets.US_ASCII);
-        channel = channel(TlsChannelCredentials.newBuilder()
-                .keyManager(
-                        new ByteArrayInputStream(certificates),
-                        new ByteArrayInputStream(billing.getBytes(StandardCharsets.US_ASCII)))
-                .trustManager(new ByteArrayInputStream(certificates))
-                .build());
-        anonymous = anonymous();
+        connect(node);
     }
 
-    private void listen(KeyCheck keys) throws IOException {
-        server = new GrpcServer(node, router, passwords, keys);
-        server.listen(sockets, "127.0.0.1", 0);
-    }
-
-    private ManagedChannel anonymous() throws IOException {
-        return channel(TlsChannelCredentials.newBuilder()
-                .trustManager(new ByteArrayInputStream(certificates))
-                .build());
-    }
-
-    private ManagedChannel channel(ChannelCredentials credentials) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", server.port(), credentials)
-                .build();
+    private void connect(GuardedNode keysOf) throws IOException {
+        Tls tls = Tls.ofNode(TestIdentities.N1.in(directory), "jobs", "n1", false, line -> {});
+        door = new GrpcTestServer(node, keysOf, tls);
+        channel = door.channel(GrpcTlsTest.as(TestIdentities.BILLING, directory));
+        anonymous = door.channel(GrpcTlsTest.anonymous(directory));
     }
 
     /** The client with these rights and no certificate. */
@@ -154,11 +112,7 @@ class GrpcAccessTest {
 
     @AfterEach
     void close() {
-        channel.shutdownNow();
-        anonymous.shutdownNow();
-        server.close();
-        passwords.close();
-        sockets.close();
+        door.close();
     }
 
     @Test
@@ -215,10 +169,9 @@ class GrpcAccessTest {
         // What the check of keys knows is older than what the service does.
         GuardedNode earlier = new GuardedNode(directory);
         node.change(new AccessCommand.RevokeKey(GuardedNode.key(held).id()));
-        server.close();
-        listen(new KeyCheck(earlier, earlier.router(Clock.system(), sockets.nextThread())));
-        anonymous.shutdownNow();
-        anonymous = anonymous();
+        door.close();
+        connect(earlier);
+
         assertThat(awaitItem(held).end().toString())
                 .contains("UNAUTHENTICATED", "there is no access key 04000000 here");
     }
@@ -241,7 +194,7 @@ class GrpcAccessTest {
                 .getApplied()
                 .getSession();
         try {
-            return call(method, session, channel).toString().contains("ACCESS_DENIED");
+            return call(method.getBareMethodName(), session, channel).toString().contains("ACCESS_DENIED");
         } catch (StatusRuntimeException ended) {
             assertThat(ended.getStatus().getCode())
                     .as(method.getFullMethodName())
@@ -251,28 +204,22 @@ class GrpcAccessTest {
     }
 
     /** The first response. */
-    @SuppressWarnings("unchecked")
-    private static Message call(MethodDescriptor<?, ?> any, String session, Channel channel) throws Exception {
-        MethodDescriptor<Message, Message> method = (MethodDescriptor<Message, Message>) any;
-        assertThat(REQUESTS).containsKey(method.getBareMethodName());
-        Message.Builder request = ((MethodDescriptor.PrototypeMarshaller<Message>) method.getRequestMarshaller())
-                .getMessagePrototype()
-                .newBuilderForType();
-        boolean numbered = request.getDescriptorForType().findFieldByName("command") != null;
-        String fields = REQUESTS.get(method.getBareMethodName())
-                + (numbered ? " command { session: 'SESSION' number: 1 }" : "");
-        TextFormat.merge(fields.replace("SESSION", session), request);
-        if (method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING) {
+    private static Message call(String name, String session, Channel channel) throws Exception {
+        assertThat(REQUESTS).containsKey(name);
+        GrpcCall call = GrpcCall.of(name);
+        Message request = call.request(
+                REQUESTS.get(name).replace("SESSION", session),
+                () -> Command.newBuilder().setSession(session).setNumber(1).build());
+        if (call.method().getType() == MethodDescriptor.MethodType.BIDI_STREAMING) {
             Collected<Message, Message> stream = Collected.eagerly();
             var requests = ClientCalls.asyncBidiStreamingCall(
-                    channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS)), stream);
-            requests.onNext(request.build());
+                    channel.newCall(call.method(), CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS)),
+                    stream);
+            requests.onNext(request);
             requests.onCompleted();
             assertThat(stream.end().isOk()).isTrue();
             return stream.responses.get(0);
         }
-        return ClientCalls.blockingServerStreamingCall(
-                        channel, method, CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS), request.build())
-                .next();
+        return call.first(channel, request);
     }
 }

@@ -1,8 +1,8 @@
 package org.ftqueue.edge.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.edge.grpc.GrpcServerTest.JOBS;
-import static org.ftqueue.edge.grpc.GrpcServerTest.command;
+import static org.ftqueue.edge.grpc.GrpcTestServer.JOBS;
+import static org.ftqueue.edge.grpc.GrpcTestServer.command;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
@@ -10,7 +10,6 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.ftqueue.Slow;
@@ -22,6 +21,8 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.FakeEngine;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
 import org.ftqueue.grpc.v1.AwaitItemResponse;
 import org.ftqueue.grpc.v1.ListRequest;
@@ -33,7 +34,6 @@ import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -44,17 +44,10 @@ class GrpcStreamsTest {
     private static final int LAST_QUEUE = 40_000;
 
     @AutoClose
-    private GrpcTestServer door;
+    private final GrpcTestServer door = new GrpcTestServer();
 
-    private ManagedChannel channel;
-    private QueuesGrpc.QueuesStub client;
-
-    @BeforeEach
-    void open() throws Exception {
-        door = new GrpcTestServer();
-        channel = door.channel();
-        client = QueuesGrpc.newStub(channel);
-    }
+    private final ManagedChannel channel = door.channel();
+    private final QueuesGrpc.QueuesStub client = QueuesGrpc.newStub(channel);
 
     /** So many questions and answers on the same connection: whatever was on the way has arrived. */
     private void goToAndFro(int times) {
@@ -66,14 +59,14 @@ class GrpcStreamsTest {
     // ---- List
 
     /** As a node with many queues of long names would. */
-    private static Optional<Outcome> page(Envelope envelope) {
+    private static Outcome page(Envelope envelope) {
         Query.ListQueues list = (Query.ListQueues) QueueCodec.decodeQuery(envelope.command());
         int last = Math.min(LAST_QUEUE, list.afterId() + list.rows());
         List<QueueSummary> rows = IntStream.rangeClosed(list.afterId() + 1, last)
                 .mapToObj(id -> new QueueSummary(id, Label.of(id + "-".repeat(200)), id, 0, id, 0))
                 .toList();
         QueuePage page = new QueuePage(rows, last, last < LAST_QUEUE);
-        return Optional.of(new Outcome.Applied(new Position(last, 0), QueueCodec.page(page)));
+        return new Outcome.Applied(new Position(last, 0), QueueCodec.page(page));
     }
 
     @Test
@@ -112,7 +105,7 @@ class GrpcStreamsTest {
 
     @Test
     void aListingEndsWithWhatIsNotAPage() throws Exception {
-        door.node.answer = envelope -> Optional.of(Outcome.rejected(Reason.NO_LEADER, "electing"));
+        door.node.answersAll(Outcome.rejected(Reason.NO_LEADER, "electing"));
         Collected<ListRequest, ListResponse> pages = Collected.eagerly();
         client.list(ListRequest.getDefaultInstance(), pages);
         assertThat(pages.end().isOk()).isTrue();
@@ -137,7 +130,7 @@ class GrpcStreamsTest {
     }
 
     private void answer(int index) {
-        FakeNode.Submitted push = door.node.submitted.get(index);
+        FakeEngine.Submitted push = door.node.submitted.get(index);
         push.outcome().complete(pushed(push.envelope()));
     }
 
@@ -153,7 +146,7 @@ class GrpcStreamsTest {
         goToAndFro(100);
         assertThat(door.node.submitted).hasSize(64);
 
-        door.node.answer = envelope -> Optional.of(pushed(envelope));
+        door.node.answer = GrpcStreamsTest::pushed;
         for (int i = 0; i < 64; i++) {
             answer(i);
         }
@@ -206,19 +199,21 @@ class GrpcStreamsTest {
         Collected<AwaitItemRequest, AwaitItemResponse> first = awaitItem(0);
         GrpcTestServer.await().until(() -> door.node.waiting.size() == 1);
         FakeNode.Waiting waiting = door.node.waiting.get(0);
-        assertThat(waiting.afterIndex).isEqualTo(12);
+        assertThat(waiting.afterIndex()).isEqualTo(12);
 
-        waiting.wake.run();
+        waiting.wake().run();
         GrpcTestServer.await().until(() -> first.responses.size() == 1);
-        assertThat(first.responses.get(0).getTicket()).isEqualTo(waiting.ticket).isPositive();
+        assertThat(first.responses.get(0).getTicket())
+                .isEqualTo(waiting.ticket())
+                .isPositive();
         goToAndFro(20);
-        assertThat(waiting.cancelled).isFalse();
+        assertThat(waiting.cancelled()).isFalse();
 
         first.cancel();
-        GrpcTestServer.await().until(() -> waiting.cancelled);
-        awaitItem(waiting.ticket);
+        GrpcTestServer.await().until(() -> waiting.cancelled().get());
+        awaitItem(waiting.ticket());
         GrpcTestServer.await().until(() -> door.node.waiting.size() == 2);
-        assertThat(door.node.waiting.get(1).ticket).isEqualTo(waiting.ticket);
+        assertThat(door.node.waiting.get(1).ticket()).isEqualTo(waiting.ticket());
     }
 
     @Test
@@ -227,7 +222,7 @@ class GrpcStreamsTest {
         GrpcTestServer.await().until(() -> door.node.waiting.size() == 1);
         assertThat(door.server.connectionCount()).isEqualTo(1);
         channel.shutdownNow();
-        GrpcTestServer.await().until(() -> door.node.waiting.get(0).cancelled);
+        GrpcTestServer.await().until(() -> door.node.waiting.get(0).cancelled().get());
         GrpcTestServer.await().until(() -> door.server.connectionCount() == 0);
     }
 
@@ -239,7 +234,7 @@ class GrpcStreamsTest {
         Status end = wakes.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(end.getDescription()).isEqualTo("node n1 is stopping");
-        assertThat(door.node.waiting.get(0).cancelled).isTrue();
+        assertThat(door.node.waiting.get(0).cancelled()).isTrue();
     }
 
     @Test

@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.StatusRequest;
+import org.ftqueue.grpc.v1.StatusResponse;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Test;
@@ -30,34 +30,37 @@ class GrpcTlsTest {
     private Path directory;
 
     private GrpcTestServer server(boolean optional) throws IOException {
-        return new GrpcTestServer(Tls.ofNode(TestIdentities.N1.in(directory), "jobs", "n1", optional, line -> {}));
+        return new GrpcTestServer(
+                new FakeNode(),
+                new FakeNode(),
+                Tls.ofNode(TestIdentities.N1.in(directory), "jobs", "n1", optional, line -> {}));
     }
 
-    private ChannelCredentials as(TestIdentities identity) throws IOException {
+    static ChannelCredentials as(TestIdentities identity, Path directory) throws IOException {
         return TlsChannelCredentials.newBuilder()
-                .keyManager(certificates(identity), Files.newInputStream(identity.in(directory)))
-                .trustManager(certificates(TestIdentities.N1))
+                .keyManager(certificates(identity, directory), Files.newInputStream(identity.in(directory)))
+                .trustManager(certificates(TestIdentities.N1, directory))
+                .build();
+    }
+
+    /** Without a certificate of its own. */
+    static ChannelCredentials anonymous(Path directory) throws IOException {
+        return TlsChannelCredentials.newBuilder()
+                .trustManager(certificates(TestIdentities.N1, directory))
                 .build();
     }
 
     /** The file without the key, which some libraries take for a certificate. */
-    private InputStream certificates(TestIdentities identity) throws IOException {
+    private static InputStream certificates(TestIdentities identity, Path directory) throws IOException {
         String text = Files.readString(identity.in(directory));
         return new ByteArrayInputStream(
                 text.substring(text.indexOf("-----BEGIN CERT")).getBytes(StandardCharsets.US_ASCII));
     }
 
     private static void call(GrpcTestServer server, ChannelCredentials credentials) {
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.server.port(), credentials)
-                .build();
-        try {
-            assertThat(QueuesGrpc.newBlockingStub(channel)
-                            .status(StatusRequest.getDefaultInstance())
-                            .getNode())
-                    .isEqualTo(FakeNode.SELF.value());
-        } finally {
-            channel.shutdownNow();
-        }
+        StatusResponse status =
+                QueuesGrpc.newBlockingStub(server.channel(credentials)).status(StatusRequest.getDefaultInstance());
+        assertThat(status.getNode()).isEqualTo("n1");
     }
 
     private static void assertRefused(GrpcTestServer server, ChannelCredentials credentials, String why) {
@@ -70,13 +73,10 @@ class GrpcTlsTest {
     @Test
     void aClientIsServedOrReadsWhyNot() throws IOException {
         try (GrpcTestServer server = server(false)) {
-            call(server, as(TestIdentities.BILLING));
-            assertRefused(server, as(TestIdentities.EXPIRED), "client billing ended on 2021-01-01");
-            assertRefused(server, as(TestIdentities.OTHER_BILLING), "for cluster 'other'");
-            ChannelCredentials nobody = TlsChannelCredentials.newBuilder()
-                    .trustManager(certificates(TestIdentities.N1))
-                    .build();
-            assertRefused(server, nobody, "wants a certificate");
+            call(server, as(TestIdentities.BILLING, directory));
+            assertRefused(server, as(TestIdentities.EXPIRED, directory), "client billing ended on 2021-01-01");
+            assertRefused(server, as(TestIdentities.OTHER_BILLING, directory), "for cluster 'other'");
+            assertRefused(server, anonymous(directory), "wants a certificate");
             assertRefused(server, InsecureChannelCredentials.create(), "speaks TLS only");
         }
     }
@@ -84,7 +84,7 @@ class GrpcTlsTest {
     @Test
     void aClusterThatChangesToTlsServesBoth() throws IOException {
         try (GrpcTestServer server = server(true)) {
-            call(server, as(TestIdentities.BILLING));
+            call(server, as(TestIdentities.BILLING, directory));
             call(server, InsecureChannelCredentials.create());
         }
     }

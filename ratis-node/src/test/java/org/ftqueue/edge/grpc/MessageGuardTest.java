@@ -2,8 +2,8 @@ package org.ftqueue.edge.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.ftqueue.edge.grpc.GrpcServerTest.JOBS;
-import static org.ftqueue.edge.grpc.GrpcServerTest.command;
+import static org.ftqueue.edge.grpc.GrpcTestServer.JOBS;
+import static org.ftqueue.edge.grpc.GrpcTestServer.command;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -14,13 +14,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.grpc.v1.KeepSessionAliveRequest;
 import org.ftqueue.grpc.v1.PushRequest;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.StatusRequest;
@@ -112,29 +110,17 @@ class MessageGuardTest {
                 channel.newCall(Octets.method(MethodType.BIDI_STREAMING, method), CallOptions.DEFAULT), answers);
     }
 
-    @Test
-    void reflectionIsGuardedAsWell() {
+    @ParameterizedTest
+    @ValueSource(strings = {"ftqueue.v1.Queues/Push", "grpc.reflection.v1.ServerReflection/ServerReflectionInfo"})
+    void bytesThatAreNoMessageAreRefusedAndTheConnectionLives(String method) {
         ManagedChannel channel = door.channel();
-        String reflection = ServerReflectionGrpc.getServerReflectionInfoMethod().getFullMethodName();
         StatusRuntimeException refusal = catchThrowableOfType(
                 StatusRuntimeException.class,
                 () -> ClientCalls.blockingUnaryCall(
-                        channel, Octets.method(MethodType.UNARY, reflection), CallOptions.DEFAULT, NO_MESSAGE));
+                        channel, Octets.method(MethodType.UNARY, method), CallOptions.DEFAULT, NO_MESSAGE));
         assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
-        assertThat(refusal.getStatus().getDescription()).isEqualTo("the bytes are no message of " + reflection);
+        assertThat(refusal.getStatus().getDescription()).isEqualTo("the bytes are no message of " + method);
+        assertThat(door.node.submitted).isEmpty();
         assertStillServed(channel);
-    }
-
-    /** A refusal travels in a header, and clients read headers of a few kilobytes. */
-    @Test
-    void whatIsTooLongToBeQuotedIsNot() {
-        KeepSessionAliveRequest request = KeepSessionAliveRequest.newBuilder()
-                .setSession("x".repeat(100_000))
-                .build();
-        StatusRuntimeException refusal = catchThrowableOfType(
-                StatusRuntimeException.class, () -> door.client().keepSessionAlive(request));
-        assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
-        assertThat(refusal.getStatus().getDescription())
-                .isEqualTo("a text of 100000 characters is not a session id; one looks like 1042-3");
     }
 }

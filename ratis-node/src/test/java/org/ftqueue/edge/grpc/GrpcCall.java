@@ -1,4 +1,4 @@
-package org.ftqueue.node;
+package org.ftqueue.edge.grpc;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -8,19 +8,24 @@ import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.grpc.v1.ChatGrpc;
 import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.Rejected;
+import org.ftqueue.grpc.v1.WorkGrpc;
 
-/** A call of the queues or the chat by its name, with request and answer as people read them. */
-record GrpcCall(MethodDescriptor<Message, Message> method) {
+/** A call of any service by its name, with request and answer as people read them. */
+public record GrpcCall(MethodDescriptor<Message, Message> method) {
 
     @SuppressWarnings("unchecked")
-    static GrpcCall of(String name) {
-        return Stream.of(QueuesGrpc.getServiceDescriptor(), ChatGrpc.getServiceDescriptor())
+    public static GrpcCall of(String name) {
+        return Stream.of(
+                        QueuesGrpc.getServiceDescriptor(),
+                        WorkGrpc.getServiceDescriptor(),
+                        ChatGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> name.equals(method.getBareMethodName()))
                 .map(method -> new GrpcCall((MethodDescriptor<Message, Message>) method))
@@ -29,7 +34,7 @@ record GrpcCall(MethodDescriptor<Message, Message> method) {
     }
 
     /** @param command asked for if the request has one and the fields do not name it */
-    Message request(String fields, Supplier<Command> command) {
+    public Message request(String fields, Supplier<Command> command) {
         Message.Builder request = ((PrototypeMarshaller<Message>) method.getRequestMarshaller())
                 .getMessagePrototype()
                 .newBuilderForType();
@@ -46,19 +51,20 @@ record GrpcCall(MethodDescriptor<Message, Message> method) {
     }
 
     /** The first response, and the only one but for lists. */
-    Message first(Channel channel, Message request) {
-        return ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, request)
+    public Message first(Channel channel, Message request) {
+        return ClientCalls.blockingServerStreamingCall(
+                        channel, method, CallOptions.DEFAULT.withDeadlineAfter(20, TimeUnit.SECONDS), request)
                 .next();
     }
 
     /** What was applied, why it was rejected, or that nobody knows. */
-    static Message outcome(Message response) {
+    public static Message outcome(Message response) {
         return (Message) response.getField(response.getOneofFieldDescriptor(
                 response.getDescriptorForType().getOneofs().get(0)));
     }
 
     /** What was applied, without positions, secrets and ages; or the reason of a refusal, and what is told of it. */
-    static String answer(Message response) {
+    public static String answer(Message response) {
         Message outcome = outcome(response);
         if (outcome instanceof Rejected rejected) {
             return rejected.getReason() + ": " + rejected.getHint();
