@@ -36,12 +36,10 @@ class FailedStartTest {
             NodeConfig node = new NodeConfig(N1, "127.0.0.1", port.applyAsInt("raft"), port.applyAsInt("binary"))
                     .withHttp(port.applyAsInt("http"));
             config = new ClusterConfig("demo", data, List.of(node), RaftConfig.DEFAULT, QueueLimits.DEFAULT);
-            // Epoll, which the binary server uses, adds its own words.
-            String why = (which.equals("binary") ? ".*" : "") + "Address already in use";
             assertThatThrownBy(() -> start(config))
                     .isInstanceOf(NodeStartException.class)
-                    .hasMessageMatching("node n1 cannot start: cannot listen on 127\\.0\\.0\\.1:" + taken.getLocalPort()
-                            + ": " + why);
+                    .hasMessage("node n1 cannot start: cannot listen on 127.0.0.1:" + taken.getLocalPort()
+                            + ": Address already in use");
         }
         start(config).close();
     }
