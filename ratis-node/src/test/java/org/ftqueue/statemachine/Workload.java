@@ -21,8 +21,8 @@ import org.ftqueue.wire.QueueCodec;
 
 /** Seeded entries of everything that a log can hold: good requests, repeated ones, wrong ones, nonsense, and time. */
 final class Workload {
-    /** How many a test tries: 3, and 10 with {@code -Pfull}. */
-    static final int SEEDS = Math.min(10, Integer.getInteger("ftq.sim.seeds", 500) / 150);
+    /** How many a test tries. */
+    static final int SEEDS = 10;
 
     private static final long MINUTE = 60_000_000_000L;
 
