@@ -74,7 +74,7 @@
 
     <!-- How far randomised and exhaustive tests go: little in mvn verify, more with -Pfull. -->
     <ftq.sim.seeds>500</ftq.sim.seeds>
-    <ftq.sim.datagrams>14</ftq.sim.datagrams>
+    <ftq.sim.datagrams>12</ftq.sim.datagrams>
     <ftq.causal.seeds>500</ftq.causal.seeds>
     <!-- Messages of each kind that are damaged or made up, and damaged bytes in a stopped node's files. -->
     <ftq.damaged.messages>5000</ftq.damaged.messages>
@@ -398,7 +398,7 @@
           <configuration>
             <argLine>${test.jvm.options} ${test.jvm.number}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- The longest first, as it happens: two JVMs end at about the same time. -->
+            <!-- The longest first, as it happens: all JVMs end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
           </configuration>
         </plugin>

@@ -150,8 +150,8 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <!-- Each starts clusters: three would leave some without processors for too long. -->
-              <forkCount>2</forkCount>
+              <!-- Each waits about a third of its time. -->
+              <forkCount>3</forkCount>
               <excludedGroups>alone,${ftq.it.without}</excludedGroups>
             </configuration>
           </execution>

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A class of tests that has the machine for itself: it puts load on a cluster while it breaks it, so that what it finds
- * depends on what runs beside it. The others, which mostly wait, run in several JVMs at once.
+ * A class of tests that has the machine for itself: it keeps the processors or the disk busy, so that nodes of other tests
+ * would lose their leader. The others, which mostly wait, run in several JVMs at once.
  */
 @Tag("alone")
 @Target(ElementType.TYPE)

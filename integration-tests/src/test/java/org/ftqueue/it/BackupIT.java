@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.NodeAddress;
@@ -24,7 +23,7 @@ import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -47,12 +46,7 @@ class BackupIT {
     Path directory;
 
     private String ftq(String... words) {
-        FtqCommand.Ended ended =
-                FtqCommand.in(UserEnvironment.at(directory.resolve("home"))).run(words);
-        assertThat(ended.code())
-                .as(String.join(" ", words) + ": " + ended.err())
-                .isZero();
-        return ended.out();
+        return new InProcessFtq(UserEnvironment.at(directory.resolve("home"))).done(words);
     }
 
     /** What was done up to the backup, and what is found in the cluster that was made out of it, are one history. */
@@ -63,9 +57,7 @@ class BackupIT {
         Load load = SCENARIO.load();
         recorder.awaitFurtherAnswers(SOME_ANSWERS);
         String file = directory.resolve("monday.ftqb").toString();
-        String nodes = SCENARIO.cluster().addresses().stream()
-                .map(NodeAddress::toString)
-                .collect(Collectors.joining(","));
+        String nodes = NodeAddress.join(SCENARIO.cluster().addresses());
 
         long begun = recorder.now();
         Matcher index = INDEX.matcher(ftq("backup", "create", file, "--connect", nodes, "-o", "json"));

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.ChatServer;
 import org.ftqueue.it.protocol.ChatServer.Ability;
 import org.ftqueue.it.protocol.ChatServers;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,12 @@ class ChatTableIT {
 
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onSharedNodes();
+
+    /** Each start of these nodes would read the full mailbox again. */
+    @AfterAll
+    static void discardTheCluster() {
+        SharedCluster.discard();
+    }
 
     @ParameterizedTest
     @EnumSource

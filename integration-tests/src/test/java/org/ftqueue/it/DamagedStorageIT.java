@@ -15,6 +15,7 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.release.JsonNames;
 import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,12 +38,12 @@ class DamagedStorageIT {
     private TestCluster cluster;
     private NodeId node;
     private Path data;
-    private FtqCommand ftq;
+    private InProcessFtq ftq;
 
     @BeforeEach
     void killAFollowerThatHasEverything() {
         cluster = SCENARIO.cluster();
-        ftq = FtqCommand.in(UserEnvironment.at(home));
+        ftq = new InProcessFtq(UserEnvironment.at(home));
         RecordingClient client = SCENARIO.recordingClient();
         client.perform(new Operation.Create("stored")).join();
         for (int i = 0; i < ITEMS; i++) {
@@ -67,8 +68,8 @@ class DamagedStorageIT {
         String damage = log + " is damaged at byte " + position + ": ";
         assertRefused(ftq.run("log", "verify", data.toString()), damage);
         assertRefused(ftq.run("log", "dump", data.toString(), "--count", "1000"), damage);
-        FtqCommand.Ended refused =
-                ftq.run("node", "start", "--config", cluster.directory() + "/cluster.yaml", "--id", node.value());
+        FtqCommand.Ended refused = FtqCommand.in(UserEnvironment.at(home))
+                .run("node", "start", "--config", cluster.directory() + "/cluster.yaml", "--id", node.value());
         assertRefused(refused, damage);
         assertThat(refused.err())
                 .contains("; restore that file, or start " + node + " on an empty directory with --join");

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes, each with a disk of its own that can be filled. */
-@Alone
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 48;
     private static final QueueRef QUEUE = QueueRef.of(Label.of("big"));

@@ -23,7 +23,7 @@ import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.TestGroup;
-import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -92,13 +92,13 @@ final class GroupScenario implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Commands mean the group. */
-    FtqCommand ftq() {
-        return unconnected().with("FTQ_CONNECT", group.config().address());
+    InProcessFtq ftq() {
+        return new InProcessFtq(user().with("FTQ_CONNECT", group.config().address()));
     }
 
-    /** Commands mean nothing by themselves. */
-    FtqCommand unconnected() {
-        return FtqCommand.in(UserEnvironment.at(home));
+    /** Whose commands mean nothing by themselves. */
+    UserEnvironment user() {
+        return UserEnvironment.at(home);
     }
 
     RecordingClient recordingClient() {

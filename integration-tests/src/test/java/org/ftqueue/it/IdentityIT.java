@@ -17,6 +17,7 @@ import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,7 +37,10 @@ class IdentityIT {
         List<String> words = new ArrayList<>(List.of("node", command));
         words.addAll(List.of("--config", SCENARIO.cluster().file().toString(), "--id", node.value()));
         words.addAll(List.of(more));
-        return FtqCommand.in(UserEnvironment.at(home)).run(words.toArray(String[]::new));
+        UserEnvironment user = UserEnvironment.at(home);
+        return command.equals("start")
+                ? FtqCommand.in(user).run(words.toArray(String[]::new))
+                : new InProcessFtq(user).run(words);
     }
 
     private static void push() {
@@ -107,7 +111,7 @@ class IdentityIT {
         for (NodeId node : cluster.nodes()) {
             Ended moved = ftq("readdress", node, "--yes");
             assertThat(moved.code()).isZero();
-            assertThat(moved.out().lines()).as("five doors of three nodes").hasSize(15);
+            assertThat(moved.out().lines()).as("five ports of three nodes").hasSize(15);
         }
 
         cluster.nodes().forEach(cluster::restart);

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Followers that would wait five seconds for a silent leader do not wait for one whose process is gone. */
-@Alone
 class LeaderFailureDetectorIT {
     private static final int PATIENCE_MILLIS = 5_000;
 

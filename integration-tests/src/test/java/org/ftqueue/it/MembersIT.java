@@ -20,8 +20,7 @@ import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.release.JsonNames;
-import org.ftqueue.it.terminal.FtqCommand;
-import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,12 +142,10 @@ class MembersIT {
         line.addAll(List.of(words));
         line.addAll(List.of(
                 "-o", "json", "--connect", NodeAddress.join(SCENARIO.cluster().addresses())));
-        Ended ended = FtqCommand.in(
-                        UserEnvironment.at(SCENARIO.cluster().directory().resolve("home")))
-                .run(line.toArray(String[]::new));
-        assertThat(ended.code()).as(ended.err()).isZero();
-        JsonNames.check("cluster " + command, ended.out());
-        return ended.out();
+        UserEnvironment user = UserEnvironment.at(SCENARIO.cluster().directory().resolve("home"));
+        String json = new InProcessFtq(user).done(line);
+        JsonNames.check("cluster " + command, json);
+        return json;
     }
 
     private Membership change(Membership seen, NodeId joining) {

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A leader that is stopped (SIGSTOP), deposed and continued knows nothing of what happened meanwhile. On an idle
  * cluster nothing tells it before the first reads arrive, and it must not answer those from what it remembers.
  */
-@Alone
 class PausedLeaderIT {
     private static final int QUEUE = 1;
     private static final int READERS = 8;
@@ -35,7 +34,7 @@ class PausedLeaderIT {
             .toList();
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onThreeNodes();
+    static final Scenario SCENARIO = Scenario.onSharedNodes();
 
     @Test
     void aContinuedLeaderGivesNoStaleAnswer() {

@@ -10,6 +10,7 @@ import org.ftqueue.config.MemberConfig;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.TestGroup;
+import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -67,7 +68,7 @@ class SequencerGrowthIT {
 
     /** What the process says that wants to be member 1, and cannot. */
     private String join(int port, String contact) {
-        Ended ended = scenario.unconnected()
+        Ended ended = FtqCommand.in(scenario.user())
                 .run("--deadline", "2s", "sequencer", "start", "--id", "1", "--port", "" + port, "--join", contact);
         assertThat(ended.code()).isEqualTo(7);
         return ended.err().strip().substring("ftq: ".length());

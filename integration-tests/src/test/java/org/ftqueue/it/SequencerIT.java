@@ -15,6 +15,7 @@ import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.TestGroup;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
+import org.ftqueue.it.terminal.InProcessFtq;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -28,7 +29,7 @@ class SequencerIT {
     @Test
     void aLocalGroupIsStartedUsedAndStopped() throws Exception {
         String directory = scenario.home().resolve("group").toString();
-        FtqCommand ftq = scenario.unconnected();
+        InProcessFtq ftq = new InProcessFtq(scenario.user());
         Ended started = ftq.run("sequencer", "local", "start", "--dir", directory, "--loss", "5%", "--seed", "7");
         try {
             assertThat(started.code()).as(started.err()).isZero();
@@ -78,7 +79,7 @@ class SequencerIT {
         group.awaitRunning();
         assertThat(scenario.ftq().run("queue", "create", "jobs").out()).isEqualTo("1\n");
         String last = group.addresses().get(2).toString();
-        assertThat(scenario.unconnected()
+        assertThat(new InProcessFtq(scenario.user())
                         .run("--connect", last, "sequencer", "status")
                         .out())
                 .as("one address leads to all members")
@@ -104,7 +105,7 @@ class SequencerIT {
     }
 
     private void refused(String options, String why) {
-        Ended ended = scenario.unconnected().run(("sequencer start " + options).split(" "));
+        Ended ended = FtqCommand.in(scenario.user()).run(("sequencer start " + options).split(" "));
         assertThat(ended.code()).isEqualTo(7);
         assertThat(ended.err()).contains(why).hasLineCount(1);
     }

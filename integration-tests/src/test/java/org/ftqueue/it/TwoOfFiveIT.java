@@ -125,7 +125,7 @@ class TwoOfFiveIT {
                 .filter(node -> !cluster.isRunning(node))
                 .map(node -> node + " (" + cluster.address(node) + ")")
                 .collect(Collectors.joining(", "));
-        String nodes = cluster.addresses().stream().map(NodeAddress::toString).collect(Collectors.joining(","));
+        String nodes = NodeAddress.join(cluster.addresses());
         FtqCommand ftq = FtqCommand.in(UserEnvironment.at(home).with("FTQ_CONNECT", nodes));
 
         Ended list = ftq.run("--deadline", "3s", "queue", "list");

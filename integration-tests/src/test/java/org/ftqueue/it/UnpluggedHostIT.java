@@ -16,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Packets of the leader vanish, to its clients and to the other nodes. No connection breaks, so everybody finds out by
  * silence, and afterwards TCP waits longer and longer before it tries again.
  */
-@Alone
 class UnpluggedHostIT {
     private static final List<Duration> ABSENCES = sized(
             List.of(Duration.ofSeconds(10)),

@@ -33,14 +33,8 @@ class AccessIT {
 
     private InProcessFtq ftq;
 
-    private String ftq(String... words) {
-        Ended ended = ftq.run(List.of(words));
-        assertThat(ended.code()).as(ended.err()).isZero();
-        return ended.out();
-    }
-
     private void refused(String why, String... words) {
-        Ended ended = ftq.run(List.of(words));
+        Ended ended = ftq.run(words);
         assertThat(ended.err()).contains(why);
         assertThat(ended.code()).isEqualTo(ExitCode.AUTHENTICATION.code());
     }
@@ -51,17 +45,17 @@ class AccessIT {
         String cluster = directory.resolve("guarded").toString();
         String billing = cluster + "/certs/billing.pem";
         try {
-            ftq("local", "start", "--tls", "--dir", cluster);
-            ftq("cert", "client", "billing", "--dir", cluster + "/certs");
-            ftq("queue", "create", "invoices");
-            ftq("queue", "create", "salaries");
-            ftq("access", "grant", "billing", "push,take", "inv*");
-            ftq("access", "grant", "admin", "admin");
+            ftq.done("local", "start", "--tls", "--dir", cluster);
+            ftq.done("cert", "client", "billing", "--dir", cluster + "/certs");
+            ftq.done("queue", "create", "invoices");
+            ftq.done("queue", "create", "salaries");
+            ftq.done("access", "grant", "billing", "push,take", "inv*");
+            ftq.done("access", "grant", "admin", "admin");
 
             int pushed = pushWhileEnabling(Path.of(cluster), billing);
 
-            assertThat(ftq("queue", "size", "invoices")).isEqualTo(pushed + "\n");
-            assertThat(ftq("queue", "pop", "invoices", "--certificate", billing))
+            assertThat(ftq.done("queue", "size", "invoices")).isEqualTo(pushed + "\n");
+            assertThat(ftq.done("queue", "pop", "invoices", "--certificate", billing))
                     .isEqualTo("0\n");
             refused(
                     "'billing' needs the right 'take' on queue 'salaries'",
@@ -71,19 +65,19 @@ class AccessIT {
                     "--certificate",
                     billing);
             aProgramIsServedWithAKeyUntilThatIsRevoked(Path.of(cluster));
-            ftq("cluster", "verify");
-            ftq("local", "kill", "leader");
+            ftq.done("cluster", "verify");
+            ftq.done("local", "kill", "leader");
             refused("needs the right 'admin'", "access", "disable", "--certificate", billing);
-            assertThat(ftq("queue", "pop", "invoices", "--certificate", billing))
+            assertThat(ftq.done("queue", "pop", "invoices", "--certificate", billing))
                     .isEqualTo("1\n");
 
             // The file of the only admin is lost.
             Files.delete(Path.of(cluster, "certs", "admin.pem"));
-            ftq("access", "disable", "--certificate", cluster + "/certs/n1.pem");
-            ftq("queue", "pop", "invoices", "--certificate", billing);
-            ftq("queue", "destroy", "salaries", "--yes", "--certificate", billing);
+            ftq.done("access", "disable", "--certificate", cluster + "/certs/n1.pem");
+            ftq.done("queue", "pop", "invoices", "--certificate", billing);
+            ftq.done("queue", "destroy", "salaries", "--yes", "--certificate", billing);
         } finally {
-            ftq("local", "stop", "--dir", cluster);
+            ftq.done("local", "stop", "--dir", cluster);
         }
     }
 
@@ -93,7 +87,7 @@ class AccessIT {
                 directory.resolve("authority.crt"),
                 Files.readString(cluster.resolve("certs/authority.pem"))
                         .replaceFirst("(?s).*?-----END PRIVATE KEY-----", ""));
-        Path file = Files.writeString(directory.resolve("billing.key"), ftq("access", "key", "billing"));
+        Path file = Files.writeString(directory.resolve("billing.key"), ftq.done("access", "key", "billing"));
         AccessKey key = AccessKey.parse(Files.readString(file));
         Tls identity = Tls.ofClient(authority, key);
         List<FtqClient> clients = nodes(cluster).stream()
@@ -116,8 +110,8 @@ class AccessIT {
                 file.toString()
             };
             refused("'billing' needs the right 'admin'", keys);
-            assertThat(ftq("access", "keys")).startsWith(key.id() + "\tbilling\t");
-            ftq("access", "revoke-key", key.id());
+            assertThat(ftq.done("access", "keys")).startsWith(key.id() + "\tbilling\t");
+            ftq.done("access", "revoke-key", key.id());
             for (FtqClient client : clients) {
                 assertThatThrownBy(() -> client.size(INVOICES).join())
                         .hasCauseInstanceOf(RejectedException.class)
@@ -148,7 +142,7 @@ class AccessIT {
                 }
                 return count;
             });
-            ftq("access", "enable");
+            ftq.done("access", "enable");
             enabled.set(true);
             return pushing.join();
         }

@@ -99,9 +99,8 @@ class BadInputIT {
 
     @BeforeEach
     void prepare() throws IOException {
-        ftq = new InProcessFtq(DESK.environment());
-        ftq.run(List.of(
-                "-e", "queue create text; queue create empty; -queue purge text --yes; queue push text no-int"));
+        ftq = DESK.inProcess();
+        ftq.run("-e", "queue create text; queue create empty; -queue purge text --yes; queue push text no-int");
         Files.writeString(DESK.home().resolve("too-long"), "x".repeat((1 << 20) + 1));
         Files.writeString(DESK.home().resolve("script.ftq"), "# a script\nqueue list\nqueue push q 'open\n");
         Files.write(DESK.home().resolve("binary.ftq"), new byte[] {'q', (byte) 0xff, '\n'});
@@ -110,24 +109,24 @@ class BadInputIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("refused")
     void isToldInOneLine(String line, int code, String message) {
-        String id = ftq.run(List.of("queue", "id", "text")).out().strip();
-        assertThat(ftq.run(List.of(atHome(line).replace("{text}", id).split(" "))))
+        String id = ftq.run("queue", "id", "text").out().strip();
+        assertThat(ftq.run(atHome(line).replace("{text}", id).split(" ")))
                 .isEqualTo(new Ended(code, "", "ftq: " + atHome(message) + "\n"));
     }
 
     @Test
     void limitsAreNamed() {
-        ftq.run(List.of("queue", "create", "tight"));
+        ftq.run("queue", "create", "tight");
         try {
-            ftq.run(List.of("queue", "limits", "--max-items", "1"));
-            Ended ended = ftq.run(List.of("queue", "push", "tight", "a", "b"));
+            ftq.run("queue", "limits", "--max-items", "1");
+            Ended ended = ftq.run("queue", "push", "tight", "a", "b");
             assertThat(ended)
                     .isEqualTo(new Ended(
                             1,
                             "",
                             "ftq: queue 'tight' holds 0 items of at most 1; 2 more do not fit (LIMIT_EXCEEDED)\n"));
         } finally {
-            ftq.run(List.of("queue", "limits", "--max-items", "1000000"));
+            ftq.run("queue", "limits", "--max-items", "1000000");
         }
     }
 
@@ -143,7 +142,7 @@ class BadInputIT {
     })
     void whatIsNoNodeIsNamed(WrongServer.Manner manner, String message) throws IOException {
         try (WrongServer server = new WrongServer(manner)) {
-            Ended ended = ftq.run(List.of("--connect", server.address(), "--deadline", "1s", "qCreate", "7"));
+            Ended ended = ftq.run("--connect", server.address(), "--deadline", "1s", "qCreate", "7");
             assertThat(ended)
                     .isEqualTo(new Ended(
                             4, "", "ftq: " + message.replace("ADDRESS", server.address()) + " (NO_LEADER)\n"));
@@ -193,14 +192,14 @@ class BadInputIT {
         Files.createDirectories(current.getParent());
         InProcessFtq unconnected = new InProcessFtq(UserEnvironment.at(DESK.home()));
         Files.writeString(current, "a\0b");
-        assertThat(unconnected.run(List.of("queue", "list")))
+        assertThat(unconnected.run("queue", "list"))
                 .isEqualTo(new Ended(
                         7,
                         "",
                         "ftq: " + current + " does not name a directory; 'ftq local start' writes it anew, or remove"
                                 + " it\n"));
         Files.writeString(current, "/nowhere\n");
-        assertThat(unconnected.run(List.of("queue", "list")))
+        assertThat(unconnected.run("queue", "list"))
                 .isEqualTo(new Ended(
                         7,
                         "",
@@ -212,9 +211,9 @@ class BadInputIT {
     @Test
     void aBackupThatIsNoneAnyMoreIsRefusedWithItsPlace() throws IOException {
         Path file = DESK.home().resolve("x.ftqb");
-        assertThat(ftq.run(List.of("backup", "create", file.toString())).code()).isZero();
+        assertThat(ftq.run("backup", "create", file.toString()).code()).isZero();
         byte[] good = Files.readAllBytes(file);
-        assertThat(ftq.run(List.of("backup", "verify", file.toString())).code()).isZero();
+        assertThat(ftq.run("backup", "verify", file.toString()).code()).isZero();
         byte[] damaged = good.clone();
         damaged[good.length - 9] ^= 1;
         byte[] newer = good.clone();

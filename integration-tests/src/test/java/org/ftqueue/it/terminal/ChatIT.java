@@ -56,8 +56,9 @@ class ChatIT {
         dora.type("/quit\r");
         assertThat(dora.awaitEnd()).isZero();
         send("cleo", "dora", "second");
-        assertThat(DESK.ftq().run("chat", "read", "--as", "dora")).isEqualTo(new Ended(0, "2\tcleo\tsecond\n", ""));
-        assertThat(DESK.ftq().run("chat", "read", "--as", "dora").code()).isEqualTo(3);
+        assertThat(DESK.inProcess().run("chat", "read", "--as", "dora"))
+                .isEqualTo(new Ended(0, "2\tcleo\tsecond\n", ""));
+        assertThat(DESK.inProcess().run("chat", "read", "--as", "dora").code()).isEqualTo(3);
     }
 
     @Test
@@ -160,22 +161,21 @@ class ChatIT {
         send("mia", "lena", "hello");
         Ended ended = DESK.ftq().reading("mia: one\n/to mia\ntwo: three\n").run("chat", "open", "lena");
         assertThat(ended).isEqualTo(new Ended(0, "1\tmia\thello\n", ""));
-        assertThat(DESK.ftq().run("chat", "read", "--as", "mia").out())
+        assertThat(DESK.inProcess().run("chat", "read", "--as", "mia").out())
                 .isEqualTo("1\tlena\tone\n2\tlena\ttwo: three\n");
         assertThat(DESK.ftq().reading("nobody: x\nmia: y\n").run("chat", "open", "lena"))
                 .isEqualTo(new Ended(1, "", "ftq: there is no account with the name 'nobody' (NO_SUCH_ACCOUNT)\n"));
-        assertThat(DESK.ftq().run("chat", "read", "--as", "mia").code()).isEqualTo(3);
+        assertThat(DESK.inProcess().run("chat", "read", "--as", "mia").code()).isEqualTo(3);
     }
 
     private static void accounts(String... names) {
-        Stream.of(names)
-                .forEach(name -> assertThat(
-                                DESK.ftq().run("chat", "create", name).code())
-                        .isZero());
+        for (String name : names) {
+            DESK.inProcess().done("chat", "create", name);
+        }
     }
 
     private static void send(String from, String to, String text) {
-        assertThat(DESK.ftq().run("chat", "send", to, text, "--as", from)).isEqualTo(new Ended(0, "", ""));
+        assertThat(DESK.inProcess().run("chat", "send", to, text, "--as", from)).isEqualTo(new Ended(0, "", ""));
     }
 
     private static TerminalSession open(String name) {
@@ -185,7 +185,7 @@ class ChatIT {
     }
 
     private static String loggedIn(String name) {
-        return DESK.ftq().run("chat", "list", name).out().strip().split("\t")[2];
+        return DESK.inProcess().run("chat", "list", name).out().strip().split("\t")[2];
     }
 
     private static List<Path> filesWith(String text, Path... directories) throws IOException {

@@ -15,7 +15,7 @@ class CurrentClusterIT {
     @Test
     void anOpenShellStaysWithItsClusterUntilItIsToldOtherwise() {
         UserEnvironment user = UserEnvironment.at(DESK.home());
-        FtqCommand other = FtqCommand.in(user);
+        InProcessFtq other = new InProcessFtq(user);
         Path two = DESK.home().resolve("two");
         other.run("use", DESK.cluster().directory().toString());
         TerminalSession shell = DESK.terminal(120, 24, Desk.XTERM, user);

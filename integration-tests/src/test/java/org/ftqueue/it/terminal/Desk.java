@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -64,8 +63,12 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
 
     /** The cluster is the one that {@code FTQ_CONNECT} names. */
     UserEnvironment environment() {
-        String nodes = cluster.addresses().stream().map(NodeAddress::toString).collect(Collectors.joining(","));
-        return UserEnvironment.at(home).with("FTQ_CONNECT", nodes);
+        return UserEnvironment.at(home).with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()));
+    }
+
+    /** For what a test needs and does not prove, and for commands whose process does not matter. */
+    InProcessFtq inProcess() {
+        return new InProcessFtq(environment());
     }
 
     FtqCommand ftq() {

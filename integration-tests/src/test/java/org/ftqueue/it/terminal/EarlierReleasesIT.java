@@ -77,7 +77,7 @@ class EarlierReleasesIT {
 
     /** Runs a line that means the cluster, group or run in this directory. */
     private FtqCommand.Ended run(String directory, String line) {
-        return ftq.run(List.of("--dir", files.resolve(directory).toString(), "-o", "json", "-e", line));
+        return ftq.run("--dir", files.resolve(directory).toString(), "-o", "json", "-e", line);
     }
 
     private void succeed(String directory, String line) {

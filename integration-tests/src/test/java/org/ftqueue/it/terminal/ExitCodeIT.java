@@ -26,9 +26,7 @@ class ExitCodeIT {
 
     /** What a test needs and does not prove, in this process; returns what it says. */
     private static String given(String commands) {
-        Ended ended = new InProcessFtq(DESK.environment()).run(List.of("-e", commands));
-        assertThat(ended.code()).as(ended.err()).isZero();
-        return ended.out();
+        return DESK.inProcess().done("-e", commands);
     }
 
     @Test

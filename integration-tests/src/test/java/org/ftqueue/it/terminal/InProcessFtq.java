@@ -1,5 +1,7 @@
 package org.ftqueue.it.terminal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -14,20 +16,40 @@ import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.text.TextLines;
 
-/** Commands in this process, hundreds of them in the time of one JVM's start. */
-final class InProcessFtq {
+/**
+ * Commands in this process, dozens of them in the time of one JVM's start. A test takes a {@link FtqCommand} where the process
+ * matters: its launcher, streams and signals, or a server that it becomes.
+ */
+public final class InProcessFtq {
     private static final Terminal WATCHED = new Terminal(false, true, false);
 
     private final Map<String, String> variables;
 
-    InProcessFtq(UserEnvironment user) {
+    public InProcessFtq(UserEnvironment user) {
         variables = new HashMap<>(user.variables());
         variables.put("PATH", System.getenv("PATH"));
     }
 
     /** Runs a command as in a script. */
-    FtqCommand.Ended run(List<String> words) {
+    public FtqCommand.Ended run(List<String> words) {
         return run(words, Terminal.NONE);
+    }
+
+    /** Runs a command as in a script. */
+    public FtqCommand.Ended run(String... words) {
+        return run(List.of(words));
+    }
+
+    /** Runs a command that must succeed; returns its standard output. */
+    public String done(List<String> words) {
+        FtqCommand.Ended ended = run(words);
+        assertThat(ended.code()).as("%s: %s", words, ended.err()).isZero();
+        return ended.out();
+    }
+
+    /** Runs a command that must succeed; returns its standard output. */
+    public String done(String... words) {
+        return done(List.of(words));
     }
 
     /** Runs a command whose answer somebody looks at. */

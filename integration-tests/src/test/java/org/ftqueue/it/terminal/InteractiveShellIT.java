@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.ftqueue.api.NodeId;
 import org.junit.jupiter.api.Test;
@@ -64,7 +63,7 @@ class InteractiveShellIT {
 
     @Test
     void controlCCancelsAPopThatWaits() {
-        new InProcessFtq(DESK.environment()).run(List.of("queue", "create", "empty"));
+        DESK.inProcess().run("queue", "create", "empty");
         long sessions = DESK.sessions();
         TerminalSession shell = DESK.shell();
         shell.awaitCursorAfter("> ");

@@ -76,18 +76,18 @@ class OutputContractIT {
     static void start() throws IOException {
         directory = Files.createTempDirectory("ftq-contract-");
         ftq = new InProcessFtq(UserEnvironment.at(directory.resolve("home")));
-        done(List.of("local", "start", "--nodes", "1", "--dir", alone()));
-        done(List.of("local", "start", "--dir", three()));
-        done(List.of("sequencer", "local", "start", "--members", "1", "--dir", group()));
-        done(List.of("causal", "local", "start", "--data-centres", "2", "--dir", dataCentres()));
+        ftq.done("local", "start", "--nodes", "1", "--dir", alone());
+        ftq.done("local", "start", "--dir", three());
+        ftq.done("sequencer", "local", "start", "--members", "1", "--dir", group());
+        ftq.done("causal", "local", "start", "--data-centres", "2", "--dir", dataCentres());
     }
 
     @AfterAll
     static void stop() {
-        ftq.run(List.of("local", "stop", "--dir", alone()));
-        ftq.run(List.of("local", "stop", "--dir", three()));
-        ftq.run(List.of("sequencer", "local", "stop", "--dir", group()));
-        ftq.run(List.of("causal", "local", "stop", "--dir", dataCentres()));
+        ftq.run("local", "stop", "--dir", alone());
+        ftq.run("local", "stop", "--dir", three());
+        ftq.run("sequencer", "local", "stop", "--dir", group());
+        ftq.run("causal", "local", "stop", "--dir", dataCentres());
         FileTree.delete(directory);
     }
 
@@ -175,7 +175,7 @@ class OutputContractIT {
     void textIsTextInAllFormats(Row row) {
         for (String format : List.of("table", "plain", "json", "csv")) {
             FtqCommand.Ended ended = row.command().equals("timing")
-                    ? ftq.run(List.of("-e", row.line(), "-o", format))
+                    ? ftq.run("-e", row.line(), "-o", format)
                     : tried(row, List.of("-o", format));
             assertThat(ended.code()).as(ended.err()).isZero();
             assertThat(ended.out()).matches(row.plain());
@@ -185,13 +185,13 @@ class OutputContractIT {
     @Test
     void deadNodesAreRows() throws IOException {
         List<String> cluster = List.of("--dir", three());
-        done(join(List.of("local", "kill", "n3"), cluster));
+        ftq.done(join(List.of("local", "kill", "n3"), cluster));
         FtqCommand.Ended plain = ftq.run(join(List.of("cluster", "status"), cluster));
         FtqCommand.Ended local = ftq.run(join(List.of("local", "status"), cluster));
         FtqCommand.Ended csv = ftq.run(join(List.of("cluster", "status", "-o", "csv"), cluster));
         FtqCommand.Ended json = ftq.run(join(List.of("cluster", "status", "-o", "json"), cluster));
         FtqCommand.Ended health = ftq.run(join(List.of("cluster", "health", "-o", "json"), cluster));
-        done(join(List.of("local", "restart", "n3"), cluster));
+        ftq.done(join(List.of("local", "restart", "n3"), cluster));
 
         assertThat(plain.code()).isZero();
         assertThat(plain.out().lines()).hasSize(3).last().isEqualTo("n3\tnone\tunreachable\t-");
@@ -209,11 +209,11 @@ class OutputContractIT {
         List<String> group = List.of("--dir", group());
         // Whoever asks a dead member waits as long as this for an answer that cannot come.
         List<String> briefly = List.of("--dir", group(), "--deadline", "1s");
-        done(join(List.of("sequencer", "local", "kill", "0"), group));
+        ftq.done(join(List.of("sequencer", "local", "kill", "0"), group));
         FtqCommand.Ended plain = ftq.run(join(List.of("sequencer", "status"), briefly));
         FtqCommand.Ended local = ftq.run(join(List.of("sequencer", "local", "status"), briefly));
         FtqCommand.Ended json = ftq.run(join(List.of("sequencer", "status", "-o", "json"), briefly));
-        done(join(List.of("sequencer", "local", "start", "--members", "1"), group));
+        ftq.done(join(List.of("sequencer", "local", "start", "--members", "1"), group));
 
         assertThat(plain.code()).isEqualTo(4);
         assertThat(plain.out()).isEqualTo("0\tunreachable\t-\t-\t-\t-\t-\n");
@@ -232,16 +232,16 @@ class OutputContractIT {
         String data = alone() + "/data/n1";
         checkJson("local add", "");
         checkJson("local remove", "n2 --yes");
-        done(words("chat create hal --dir " + alone()));
-        done(words("chat send hal hello --as hal --dir " + alone()));
+        ftq.done(words("chat create hal --dir " + alone()));
+        ftq.done(words("chat send hal hello --as hal --dir " + alone()));
         checkJson("chat open", "hal");
-        done(words("backup create " + backup + " --dir " + alone()));
+        ftq.done(words("backup create " + backup + " --dir " + alone()));
         checkJson("backup restore", backup + " --config " + config + " --id n1 --set data=" + alone() + "/restored");
-        done(words("local stop"));
+        ftq.done(words("local stop"));
         checkJson("log verify", data);
         checkJson("recover", data);
         checkJson("node readdress", "--config " + config + " --id n1 --set nodes.n1.raft=9");
-        done(words("local start"));
+        ftq.done(words("local start"));
     }
 
     private static void checkJson(String command, String words) throws IOException {
@@ -271,12 +271,7 @@ class OutputContractIT {
     }
 
     private static void run(List<String> lines) {
-        lines.forEach(line -> done(words(line)));
-    }
-
-    private static void done(List<String> words) {
-        FtqCommand.Ended ended = ftq.run(words);
-        assertThat(ended.code()).as(words + ": " + ended.err()).isZero();
+        lines.forEach(line -> ftq.done(words(line)));
     }
 
     /** With the cluster that it is about, in front so that it is no word of a watched command. */
@@ -297,7 +292,7 @@ class OutputContractIT {
     }
 
     private static String id(String label) {
-        return ftq.run(List.of("--dir", three(), "qId", label)).out().strip();
+        return ftq.run("--dir", three(), "qId", label).out().strip();
     }
 
     private static void collect(CommandLine command, String path, Set<String> leaves) {

@@ -31,13 +31,11 @@ class PartitionIT {
     }
 
     private static Ended run(String line) {
-        return ftq.run(List.of(line.split(" ")));
+        return ftq.run(line.split(" "));
     }
 
     private static String done(String line) {
-        Ended ended = run(line);
-        assertThat(ended.code()).as(line + ": " + ended.err()).isZero();
-        return ended.out();
+        return ftq.done(line.split(" "));
     }
 
     private static String leader() {

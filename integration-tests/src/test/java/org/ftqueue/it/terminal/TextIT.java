@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,8 +23,8 @@ class TextIT {
 
     @BeforeEach
     void prepare() {
-        ftq = new InProcessFtq(DESK.environment());
-        ftq.run(List.of("-e", "queue create jobs; queue purge jobs --yes"));
+        ftq = DESK.inProcess();
+        ftq.run("-e", "queue create jobs; queue purge jobs --yes");
     }
 
     @Test
@@ -36,10 +35,10 @@ class TextIT {
 
         assertThat(DESK.ftq().shell("ftq " + line + " -- @@x").code()).isZero();
         assertThat(popped()).isEqualTo(stored + "@@x\n");
-        assertThat(ftq.run(List.of("-e", line)).code()).isZero();
+        assertThat(ftq.run("-e", line).code()).isZero();
         assertThat(popped()).isEqualTo(stored);
         Path script = Files.writeString(DESK.home().resolve("script.ftq"), line + "\n");
-        assertThat(ftq.run(List.of("-f", script.toString())).code()).isZero();
+        assertThat(ftq.run("-f", script.toString()).code()).isZero();
         assertThat(popped()).isEqualTo(stored);
 
         TerminalSession shell = DESK.shell();
@@ -61,7 +60,7 @@ class TextIT {
                 "\uFEFF1\r\nGrüße".getBytes(UTF_8),
                 "\uFEFF1\r\nGrüße\r\n".getBytes(UTF_16LE))) {
             Files.write(file, saved);
-            assertThat(ftq.run(List.of("queue", "push", "jobs", "--file", file.toString())))
+            assertThat(ftq.run("queue", "push", "jobs", "--file", file.toString()))
                     .isEqualTo(new Ended(0, "", ""));
             assertThat(popped()).isEqualTo("1\nGrüße\n");
         }
@@ -69,10 +68,8 @@ class TextIT {
 
     @Test
     void bytesThatAreNoTextAreItemsOnRequestOnly() throws IOException {
-        String[] push = {"queue", "push", "jobs", "--file"};
         Path file = Files.write(DESK.home().resolve("items.txt"), "ok\nGrüße\r\n".getBytes(ISO_8859_1));
-        Ended refused = ftq.run(
-                Stream.concat(Stream.of(push), Stream.of(file.toString())).toList());
+        Ended refused = ftq.run("queue", "push", "jobs", "--file", file.toString());
         assertThat(refused.code()).isEqualTo(7);
         assertThat(refused.err())
                 .isEqualTo(
@@ -99,7 +96,7 @@ class TextIT {
     }
 
     private String popped() {
-        Ended ended = ftq.run(List.of("queue", "pop", "jobs", "--count", "100"));
+        Ended ended = ftq.run("queue", "pop", "jobs", "--count", "100");
         return ended.out();
     }
 }

@@ -25,15 +25,11 @@ class WorkCommandIT {
 
     @BeforeEach
     void createQueues() {
-        ftq = new InProcessFtq(DESK.environment());
+        ftq = DESK.inProcess();
         for (String label : List.of("tasks", "outcomes")) {
-            run("queue", "create", label);
-            run("queue", "purge", label, "--yes");
+            ftq.run("queue", "create", label);
+            ftq.run("queue", "purge", label, "--yes");
         }
-    }
-
-    private Ended run(String... words) {
-        return ftq.run(List.of(words));
     }
 
     private Ended work(String options, String script) {
@@ -44,27 +40,27 @@ class WorkCommandIT {
     }
 
     private String outcomes() {
-        return run("queue", "pop", "outcomes", "--count", "9").out();
+        return ftq.run("queue", "pop", "outcomes", "--count", "9").out();
     }
 
     @Test
     void whatAProgramPrintsIsShownOrPushed() {
-        run("queue", "push", "tasks", "a", "b");
+        ftq.run("queue", "push", "tasks", "a", "b");
         assertThat(work("--count 1", "cat; echo \" $FTQ_DELIVERY\" >&2")).isEqualTo(new Ended(0, "a\n", " 1\n"));
         assertThat(work("--to outcomes", "tr a-z A-Z")).isEqualTo(new Ended(0, "", ""));
         assertThat(outcomes()).isEqualTo("B\n");
 
-        run("queue", "push", "tasks", "c", "d");
+        ftq.run("queue", "push", "tasks", "c", "d");
         work("--to outcomes --parallel 2", "read task; [ \"$task\" = d ] || exit 0");
         assertThat(outcomes()).isEmpty();
-        run("queue", "push", "tasks", "e");
+        ftq.run("queue", "push", "tasks", "e");
         work("--to outcomes --lines", "echo one; echo two");
         assertThat(outcomes()).isEqualTo("one\ntwo\n");
     }
 
     @Test
     void whatFailsComesAgain() throws IOException {
-        run("queue", "push", "tasks", "a");
+        ftq.run("queue", "push", "tasks", "a");
         Ended failed = work("-o json", "echo why >&2; exit 3");
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
@@ -75,36 +71,36 @@ class WorkCommandIT {
                 .containsEntry("outcome", "failed")
                 .containsEntry("exitCode", "3")
                 .containsEntry("delayMillis", "1000");
-        assertThat(run("work", "tasks", "--count", "1", "--", "cat").out()).isEqualTo("a\n");
+        assertThat(ftq.run("work", "tasks", "--count", "1", "--", "cat").out()).isEqualTo("a\n");
     }
 
     /** The first leaves a process behind that holds its output open; the second does not listen. */
     @Test
     void programsThatForkOrHangHoldNothingUp() {
-        run("queue", "push", "tasks", "a");
+        ftq.run("queue", "push", "tasks", "a");
         assertThat(work("", "sleep 1000 & echo forked")).isEqualTo(new Ended(0, "forked\n", ""));
-        run("queue", "push", "tasks", "b");
+        ftq.run("queue", "push", "tasks", "b");
         Ended hung = work("--limit 500ms", "trap '' TERM INT; sleep 1000; sleep 1000");
         assertThat(hung.code()).isEqualTo(1);
         assertThat(hung.err()).contains("'b' runs longer than --limit allows", "'b' failed");
-        run("queue", "push", "tasks", "c");
+        ftq.run("queue", "push", "tasks", "c");
         assertThat(work("--to outcomes --count 1", "yes").err()).contains("' failed: it printed more than");
     }
 
     @Test
     void aProgramThatCannotBeRunSpendsNoItems() {
-        run("queue", "push", "tasks", "a", "b");
-        assertThat(run("work", "tasks", "--", "no-such-program"))
+        ftq.run("queue", "push", "tasks", "a", "b");
+        assertThat(ftq.run("work", "tasks", "--", "no-such-program"))
                 .isEqualTo(new Ended(7, "", "ftq: there is no program 'no-such-program' on the PATH\n"));
         assertThat(work("", "no-such-program").code()).isEqualTo(7);
-        assertThat(run("queue", "size", "tasks").out()).isEqualTo("2\n");
-        assertThat(run("work", "tasks", "cat").code()).isEqualTo(2);
-        assertThat(run("work", "no-such-queue", "--", "cat").err()).contains("'ftq queue create no-such-queue'");
+        assertThat(ftq.run("queue", "size", "tasks").out()).isEqualTo("2\n");
+        assertThat(ftq.run("work", "tasks", "cat").code()).isEqualTo(2);
+        assertThat(ftq.run("work", "no-such-queue", "--", "cat").err()).contains("'ftq queue create no-such-queue'");
     }
 
     @Test
     void ctrlCLetsProgramsFinishAndASecondOneEndsThem() throws IOException {
-        run("queue", "push", "tasks", "a", "b");
+        ftq.run("queue", "push", "tasks", "a", "b");
         Path go = DESK.home().resolve("go");
         TerminalSession finishing = working("until [ -e " + go + " ]; do sleep 0.1; done; echo finished");
         finishing.awaitScreen("1 running, 0 done, 0 failed: 'a'");
@@ -120,13 +116,13 @@ class WorkCommandIT {
         hurried.awaitScreen("finishing 1; Ctrl-C again");
         hurried.type(CTRL_C);
         assertThat(hurried.awaitEnd()).isEqualTo(130);
-        assertThat(run("queue", "pop", "tasks").out()).isEqualTo("b\n");
+        assertThat(ftq.run("queue", "pop", "tasks").out()).isEqualTo("b\n");
     }
 
     /** Others get the item, and two runs of one item would be in each other's way. */
     @Test
     void programsEndWithTheTerminalOfTheirWorker() throws IOException {
-        run("queue", "push", "tasks", "a");
+        ftq.run("queue", "push", "tasks", "a");
         Path pid = DESK.home().resolve("pid");
         TerminalSession closed = working("sleep 1000 & echo $! > " + pid + "; wait");
         closed.awaitScreen("1 running");

@@ -12,13 +12,11 @@ class WorkCommandsIT {
     static final Desk DESK = new Desk();
 
     private static FtqCommand.Ended run(String line) {
-        return new InProcessFtq(DESK.environment()).run(List.of(line.split(" ")));
+        return DESK.inProcess().run(line.split(" "));
     }
 
     private static String done(String line) {
-        FtqCommand.Ended ended = run(line);
-        assertThat(ended.code()).as("%s: %s", line, ended.err()).isZero();
-        return ended.out();
+        return DESK.inProcess().done(line.split(" "));
     }
 
     /** The first column of what 'take' prints. */
