@@ -21,6 +21,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.StateCopy;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 
 /**
@@ -72,11 +73,7 @@ public final class StateCopies implements AutoCloseable {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                task -> {
-                    Thread named = new Thread(task, "backup");
-                    named.setDaemon(true);
-                    return named;
-                },
+                DaemonThreads.named("backup"),
                 new ThreadPoolExecutor.DiscardPolicy());
         thread.allowCoreThreadTimeOut(true);
     }

@@ -34,6 +34,7 @@ import org.ftqueue.edge.http.ConsoleAccess;
 import org.ftqueue.edge.http.HttpServer;
 import org.ftqueue.edge.line.LineServer;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.PasswordHashing;
@@ -77,11 +78,7 @@ public final class FtqNode implements AutoCloseable {
     private final CompletableFuture<Integer> stopped = new CompletableFuture<>();
     private final Sockets sockets;
     private final EventThread timer;
-    private final ExecutorService background = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "background");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService background = Executors.newSingleThreadExecutor(DaemonThreads.named("background"));
     private final PasswordThread passwords = new PasswordThread(new PasswordHashing(Randomness.system()));
     private final RaftEngine engine;
     private final StateCopies copies;
@@ -371,9 +368,7 @@ public final class FtqNode implements AutoCloseable {
     public void close() {
         if (closing.compareAndSet(false, true)) {
             FutureTask<Void> closer = new FutureTask<>(this::closeInOrder, null);
-            Thread thread = new Thread(closer, "close");
-            thread.setDaemon(true);
-            thread.start();
+            Thread thread = DaemonThreads.start("close", closer);
             awaitClosed(closer, thread);
         }
         stopped.handle((code, removed) -> code).join();

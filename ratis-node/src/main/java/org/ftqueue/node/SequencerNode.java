@@ -18,6 +18,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.MemberConfig;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.MulticastGroup;
@@ -45,11 +46,7 @@ import org.ftqueue.wire.datagram.Packet;
 public final class SequencerNode implements AutoCloseable {
     private final GroupLog log;
     private final CompletableFuture<Integer> stopped = new CompletableFuture<>();
-    private final ExecutorService background = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "background");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService background = Executors.newSingleThreadExecutor(DaemonThreads.named("background"));
     private final SequencerMember member;
     private final SequencerEngine engine;
 

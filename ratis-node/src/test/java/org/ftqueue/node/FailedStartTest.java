@@ -28,12 +28,14 @@ class FailedStartTest {
     Path data;
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "binary", "http"})
+    @ValueSource(strings = {"raft", "binary", "grpc", "line", "http"})
     void aNodeWhosePortIsTakenSaysWhichAndLeavesNothingBehind(String which) throws Exception {
         ClusterConfig config;
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ToIntFunction<String> port = name -> name.equals(which) ? taken.getLocalPort() : FreePorts.take();
             NodeConfig node = new NodeConfig(N1, "127.0.0.1", port.applyAsInt("raft"), port.applyAsInt("binary"))
+                    .withGrpc(port.applyAsInt("grpc"))
+                    .withLine(port.applyAsInt("line"))
                     .withHttp(port.applyAsInt("http"));
             config = new ClusterConfig("demo", data, List.of(node), RaftConfig.DEFAULT, QueueLimits.DEFAULT);
             assertThatThrownBy(() -> start(config))

@@ -21,6 +21,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.shell.command.FtqRoot;
 import org.ftqueue.shell.environment.Environment;
@@ -57,8 +58,7 @@ final class ShellTalk implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.thread = new Thread(() -> FtqRoot.run(environment(), this.words), "ftq");
-        thread.setDaemon(true);
+        this.thread = DaemonThreads.unstarted("ftq", () -> FtqRoot.run(environment(), this.words));
     }
 
     /** Gives the command this password. Before it begins. */

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 
@@ -21,11 +22,7 @@ final class ClientThreads {
     /** For what may block: up to so many threads, which are there while they have something to do. */
     static Executor whileNeeded(String name, int most) {
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                most, most, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named(name));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }

@@ -105,8 +105,7 @@ public final class Datagrams implements Executor, AutoCloseable {
         if (group != null) {
             group.register(selector, SelectionKey.OP_READ);
         }
-        this.thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        this.thread = DaemonThreads.unstarted(name, this::run);
     }
 
     private static DatagramChannel bound(InetSocketAddress address, boolean shared) throws IOException {

@@ -48,9 +48,7 @@ public final class LinkFaults {
         LinkFaultsFile file = new LinkFaultsFile(path);
         faults = file.read();
         followed = true;
-        Thread thread = new Thread(() -> follow(file), "link-faults");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("link-faults", () -> follow(file));
     }
 
     private void follow(LinkFaultsFile file) {

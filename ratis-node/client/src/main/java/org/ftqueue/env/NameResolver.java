@@ -33,11 +33,7 @@ public final class NameResolver {
 
     private final Lookup lookup;
     private final Map<String, Name> names = new ConcurrentHashMap<>();
-    private final Executor threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "name-lookup");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.named("name-lookup"));
 
     /** Asks a name service. */
     @FunctionalInterface

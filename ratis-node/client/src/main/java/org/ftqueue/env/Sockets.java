@@ -239,7 +239,8 @@ public final class Sockets implements AutoCloseable {
         }
     }
 
-    private static IOException cannotListen(String host, int port, Exception e) {
+    /** Why an address cannot be bound, for a person. */
+    public static IOException cannotListen(String host, int port, Throwable e) {
         // Epoll puts the call and its number first: "bind(..) failed with error(-98): Address already in use".
         String why = String.valueOf(e.getMessage()).replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
         return new IOException("cannot listen on " + host + ":" + port + ": " + why, e);

@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.datagram.Datagram;
 import org.ftqueue.wire.datagram.FrameId;
@@ -68,9 +69,7 @@ final class FakeGroup implements AutoCloseable {
         }
         for (int id = 0; id < count; id++) {
             int member = id;
-            Thread thread = new Thread(() -> serve(member), "fake-member-" + id);
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("fake-member-" + id, () -> serve(member));
         }
     }
 

@@ -11,6 +11,7 @@ import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.StoredPassword;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.PasswordHashing;
 
 /**
@@ -34,11 +35,12 @@ public final class PasswordThread implements AutoCloseable {
     public PasswordThread(PasswordHashing hashing) {
         this.hashing = hashing;
         this.thread = new ThreadPoolExecutor(
-                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
-                    Thread named = new Thread(task, "passwords");
-                    named.setDaemon(true);
-                    return named;
-                });
+                1,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_WAITING),
+                DaemonThreads.named("passwords"));
         thread.allowCoreThreadTimeOut(true);
     }
 

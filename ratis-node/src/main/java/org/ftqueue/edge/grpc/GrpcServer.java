@@ -101,8 +101,7 @@ public final class GrpcServer implements AutoCloseable {
         try {
             server.start();
         } catch (IOException e) {
-            Throwable why = e.getCause() == null ? e : e.getCause();
-            throw new IOException("cannot listen on " + host + ":" + port + ": " + why.getMessage(), e);
+            throw Sockets.cannotListen(host, port, e.getCause() == null ? e : e.getCause());
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.env.Connection;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.observe.Health;
 import org.ftqueue.tls.Tls;
@@ -59,9 +60,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "http-" + threads.incrementAndGet());
-        thread.setDaemon(true);
-        return thread;
+        return DaemonThreads.unstarted("http-" + threads.incrementAndGet(), task);
     }
 
     /** The connection is new, or has said something. */

@@ -9,7 +9,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -35,6 +34,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.RaftFigures;
@@ -73,8 +73,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final RaftServer server;
     private final RaftGroup group;
     private final ClientId ownClient = ClientId.randomId();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(thread("raft-timer"));
-    private final ExecutorService submitter = Executors.newSingleThreadExecutor(thread("raft-submit"));
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-timer"));
+    private final ExecutorService submitter = Executors.newSingleThreadExecutor(DaemonThreads.named("raft-submit"));
     private final AtomicBoolean closing = new AtomicBoolean();
     private final EntryClock stamps;
     private final LeadershipWatch watch;
@@ -409,13 +410,5 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         server.close();
         submitter.shutdown();
         disk.close();
-    }
-
-    private static ThreadFactory thread(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

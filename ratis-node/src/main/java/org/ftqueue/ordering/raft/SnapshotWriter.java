@@ -6,6 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 
 /**
@@ -17,11 +18,7 @@ final class SnapshotWriter implements AutoCloseable {
     private final SnapshotStore store;
     private final Clock clock;
     private final Listener listener;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-        Thread writer = new Thread(task, "snapshot-writer");
-        writer.setDaemon(true);
-        return writer;
-    });
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("snapshot-writer"));
 
     /** Writer's thread only. */
     private boolean postponed;

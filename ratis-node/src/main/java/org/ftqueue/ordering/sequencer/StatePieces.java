@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 
 /**
@@ -25,9 +26,7 @@ final class StatePieces extends OutputStream implements StateSource {
     /** @param arrived called when there is a new piece; must not block */
     StatePieces(ReplicatedStateMachine.Frozen state, Runnable arrived) {
         this.arrived = arrived;
-        this.writer = new Thread(() -> write(state), "state-writer");
-        writer.setDaemon(true);
-        writer.start();
+        this.writer = DaemonThreads.start("state-writer", () -> write(state));
     }
 
     private void write(ReplicatedStateMachine.Frozen state) {

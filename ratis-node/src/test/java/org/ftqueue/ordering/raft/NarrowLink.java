@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.ftqueue.FreePorts;
+import org.ftqueue.env.DaemonThreads;
 
 /** A second address of a server on this machine, over which each connection to it carries only so many bytes a second. */
 final class NarrowLink implements AutoCloseable {
@@ -67,9 +68,7 @@ final class NarrowLink implements AutoCloseable {
     }
 
     private static void thread(Runnable task) {
-        Thread thread = new Thread(task, "narrow-link");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("narrow-link", task);
     }
 
     @Override

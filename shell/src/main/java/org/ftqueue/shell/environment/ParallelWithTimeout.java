@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.ftqueue.env.DaemonThreads;
 
 /**
  * Work that is done at the same time, each piece on a thread of its own, so that a piece that hangs (a dead disk, a
@@ -41,10 +42,7 @@ public final class ParallelWithTimeout {
 
     private static <T> FutureTask<T> start(Callable<T> piece) {
         FutureTask<T> task = new FutureTask<>(piece);
-        Thread thread = new Thread(task, "in-time");
-        // What hangs must not keep the process.
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("in-time", task);
         return task;
     }
 

@@ -14,15 +14,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import org.ftqueue.env.DaemonThreads;
 
 /** One connection and its channel. What it confirms is handed to another thread, since the one that reads must not publish. */
 final class RabbitChannel {
     private static final String QUEUE = "queue";
-    private static final Executor CONFIRMED = Executors.newFixedThreadPool(2, task -> {
-        Thread thread = new Thread(task, "confirmed");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final Executor CONFIRMED = Executors.newFixedThreadPool(2, DaemonThreads.named("confirmed"));
 
     private final Connection connection;
     private final Channel channel;

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.env.DaemonThreads;
 
 /**
  * Stands between clients and a node and counts what passes, in bytes of payload: what TCP, IP and the link put around it
@@ -99,9 +100,7 @@ final class CountingRelay implements AutoCloseable {
     }
 
     private static void start(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start(name, task);
     }
 
     /** Closes the port and every connection through it. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
@@ -55,9 +56,7 @@ final class NodeSocket implements AutoCloseable {
             connected.close();
             throw e;
         }
-        Thread reader = new Thread(this::read, "reads " + address);
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("reads " + address, this::read);
     }
 
     /** The outcome; unknown if the connection breaks or the node stays silent. */

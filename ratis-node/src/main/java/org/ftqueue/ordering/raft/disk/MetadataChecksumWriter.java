@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.DaemonThreads;
 
 /**
  * Keeps the {@link MetadataChecksum} of a running node. What Ratis has written and this has not yet seen when the node is killed is
@@ -18,11 +19,8 @@ public final class MetadataChecksumWriter implements AutoCloseable {
     private static final long LOOK_MILLIS = 100;
 
     private final RaftDirectory directory;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "raft-seal");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-seal"));
 
     private MetadataChecksum written;
 

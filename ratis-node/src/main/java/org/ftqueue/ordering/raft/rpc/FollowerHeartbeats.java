@@ -9,6 +9,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.util.Timestamp;
+import org.ftqueue.env.DaemonThreads;
 
 /**
  * Keeps a leader and a follower in touch while something is on its way between them. Many MiB on a narrow link, or a slow disk
@@ -33,9 +34,7 @@ final class FollowerHeartbeats {
 
     /** Returns at once; ends with the appender. */
     void start() {
-        Thread thread = new Thread(this::run, "raft-heartbeat");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("raft-heartbeat", this::run);
     }
 
     /** @param silenceMillis after which the request is given up, if the follower says nothing at all */

@@ -21,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.IoTimeout;
 
 /**
@@ -80,7 +81,7 @@ final class PeerServer {
             throw new IOException("cannot listen on " + address.getHostString() + ":" + address.getPort(), e);
         }
         listening = socket;
-        thread("raft-server", this::accept);
+        DaemonThreads.start("raft-server", this::accept);
     }
 
     void close() throws IOException {
@@ -90,12 +91,6 @@ final class PeerServer {
         for (Socket connection : connections) {
             connection.close();
         }
-    }
-
-    private static void thread(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private void accept() {
@@ -141,7 +136,7 @@ final class PeerServer {
     private boolean served(Socket connection) {
         connections.add(connection);
         try {
-            thread("raft-peer", () -> serve(connection));
+            DaemonThreads.start("raft-peer", () -> serve(connection));
             return true;
         } catch (OutOfMemoryError noThreadLeft) {
             // Of threads the system may have some again soon; without its listener a node would live on and be deaf.

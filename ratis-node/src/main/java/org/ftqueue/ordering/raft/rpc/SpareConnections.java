@@ -9,6 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ftqueue.env.DaemonThreads;
 
 /**
  * Open connections for questions that have little time. The first TLS handshakes of a node take longer than it waits for a vote, so
@@ -48,9 +49,7 @@ final class SpareConnections<C extends Closeable> implements Closeable {
     /** A new one. */
     C open(int patienceMillis) throws IOException {
         if (opening.incrementAndGet() <= MOST_OPENING) {
-            Thread thread = new Thread(this::open, "raft-connect");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("raft-connect", this::open);
         } else {
             opening.decrementAndGet();
         }

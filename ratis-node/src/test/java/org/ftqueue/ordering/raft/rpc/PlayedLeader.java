@@ -19,6 +19,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.ftqueue.env.DaemonThreads;
 
 /** One connection of a leader to a follower. What the leader says on it, and when, is the test's affair. */
 public abstract class PlayedLeader implements AutoCloseable {
@@ -79,9 +80,7 @@ public abstract class PlayedLeader implements AutoCloseable {
             super(group, self, follower);
             socket = new Socket("127.0.0.1", port);
             frames = new Frames(socket);
-            Thread reader = new Thread(this::read, "played-leader");
-            reader.setDaemon(true);
-            reader.start();
+            DaemonThreads.start("played-leader", this::read);
         }
 
         @Override

@@ -2,6 +2,7 @@ package org.ftqueue.shell.bench.multicast;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.ftqueue.env.DaemonThreads;
 
 /** What one member sends, and what comes of it: warm-up, low load, full load, one after the other. */
 final class MemberLoad {
@@ -77,9 +78,7 @@ final class MemberLoad {
 
     /** Sending may block for long where the group is slow, so it has a thread of its own. */
     private MemberFigures sendAtFullLoad() throws InterruptedException {
-        Thread sender = new Thread(this::sendUntilStopped, "sender");
-        sender.setDaemon(true);
-        sender.start();
+        DaemonThreads.start("sender", this::sendUntilStopped);
         TimeUnit.SECONDS.sleep(plan.warmupSeconds());
         long startNanos = System.nanoTime();
         long deliveredBefore = meter.delivered();

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.DaemonThreads;
 
 /** The other end of a {@link MemberProgram}. */
 final class MemberProcess implements AutoCloseable {
@@ -23,9 +24,7 @@ final class MemberProcess implements AutoCloseable {
         this.name = name;
         this.process = builder.redirectErrorStream(true).start();
         this.input = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-        Thread reader = new Thread(this::read, name);
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start(name, this::read);
     }
 
     private void read() {

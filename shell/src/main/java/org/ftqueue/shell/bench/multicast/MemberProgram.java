@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.ftqueue.env.DaemonThreads;
 
 /**
  * A process that is one member. It talks with the one that started it in lines: {@code ready}, to which {@code go} is
@@ -33,9 +34,7 @@ public final class MemberProgram {
     }
 
     private void converse(Place place, MulticastPlan plan, TotalOrder.Join join) throws Exception {
-        Thread input = new Thread(this::listen, "input");
-        input.setDaemon(true);
-        input.start();
+        DaemonThreads.start("input", this::listen);
         DeliveryMeter meter = new DeliveryMeter(place.self(), plan.members());
         TotalOrder order = join.join(plan, place, meter);
         say(READY);

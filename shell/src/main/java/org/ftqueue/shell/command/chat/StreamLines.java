@@ -6,6 +6,7 @@ import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.text.TextException;
 
 /**
@@ -41,9 +42,7 @@ final class StreamLines implements Conversation.Lines {
 
     private FutureTask<String> read() {
         FutureTask<String> line = new FutureTask<>(stream::readLine);
-        Thread thread = new Thread(line, "ftq-standard-input");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("ftq-standard-input", line);
         return line;
     }
 }

@@ -7,6 +7,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.render.Progress;
@@ -23,8 +24,7 @@ final class CatchingUp implements AutoCloseable {
 
     /** Shows nothing where nobody looks, or if nobody joins. */
     static CatchingUp watch(Optional<Member> joining, Invocation shell) {
-        Thread thread = new Thread(() -> joining.ifPresent(member -> show(member, shell)), "catching-up");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.unstarted("catching-up", () -> joining.ifPresent(member -> show(member, shell)));
         if (shell.environment().terminal().error()) {
             thread.start();
         }

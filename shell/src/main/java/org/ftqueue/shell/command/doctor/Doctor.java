@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
@@ -114,9 +115,7 @@ public final class Doctor {
     }
 
     private List<Check> ofCluster(ClusterChoice cluster, CompletableFuture<ClusterView> view) {
-        Thread looking = new Thread(() -> look(cluster, view), "check-look");
-        looking.setDaemon(true);
-        looking.start();
+        DaemonThreads.start("check-look", () -> look(cluster, view));
         Supplier<ClusterView> look = view::join;
         Supplier<ClusterView> later = () -> {
             pause();

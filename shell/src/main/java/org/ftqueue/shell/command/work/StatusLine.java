@@ -6,6 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.shell.render.Visible;
 
 /** The last line of a terminal, which says how something goes, and makes room for whatever else is printed. */
@@ -16,11 +17,8 @@ final class StatusLine implements AutoCloseable {
 
     private final PrintStream terminal;
     private final Supplier<OptionalInt> columns;
-    private final ScheduledExecutorService redraws = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "status-line");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService redraws =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("status-line"));
     private String text = "";
     private String drawn = "";
 

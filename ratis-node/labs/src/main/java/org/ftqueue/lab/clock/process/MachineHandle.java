@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.lab.clock.MachineNames;
 
 /** The other end of a {@link MachineProgram}. What it says goes to a queue that the handles of a run share. */
@@ -30,9 +31,7 @@ final class MachineHandle {
     MachineHandle(int machine, ProcessBuilder builder, BlockingQueue<Said> said) throws IOException {
         this.machine = machine;
         this.process = builder.redirectErrorStream(true).start();
-        Thread reader = new Thread(() -> read(said), "machine " + name());
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("machine " + name(), () -> read(said));
     }
 
     private void read(BlockingQueue<Said> said) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.lab.clock.Message;
 import org.ftqueue.lab.clock.log.LogWriter;
 import org.ftqueue.lab.clock.log.RunDirectory;
@@ -99,9 +100,7 @@ public final class MachineProgram implements AutoCloseable {
 
     /** @param times when it begins, by the monotonic clock and as a time of day */
     private void runUntilTheEnd(String... times) throws IOException {
-        Thread listener = new Thread(this::listenForTheEnd, "input");
-        listener.setDaemon(true);
-        listener.start();
+        DaemonThreads.start("input", this::listenForTheEnd);
         if (!stopped) {
             running.run(beginNanos(times[0]), Instant.parse(times[1]));
         }
