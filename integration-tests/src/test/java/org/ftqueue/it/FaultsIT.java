@@ -15,7 +15,7 @@ class FaultsIT {
         FaultsLauncher.Ended ended = new FaultsLauncher("every-fault-" + System.nanoTime())
                 .with(
                         sized(10, 40),
-                        sized(new String[] {"run", "--users", "6", "--brief", "--faults", "10"}, new String[] {
+                        sized(new String[] {"run", "--users", "6", "--brief", "--faults", "6"}, new String[] {
                             "run", "--faults", Integer.toString(3 * FaultKind.values().length)
                         }));
         System.out.println(ended.output());

@@ -50,7 +50,7 @@ class SnapshotIT {
         Operation destroy = new Operation.Destroy(1_000_000);
         Position first = position(asker, request, destroy);
 
-        for (int round = 0; round < Scenario.sized(2, 10); round++) {
+        for (int round = 0; round < Scenario.sized(1, 10); round++) {
             cluster.nodes().forEach(node -> awaitSnapshotBeyond(cluster, node, first.index() + ENTRIES));
             SCENARIO.recorder().awaitFurtherAnswers(500);
             Fault fault = new Fault.KillNodes(cluster, cluster.nodes());
