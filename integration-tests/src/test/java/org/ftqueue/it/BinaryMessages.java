@@ -39,7 +39,7 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.QueueCodec;
 
-/** Every frame, command and query of the binary door, in the name of a session and a login that do not exist. */
+/** Every frame, command and query of the binary server, in the name of a session and a login that do not exist. */
 final class BinaryMessages {
     static final ClientFrame HELLO = new ClientFrame.Hello(FrameCodec.VERSION, false, Optional.empty(), "hostile");
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rules of chat, each through every door of one cluster. */
+/** The rules of chat, each through every server of one cluster. */
 @Timeout(300)
 class ChatConformanceIT {
     private static final int MAX_MESSAGE_BYTES = 65_536;
@@ -57,8 +57,8 @@ class ChatConformanceIT {
 
     private static int names;
 
-    private static ChatServer door(ChatServers door) {
-        return door.of(SCENARIO.cluster());
+    private static ChatServer server(ChatServers server) {
+        return server.of(SCENARIO.cluster());
     }
 
     private static NodeId node(int number) {
@@ -85,7 +85,7 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void aNameIsUniqueIgnoringCaseAndComposition(ChatServers which) {
-        try (ChatUser visitor = door(which).enter(node(1))) {
+        try (ChatUser visitor = server(which).enter(node(1))) {
             String typed = fresh("Zoe\u0308 \u4e2d\ud83d\ude00 Q");
             String shown = typed.replace("e\u0308", "\u00eb");
             long id = visitor.create(typed, NO_PASSWORD).value();
@@ -105,8 +105,8 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void whatIsNoNameIsToldAsSuch(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser visitor = door.enter(node(2))) {
+        ChatServer server = server(which);
+        try (ChatUser visitor = server.enter(node(2))) {
             List<String> bad = new ArrayList<>(List.of(
                     "",
                     " ",
@@ -125,7 +125,7 @@ class ChatConformanceIT {
                     "a\u3164b",
                     "x".repeat(65),
                     "\ud83d\ude00".repeat(65)));
-            if (door.abilities().contains(Ability.ANY_NAME)) {
+            if (server.abilities().contains(Ability.ANY_NAME)) {
                 bad.addAll(List.of("a|b", "a\nb"));
             }
             for (String name : bad) {
@@ -147,14 +147,14 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void aPasswordIsNeededAndFiveWrongOnesAreTheLast(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser visitor = door.enter(node(0))) {
+        ChatServer server = server(which);
+        try (ChatUser visitor = server.enter(node(0))) {
             String open = account(visitor, "open");
             assertThat(visitor.logIn(open, WRONG).word()).isEqualTo("WRONG_PASSWORD");
             String name = fresh("locked");
             visitor.create(name, PASSWORD).value();
             assertThat(visitor.logIn(name, NO_PASSWORD).word())
-                    .isEqualTo(door.abilities().contains(Ability.NO_PASSWORD) ? "WRONG_PASSWORD" : "no request");
+                    .isEqualTo(server.abilities().contains(Ability.NO_PASSWORD) ? "WRONG_PASSWORD" : "no request");
             assertThat(visitor.logIn(name, WRONG).word()).isEqualTo("WRONG_PASSWORD");
             assertThat(visitor.logIn(name, PASSWORD).word()).isEqualTo("applied");
 
@@ -175,14 +175,14 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void theOlderLoginIsToldThatItIsFenced(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser visitor = door.enter(node(0))) {
+        ChatServer server = server(which);
+        try (ChatUser visitor = server.enter(node(0))) {
             String name = account(visitor, "twice");
-            ChatReceiver listening = door.receive(node(1), name, NO_PASSWORD);
+            ChatReceiver listening = server.receive(node(1), name, NO_PASSWORD);
             visitor.logIn(name, NO_PASSWORD).value();
             assertThat(listening.awaitEnd()).isEqualTo(Reason.FENCED);
             assertThat(visitor.send(name, "mine").value()).isEqualTo(1);
-            try (ChatUser other = door.enter(node(2))) {
+            try (ChatUser other = server.enter(node(2))) {
                 assertThat(other.logIn(name, NO_PASSWORD).value()).isEqualTo(1);
                 assertThat(visitor.send(name, "mine?").word()).isEqualTo("FENCED");
                 assertThat(visitor.logOut().word()).isEqualTo("FENCED");
@@ -197,9 +197,9 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void anAccountWithMailIsDeletedOnlyByForceAndItsNameInheritsNothing(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser sender = door.enter(node(0));
-                ChatUser owner = door.enter(node(1))) {
+        ChatServer server = server(which);
+        try (ChatUser sender = server.enter(node(0));
+                ChatUser owner = server.enter(node(1))) {
             String from = account(sender, "sender");
             String to = account(owner, "owner");
             sender.logIn(from, NO_PASSWORD).value();
@@ -222,9 +222,9 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void mailOfADeletedSenderStaysAndSaysSo(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser sender = door.enter(node(2));
-                ChatUser reader = door.enter(node(0))) {
+        ChatServer server = server(which);
+        try (ChatUser sender = server.enter(node(2));
+                ChatUser reader = server.enter(node(0))) {
             String from = account(sender, "Leaver\\");
             String to = account(reader, "reader");
             sender.logIn(from, NO_PASSWORD).value();
@@ -246,7 +246,7 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void aMessageHas64KibibytesAndNotOneMore(ChatServers which) {
-        try (ChatUser visitor = door(which).enter(node(1))) {
+        try (ChatUser visitor = server(which).enter(node(1))) {
             String name = account(visitor, "long");
             visitor.logIn(name, NO_PASSWORD).value();
             String longest = "\u00e9".repeat(MAX_MESSAGE_BYTES / 2 - 1) + "\\\n";
@@ -265,14 +265,14 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void whatWasNotAcknowledgedComesAgainInOrderUnderTheSameIds(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser sender = door.enter(node(0))) {
+        ChatServer server = server(which);
+        try (ChatUser sender = server.enter(node(0))) {
             String name = account(sender, "again");
             sender.logIn(account(sender, "from"), NO_PASSWORD).value();
             List<Long> ids = LongStream.rangeClosed(1, 20).boxed().toList();
             ids.forEach(id -> assertThat(sender.send(name, "m" + id).value()).isEqualTo(id));
             for (int time = 0; time < 2; time++) {
-                try (ChatUser reader = door.enter(node(time))) {
+                try (ChatUser reader = server.enter(node(time))) {
                     assertThat(reader.logIn(name, NO_PASSWORD).value()).isEqualTo(20);
                     List<ChatMessage> messages = reader.deliver().value();
                     assertThat(messages).extracting(ChatMessage::id).isEqualTo(ids);
@@ -284,7 +284,7 @@ class ChatConformanceIT {
                     }
                 }
             }
-            try (ChatUser reader = door.enter(node(2))) {
+            try (ChatUser reader = server.enter(node(2))) {
                 assertThat(reader.logIn(name, NO_PASSWORD).value()).isZero();
                 assertThat(reader.deliver().value()).isEmpty();
             }
@@ -296,15 +296,15 @@ class ChatConformanceIT {
     @ParameterizedTest
     @EnumSource
     void accountsAreListedByPatternsAndPatternsThatCannotBeAreRefused(ChatServers which) {
-        ChatServer door = door(which);
-        try (ChatUser visitor = door.enter(node(0))) {
+        ChatServer server = server(which);
+        try (ChatUser visitor = server.enter(node(0))) {
             String prefix = fresh("List") + "-";
             Stream.of("Ab", "aC", "b*c")
                     .forEach(name -> visitor.create(prefix + name, NO_PASSWORD).value());
             assertThat(names(visitor.listByRegex(prefix.toLowerCase() + "a."))).containsExactly("Ab", "aC");
             assertThat(names(visitor.listByRegex("(?-i)" + prefix + "a."))).containsExactly("aC");
             assertThat(names(visitor.listByRegex(prefix))).isEmpty();
-            if (door.abilities().contains(Ability.WILDCARDS)) {
+            if (server.abilities().contains(Ability.WILDCARDS)) {
                 assertThat(names(visitor.listByWildcard(prefix.toUpperCase() + "?c")))
                         .containsExactly("aC");
                 assertThat(names(visitor.listByWildcard(prefix + "b\\*c"))).containsExactly("b*c");
@@ -328,21 +328,21 @@ class ChatConformanceIT {
                 .toList();
     }
 
-    // ---- from door to door
+    // ---- from server to server
 
     @Test
-    void aMessageComesAtOnceFromEveryDoorToEveryDoorOfAnotherNodeAsItWasTyped() {
+    void aMessageComesAtOnceFromEveryServerToEveryServerOfAnotherNodeAsItWasTyped() {
         for (ChatServers to : ChatServers.values()) {
             try (ChatUser newcomer = ChatServers.BINARY.of(SCENARIO.cluster()).enter(node(0))) {
                 String recipient = account(newcomer, "to");
                 String waiting = account(newcomer, "from");
                 newcomer.logIn(waiting, NO_PASSWORD).value();
                 newcomer.send(recipient, "waits").value();
-                try (ChatReceiver receiver = door(to).receive(node(1), recipient, NO_PASSWORD)) {
+                try (ChatReceiver receiver = server(to).receive(node(1), recipient, NO_PASSWORD)) {
                     assertThat(receiver.awaitMessage()).isEqualTo(new ChatMessage(1, waiting, false, "waits"));
                     long id = 1;
                     for (ChatServers from : ChatServers.values()) {
-                        try (ChatUser sender = door(from).enter(node(2))) {
+                        try (ChatUser sender = server(from).enter(node(2))) {
                             String name = account(sender, "O'\\Neill");
                             sender.logIn(name, NO_PASSWORD).value();
                             String text = from + " to " + to + HARD_TEXT;

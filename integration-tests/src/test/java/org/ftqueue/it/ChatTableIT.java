@@ -21,12 +21,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code docs/chat.md} has the answer to every operation in every state; every door gives it. */
+/** {@code docs/chat.md} has the answer to every operation in every state; every server gives it. */
 @Timeout(300)
 class ChatTableIT {
     private static final Path DOCUMENT = Path.of(System.getProperty("ftq.repository"), "ratis-node", "docs", "chat.md");
 
-    /** What a door does not let anybody say, and what is said then instead, if anything. */
+    /** What a server does not let anybody say, and what is said then instead, if anything. */
     private static final Map<ChatServers, Set<String>> UNSAID = Map.of(
             ChatServers.SHELL,
             Set.of("log in, no password", "look the account up", "renew the lease"),
@@ -48,12 +48,12 @@ class ChatTableIT {
 
     @ParameterizedTest
     @EnumSource
-    void everyCellThroughEveryDoor(ChatServers which) throws IOException {
-        ChatServer door = which.of(SCENARIO.cluster());
+    void everyCellThroughEveryServer(ChatServers which) throws IOException {
+        ChatServer server = which.of(SCENARIO.cluster());
         List<String> columns = new ArrayList<>();
         List<String> wrong = new ArrayList<>();
         Set<String> unsaid = new TreeSet<>();
-        try (ChatTableScene scene = new ChatTableScene(SCENARIO.cluster(), door)) {
+        try (ChatTableScene scene = new ChatTableScene(SCENARIO.cluster(), server)) {
             for (List<String> row : table()) {
                 if (columns.isEmpty()) {
                     columns.addAll(row);
@@ -61,13 +61,13 @@ class ChatTableIT {
                 }
                 String operation = row.get(0);
                 if (ChatTableScene.needs(operation).stream()
-                        .anyMatch(ability -> !door.abilities().contains(ability))) {
+                        .anyMatch(ability -> !server.abilities().contains(ability))) {
                     unsaid.add(operation);
                     continue;
                 }
                 for (int column = 1; column < columns.size(); column++) {
                     String state = columns.get(column);
-                    String expected = expected(row.get(column), operation, state, door);
+                    String expected = expected(row.get(column), operation, state, server);
                     String answer = scene.answer(operation, state);
                     if (!answer.equals(expected)) {
                         wrong.add(operation + ", " + state + ": " + answer + " instead of " + expected);
@@ -79,10 +79,10 @@ class ChatTableIT {
         assertThat(unsaid).isEqualTo(UNSAID.get(which));
     }
 
-    /** A door that forgets a login with its account has nobody who could be told that the account is gone. */
-    private static String expected(String cell, String operation, String state, ChatServer door) {
+    /** A server that forgets a login with its account has nobody who could be told that the account is gone. */
+    private static String expected(String cell, String operation, String state, ChatServer server) {
         boolean forgotten = state.equals("deleted")
-                && !door.abilities().contains(Ability.LOGIN_OF_THE_DELETED)
+                && !server.abilities().contains(Ability.LOGIN_OF_THE_DELETED)
                 && ChatTableScene.asUser(operation);
         return forgotten ? "NOT_LOGGED_IN" : cell;
     }

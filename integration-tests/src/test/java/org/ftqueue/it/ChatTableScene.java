@@ -17,8 +17,8 @@ import org.ftqueue.it.protocol.ChatServers;
 import org.ftqueue.it.protocol.ChatUser;
 
 /**
- * A user at one door, whom each question finds with a new account in the state that it is about, a friend who is logged
- * in at another door, and a recipient without room.
+ * A user at one server, whom each question finds with a new account in the state that it is about, a friend who is logged
+ * in at another server, and a recipient without room.
  */
 final class ChatTableScene implements AutoCloseable {
     private static final Optional<String> NO_PASSWORD = Optional.empty();
@@ -35,7 +35,7 @@ final class ChatTableScene implements AutoCloseable {
     private static int scenes;
 
     private final int scene = ++scenes;
-    private final ChatServer door;
+    private final ChatServer server;
     private final TestCluster cluster;
     private final FtqClient client;
     private final ChatUser user;
@@ -45,17 +45,17 @@ final class ChatTableScene implements AutoCloseable {
     private String name;
     private Optional<String> password;
 
-    ChatTableScene(TestCluster cluster, ChatServer door) {
+    ChatTableScene(TestCluster cluster, ChatServer server) {
         this.cluster = cluster;
-        this.door = door;
+        this.server = server;
         this.client = FtqClient.connect(ClientOptions.of(cluster.addresses()));
-        this.user = door.enter(cluster.nodes().get(0));
+        this.user = server.enter(cluster.nodes().get(0));
         this.friend = ChatServers.BINARY.of(cluster).enter(cluster.nodes().get(1));
         friend.create(friendName, NO_PASSWORD).value();
         friend.logIn(friendName, NO_PASSWORD).value();
     }
 
-    /** What a door must be able to say for this operation. */
+    /** What a server must be able to say for this operation. */
     static Set<Ability> needs(String operation) {
         return switch (operation) {
             case "look the account up" -> Set.of(Ability.LOOK_UP);

@@ -14,7 +14,7 @@ import org.ftqueue.grpc.v1.CreateRequest;
 import org.ftqueue.grpc.v1.TakeRequest;
 
 /**
- * A request of one call of the gRPC door, with every field set, in the name of a session and a login that do not exist.
+ * A request of one call of the gRPC server, with every field set, in the name of a session and a login that do not exist.
  * Made from the descriptions of the services, so that none is forgotten.
  *
  * @param method full name of the call

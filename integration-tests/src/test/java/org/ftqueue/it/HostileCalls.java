@@ -23,7 +23,7 @@ import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.it.protocol.Octets;
 
 /**
- * A client of the gRPC door whose messages are damaged. A call ends with INVALID_ARGUMENT, or in a response if what is
+ * A client of the gRPC server whose messages are damaged. A call ends with INVALID_ARGUMENT, or in a response if what is
  * left happens to be a message. One that does neither in time is told with what was sent.
  */
 final class HostileCalls implements HostilePeer {

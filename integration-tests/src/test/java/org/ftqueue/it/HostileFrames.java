@@ -21,7 +21,7 @@ import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
-/** A client of the binary door that damages frames. Each is answered by a rejection, or by GOODBYE and the end. */
+/** A client of the binary server that damages frames. Each is answered by a rejection, or by GOODBYE and the end. */
 final class HostileFrames implements HostilePeer {
     private static final int PATIENCE_MILLIS = 60_000;
     private static final int HEADER_BYTES = 8;

@@ -75,7 +75,7 @@ class HostileInputIT {
         withstand(new HostileStreams(NodeAddress.parse(cluster.grpcAddress(node))), ChatServers.GRPC);
     }
 
-    /** Nobody chats through this door; whether it still serves others is asked at every message. */
+    /** Nobody chats through this server; whether it still serves others is asked at every message. */
     @Test
     void requestsThatAreNone() {
         withstand(new HostileRequests(NodeAddress.parse(cluster.httpAddress(node))), ChatServers.BINARY);
@@ -115,11 +115,11 @@ class HostileInputIT {
         cluster.assertNoneDied();
     }
 
-    private void withstand(HostilePeer peer, ChatServers door) {
+    private void withstand(HostilePeer peer, ChatServers server) {
         long seed = SCENARIO.seed();
         String attack = peer.getClass().getSimpleName() + ", seed " + seed;
         try (peer) {
-            withstand(peer, door, new Random(seed));
+            withstand(peer, server, new Random(seed));
         } catch (Exception | AssertionError e) {
             // Also when the time of the test is over, as whatever waits is interrupted then.
             throw new AssertionError(attack + ", input " + input, e);
@@ -128,13 +128,13 @@ class HostileInputIT {
         System.out.println(attack + ": " + input + " malformed inputs, " + INPUTS + " of them by chance");
     }
 
-    /** Somebody chats through the same door of the same node, all the time. */
-    private void withstand(HostilePeer peer, ChatServers door, Random random) throws IOException {
+    /** Somebody chats through the same server of the same node, all the time. */
+    private void withstand(HostilePeer peer, ChatServers server, Random random) throws IOException {
         String name = "calm" + ++tests;
-        try (ChatUser sender = door.of(cluster).enter(node)) {
+        try (ChatUser sender = server.of(cluster).enter(node)) {
             sender.create(name, Optional.empty()).value();
-            try (ChatReceiver receiver = door.of(cluster).receive(node, name, Optional.empty());
-                    ChatUser other = door.of(cluster).enter(node)) {
+            try (ChatReceiver receiver = server.of(cluster).receive(node, name, Optional.empty());
+                    ChatUser other = server.of(cluster).enter(node)) {
                 String from = "other" + tests;
                 other.create(from, Optional.empty()).value();
                 other.logIn(from, Optional.empty()).value();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.ftqueue.client.NodeAddress;
 
-/** A peer of the line door that types nonsense. Each line is answered by one line that begins with {@code error}. */
+/** A peer of the line server that types nonsense. Each line is answered by one line that begins with {@code error}. */
 final class HostileLines implements HostilePeer {
     private static final int PATIENCE_MILLIS = 60_000;
     private static final int TOO_LONG = 135_169;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the hostile peers cut and damage is every message of their doors. */
+/** What the hostile peers cut and damage is every message of their servers. */
 class HostileMessagesTest {
 
     static Stream<Arguments> vocabularies() {
@@ -34,7 +34,7 @@ class HostileMessagesTest {
 
     @ParameterizedTest
     @MethodSource("vocabularies")
-    void everyWordOfTheBinaryDoorIsThere(Class<?> vocabulary, List<?> words) {
+    void everyWordOfTheBinaryServerIsThere(Class<?> vocabulary, List<?> words) {
         assertThat(words.stream().map(Object::getClass).collect(Collectors.<Class<?>>toSet()))
                 .containsExactlyInAnyOrderElementsOf(records(vocabulary).toList());
     }
@@ -47,7 +47,7 @@ class HostileMessagesTest {
     }
 
     @Test
-    void everyCallOfTheGrpcDoorIsThere() {
+    void everyCallOfTheGrpcServerIsThere() {
         List<String> calls = Stream.of(
                         QueuesGrpc.getServiceDescriptor(),
                         ChatGrpc.getServiceDescriptor(),

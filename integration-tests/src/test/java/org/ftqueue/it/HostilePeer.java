@@ -19,7 +19,7 @@ interface HostilePeer extends AutoCloseable {
         void send() throws IOException;
     }
 
-    /** Every message of the door, cut at every length, and whatever else is not left to chance. */
+    /** Every message of the server, cut at every length, and whatever else is not left to chance. */
     List<Input> listed();
 
     /** Sends one malformed input as {@link Input#send} does, of a kind and with contents by chance. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.ftqueue.client.NodeAddress;
 
-/** A client of the HTTP door whose requests are wrong. Each is answered by a status of HTTP/1.1, or by the end. */
+/** A client of the HTTP server whose requests are wrong. Each is answered by a status of HTTP/1.1, or by the end. */
 final class HostileRequests implements HostilePeer {
     private static final int PATIENCE_MILLIS = 60_000;
     private static final String WHOLE =

@@ -24,7 +24,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.Http2Octets.Frame;
 
 /**
- * A client of the gRPC door whose HTTP/2 is wrong, or the prefix of gRPC in it. A call that is wrong ends with a status
+ * A client of the gRPC server whose HTTP/2 is wrong, or the prefix of gRPC in it. A call that is wrong ends with a status
  * and the connection serves the next one; a connection that is wrong ends with GOAWAY.
  */
 final class HostileStreams implements HostilePeer {

@@ -98,7 +98,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
             recorder = shared ? new Recorder(new Translation(SharedCluster.destroyQueues())) : new Recorder();
             faults = new FaultLog(recorder::now);
             cluster = shared ? SharedCluster.take() : TestCluster.start(Distribution.ofSystemProperty(), spec);
-            // All of them: a test may begin at the door of any node.
+            // All of them: a test may begin at the port of any node.
             cluster.nodes().forEach(cluster::awaitCaughtUp);
         }
         cluster.awaitLeader();

@@ -55,14 +55,15 @@ class GrpcReceiveTest extends GrpcCluster {
     @Test
     void aMessageSentThroughAnyNodeArrivesThroughEveryNode() {
         send(chats.get(0), "waits");
-        List<Iterator<ReceiveResponse>> doors =
+        List<Iterator<ReceiveResponse>> streams =
                 chats.stream().map(node -> receive(node, bert, 0)).toList();
-        doors.forEach(door -> assertThat(door.next().getMessage().getText()).isEqualTo("waits"));
+        streams.forEach(
+                stream -> assertThat(stream.next().getMessage().getText()).isEqualTo("waits"));
         for (int i = 0; i < chats.size(); i++) {
             String text = "through n" + (i + 1);
             send(chats.get(i), text);
-            for (Iterator<ReceiveResponse> door : doors) {
-                ChatMessage message = door.next().getMessage();
+            for (Iterator<ReceiveResponse> stream : streams) {
+                ChatMessage message = stream.next().getMessage();
                 assertThat(message.getText()).isEqualTo(text);
                 assertThat(message.getId()).isEqualTo(i + 2);
                 assertThat(message.getSender()).isEqualTo(nameOfAnna);
@@ -81,10 +82,10 @@ class GrpcReceiveTest extends GrpcCluster {
         }
     }
 
-    private void assertEnded(Reason why, List<Iterator<ReceiveResponse>> doors) {
-        for (Iterator<ReceiveResponse> door : doors) {
-            assertThat(door.next().getEnded().getReason()).isEqualTo(why);
-            assertThat(door.hasNext()).isFalse();
+    private void assertEnded(Reason why, List<Iterator<ReceiveResponse>> streams) {
+        for (Iterator<ReceiveResponse> stream : streams) {
+            assertThat(stream.next().getEnded().getReason()).isEqualTo(why);
+            assertThat(stream.hasNext()).isFalse();
         }
     }
 

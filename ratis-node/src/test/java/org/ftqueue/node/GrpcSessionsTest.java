@@ -29,7 +29,7 @@ import org.ftqueue.grpc.v1.SizeResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The rules of sessions hold through every node and every door. */
+/** The rules of sessions hold through every node and every protocol. */
 @Timeout(120)
 class GrpcSessionsTest extends GrpcCluster {
     @Test
@@ -60,7 +60,7 @@ class GrpcSessionsTest extends GrpcCluster {
     }
 
     @Test
-    void aRequestIsExecutedOnceThroughWhicheverDoorItIsRepeated() throws Exception {
+    void aRequestIsExecutedOnceThroughWhicheverProtocolItIsRepeated() throws Exception {
         talk("Create label: \"jobs~\" => id: #");
         PushRequest push = push(next(), "once");
         PushResponse first = ask(nodes.get(0), QueuesBlockingStub::push, push);

@@ -12,7 +12,7 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 
-/** A cluster of one node with a line door, in this JVM. */
+/** A cluster of one node with a line server, in this JVM. */
 final class LineNode implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every operation of the line door and every way in which it can fail, over a socket on a real node. */
+/** Every operation of the line server and every way in which it can fail, over a socket on a real node. */
 @Timeout(120)
 @Slow
 class LineServerTest {

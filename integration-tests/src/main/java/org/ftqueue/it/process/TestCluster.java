@@ -138,13 +138,13 @@ public final class TestCluster implements AutoCloseable {
         return directory;
     }
 
-    /** Where clients find the binary door of the node. */
+    /** Where clients find the binary port of the node. */
     public NodeAddress address(NodeId id) {
         NodeConfig node = config.node(id).orElseThrow();
         return new NodeAddress(node.host(), node.binaryPort()).as(identity);
     }
 
-    /** Its binary door, past every link. */
+    /** Its binary port, past every link. */
     public NodeAddress home(NodeId id) {
         NodeConfig node = config.node(id).orElseThrow();
         return new NodeAddress(node.bind(), node.binaryPort()).as(identity);

@@ -1,4 +1,4 @@
 package org.ftqueue.it.protocol;
 
-/** A message as a door delivers it. */
+/** A message as a server delivers it. */
 public record ChatMessage(long id, String from, boolean senderDeleted, String text) {}

@@ -13,7 +13,7 @@ public interface ChatReceiver extends AutoCloseable {
     ChatMessage awaitMessage();
 
     /**
-     * Waits until the door says that the login is over.
+     * Waits until the server says that the login is over.
      *
      * @throws AssertionError if it does not, or if a message comes first
      */

@@ -3,19 +3,19 @@ package org.ftqueue.it.protocol;
 import java.util.function.Function;
 import org.ftqueue.api.Reason;
 
-/** What a door said became of an operation. */
+/** What a server said became of an operation. */
 public sealed interface ChatResult<T> {
 
     record Applied<T>(T value) implements ChatResult<T> {}
 
     record Rejected<T>(Reason reason, String hint) implements ChatResult<T> {}
 
-    /** It was no request: turned away where it was typed, or by the door, before anybody looked at any account. */
+    /** It was no request: turned away where it was typed, or by the server, before anybody looked at any account. */
     record NoRequest<T>(String hint) implements ChatResult<T> {}
 
     record Unknown<T>(String cause) implements ChatResult<T> {}
 
-    /** A door that has one word for both says which it is by the reason. */
+    /** A server that has one word for both says which it is by the reason. */
     static <T> ChatResult<T> refused(Reason reason, String hint) {
         return reason == Reason.MALFORMED || reason == Reason.TOO_LARGE
                 ? new NoRequest<>(hint)

@@ -7,13 +7,13 @@ import org.ftqueue.api.NodeId;
 /** A way into chat. */
 public interface ChatServer {
 
-    /** What not every door can say. */
+    /** What not every server can say. */
     enum Ability {
-        /** Names by wildcards; every door knows regular expressions. */
+        /** Names by wildcards; every server knows regular expressions. */
         WILDCARDS,
         /** An account by its name alone. */
         LOOK_UP,
-        /** That one is still there; the other doors say it by themselves. */
+        /** That one is still there; the other servers say it by themselves. */
         RENEWAL,
         /** That messages arrived, with an answer; elsewhere whatever is said next says it. */
         ACKNOWLEDGEMENT,

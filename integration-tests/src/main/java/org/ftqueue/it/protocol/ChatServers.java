@@ -10,13 +10,13 @@ public enum ChatServers {
     GRPC(GrpcChatServer::new),
     LINE(LineChatServer::new);
 
-    private final Function<TestCluster, ChatServer> door;
+    private final Function<TestCluster, ChatServer> server;
 
-    ChatServers(Function<TestCluster, ChatServer> door) {
-        this.door = door;
+    ChatServers(Function<TestCluster, ChatServer> server) {
+        this.server = server;
     }
 
     public ChatServer of(TestCluster cluster) {
-        return door.apply(cluster);
+        return server.apply(cluster);
     }
 }

@@ -35,7 +35,7 @@ class ArchitectureTest {
     private static final String ROOT = "org.ftqueue.";
     private static final int FEWEST_CLASSES = 90;
 
-    /** What the compiler of {@code ftqueue.proto} writes: nobody's work here, and for the gRPC door only. */
+    /** What the compiler of {@code ftqueue.proto} writes: nobody's work here, and for the gRPC server only. */
     private static final String GENERATED = ROOT + "grpc.v1.";
 
     /** Rows of the table: a package (and what is below it, unless that has a row of its own) and whom it may import. */

@@ -21,7 +21,7 @@ class DatagramsTest {
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private static Datagrams open(InetSocketAddress address) throws IOException {
-        return Datagrams.open(address, Optional.empty(), DatagramFaults.NONE, Clock.system(), "test-door");
+        return Datagrams.open(address, Optional.empty(), DatagramFaults.NONE, Clock.system(), "test-socket");
     }
 
     /** Keeps what arrives. */
@@ -81,19 +81,19 @@ class DatagramsTest {
 
     @Test
     void wakesTheHandlerWhenItIsTime() throws Exception {
-        try (Datagrams door = open(ANY_PORT)) {
+        try (Datagrams socket = open(ANY_PORT)) {
             Ears ears = new Ears();
             long dueNanos = Clock.system().monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(20);
             ears.wakeNanos.set(dueNanos);
-            door.start(ears);
+            socket.start(ears);
             assertThat(ears.settled.take()).isGreaterThanOrEqualTo(dueNanos);
         }
     }
 
     @Test
     void saysHowLargeTheReceiveBufferIs() throws IOException {
-        try (Datagrams door = open(ANY_PORT)) {
-            assertThat(door.receiveBufferBytes()).isPositive();
+        try (Datagrams socket = open(ANY_PORT)) {
+            assertThat(socket.receiveBufferBytes()).isPositive();
         }
     }
 
@@ -109,14 +109,14 @@ class DatagramsTest {
     }
 
     @Test
-    void aHandlerThatThrowsEndsTheDoor() throws Exception {
-        try (Datagrams door = open(ANY_PORT);
+    void aHandlerThatThrowsEndsTheSocket() throws Exception {
+        try (Datagrams socket = open(ANY_PORT);
                 Datagrams other = open(ANY_PORT)) {
             Ears ears = new Ears();
-            InetSocketAddress address = door.localAddress();
-            door.start(ears);
+            InetSocketAddress address = socket.localAddress();
+            socket.start(ears);
             other.start(new Ears());
-            send(other, door, 1);
+            send(other, socket, 1);
             assertThat(ears.failure.get()).hasMessage("one byte is too few");
             // The port is free again.
             open(address).close();

@@ -49,8 +49,8 @@ class LeaderLinkTest {
     @BeforeEach
     void listen() throws IOException {
         silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        HostAndPort door = new HostAndPort(silent.getInetAddress().getHostAddress(), silent.getLocalPort());
-        links = new LeaderLinks(sockets, node -> Optional.of(door), new FakeNode());
+        HostAndPort listener = new HostAndPort(silent.getInetAddress().getHostAddress(), silent.getLocalPort());
+        links = new LeaderLinks(sockets, node -> Optional.of(listener), new FakeNode());
     }
 
     @AfterEach

@@ -32,17 +32,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What becomes of a password at the door, and of a log-in on its way to the right account. */
+/** What becomes of a password at the server, and of a log-in on its way to the right account. */
 @Timeout(60)
 class ChatPasswordTest {
     private static final PasswordRecipe RECIPE = new PasswordRecipe(1_000, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
 
     private final SlowSalts salts = new SlowSalts();
-    private final GrpcTestServer door = new GrpcTestServer(salts);
+    private final GrpcTestServer server = new GrpcTestServer(salts);
 
     @AfterEach
     void close() {
-        door.close();
+        server.close();
         salts.let();
     }
 
@@ -51,20 +51,21 @@ class ChatPasswordTest {
     }
 
     private Envelope last() {
-        return door.node.last().envelope();
+        return server.node.last().envelope();
     }
 
     // ---- new accounts
 
     private Envelope created(CreateAccountRequest request) {
-        assertThat(door.chat().createAccount(request).getApplied().getAccount()).isEqualTo(5);
+        assertThat(server.chat().createAccount(request).getApplied().getAccount())
+                .isEqualTo(5);
         return last();
     }
 
     @Test
     void whatIsOrderedHoldsAHashAndAFingerprintThatKnowsNothingOfThePassword() {
         salts.let();
-        door.node.answersAll(applied(5));
+        server.node.answersAll(applied(5));
         Envelope one = created(ChatMessages.create(command(1), "Anna", "swordfish"));
         CreateAccount create = (CreateAccount) ChatCodec.decodeCommand(one.command());
         StoredPassword stored = create.password().orElseThrow();
@@ -84,17 +85,17 @@ class ChatPasswordTest {
 
     @Test
     void whoComesWhenTooManyWaitIsToldThatTheNodeIsBusyAndWhoWaitsWhenItStopsThatItIsStopping() {
-        var calls = crowd(ChatGrpc.newStub(door.channel()));
+        var calls = crowd(ChatGrpc.newStub(server.channel()));
         Rejected busy = rejections(calls).get(0);
         assertThat(busy.getReason()).isEqualTo(Rejected.Reason.BUSY);
         assertThat(busy.getPassing()).isTrue();
         assertThat(busy.hasPosition()).isFalse();
 
-        door.passwords.close();
+        server.passwords.close();
         GrpcTestServer.await().until(() -> rejections(calls).size() >= 65);
         assertThat(rejections(calls).stream().filter(each -> each.getReason() == Rejected.Reason.STOPPING))
                 .hasSize(64);
-        assertThat(door.node.submitted).isEmpty();
+        assertThat(server.node.submitted).isEmpty();
     }
 
     /** One is hashed, 64 wait, one is too many: then it is known that they are all there. */
@@ -119,7 +120,7 @@ class ChatPasswordTest {
 
     /** The node knows one account, and lets everybody in. */
     private void thereIs(AccountInfo account) {
-        door.node.answer = envelope -> envelope.kind() == Envelope.Kind.READ
+        server.node.answer = envelope -> envelope.kind() == Envelope.Kind.READ
                 ? new Outcome.Applied(new Position(20, 0), ChatCodec.accountInfo(account))
                 : applied(3);
     }
@@ -127,10 +128,10 @@ class ChatPasswordTest {
     @Test
     void aLogInIsThatOfTheAccountOfTheNameWithTheHashByItsRecipe() {
         thereIs(new AccountInfo(17, "Anna", false, Optional.of(RECIPE)));
-        LogInResponse.Applied applied = door.chat()
+        LogInResponse.Applied applied = server.chat()
                 .logIn(ChatMessages.logIn(command(4), "ANNA", "swordfish"))
                 .getApplied();
-        assertThat(ChatCodec.decodeQuery(door.node.submitted.get(0).envelope().command()))
+        assertThat(ChatCodec.decodeQuery(server.node.submitted.get(0).envelope().command()))
                 .isEqualTo(new Query.Account(UserName.parse("anna").key()));
         LogIn logIn = (LogIn) ChatCodec.decodeCommand(last().command());
         assertThat(logIn.accountId()).isEqualTo(17);
@@ -147,19 +148,19 @@ class ChatPasswordTest {
     @Test
     void theFingerprintOfALogInIsOfTheNameAndTheSecretAlone() {
         thereIs(new AccountInfo(17, "Anna", false, Optional.of(RECIPE)));
-        door.chat().logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"));
+        server.chat().logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"));
         long one = last().fingerprint();
-        door.chat().logIn(ChatMessages.logIn(command(1), "anna", "another"));
+        server.chat().logIn(ChatMessages.logIn(command(1), "anna", "another"));
         assertThat(last().fingerprint()).isEqualTo(one);
-        door.chat().logIn(ChatMessages.logIn(command(1), "Anna"));
+        server.chat().logIn(ChatMessages.logIn(command(1), "Anna"));
         assertThat(last().fingerprint()).isNotEqualTo(one);
-        door.chat()
+        server.chat()
                 .logIn(ChatMessages.logIn(command(1), "Anna", "swordfish").toBuilder()
                         .setSecret(1)
                         .build());
         assertThat(last().fingerprint()).isNotEqualTo(one);
         thereIs(new AccountInfo(18, "Anna", false, Optional.empty()));
-        door.chat().logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"));
+        server.chat().logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"));
         assertThat(last().fingerprint())
                 .as("the account was deleted and created again between two tries")
                 .isEqualTo(one);
@@ -168,37 +169,37 @@ class ChatPasswordTest {
     @Test
     void aPasswordForAnAccountWithoutOneIsLeftToTheStateMachineToRefuse() {
         thereIs(new AccountInfo(17, "Anna", false, Optional.empty()));
-        door.chat().logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"));
+        server.chat().logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"));
         assertThat(((LogIn) ChatCodec.decodeCommand(last().command())).hash()).isPresent();
     }
 
     @Test
     void aLogInToNobodyIsOrderedAsWellSoThatItsNumberIsUsed() {
-        door.node.answer = envelope -> envelope.kind() == Envelope.Kind.READ
+        server.node.answer = envelope -> envelope.kind() == Envelope.Kind.READ
                 ? Outcome.rejected(new Position(8, 0), Reason.NO_SUCH_ACCOUNT, "nobody is called so")
                 : Outcome.rejected(new Position(9, 0), Reason.NO_SUCH_ACCOUNT, "no account 922…");
         Rejected rejected =
-                door.chat().logIn(ChatMessages.logIn(command(1), "Anna")).getRejected();
+                server.chat().logIn(ChatMessages.logIn(command(1), "Anna")).getRejected();
         assertThat(rejected.getReason()).isEqualTo(Rejected.Reason.NO_SUCH_ACCOUNT);
         assertThat(rejected.getHint()).isEqualTo("nobody is called so");
         assertThat(rejected.getPosition().getIndex()).isEqualTo(9);
-        assertThat(door.node.numbers()).containsExactly(0L, 1L);
+        assertThat(server.node.numbers()).containsExactly(0L, 1L);
     }
 
     @Test
     void aLogInThatFindsNoLeaderLeavesItsNumberFree() {
-        door.node.answersAll(Outcome.rejected(Reason.BUSY, "too much to do"));
-        Rejected rejected = door.chat()
+        server.node.answersAll(Outcome.rejected(Reason.BUSY, "too much to do"));
+        Rejected rejected = server.chat()
                 .logIn(ChatMessages.logIn(command(1), "Anna", "swordfish"))
                 .getRejected();
         assertThat(rejected.getReason()).isEqualTo(Rejected.Reason.BUSY);
-        assertThat(door.node.numbers()).containsExactly(0L);
+        assertThat(server.node.numbers()).containsExactly(0L);
     }
 
     @Test
     void whoeverGoesAwayWhileOthersAreHashedMakesRoomAndOrdersNothing() throws Exception {
-        door.node.answersAll(applied(5));
-        ManagedChannel connection = door.channel();
+        server.node.answersAll(applied(5));
+        ManagedChannel connection = server.channel();
         ChatGrpc.ChatStub client = ChatGrpc.newStub(connection);
         crowd(client).forEach(Collected::cancel);
         // Answered behind the cancellations, since it comes by the same connection.
@@ -207,22 +208,22 @@ class ChatPasswordTest {
         client.createAccount(ChatMessages.create(command(99), "Bert", "swordfish"), last);
         salts.let();
         assertThat(last.end().isOk()).isTrue();
-        assertThat(door.node.numbers()).containsExactly(98L, 99L);
+        assertThat(server.node.numbers()).containsExactly(98L, 99L);
     }
 
     @Test
     void whoeverGoesAwayWhileItsPasswordIsHashedDisturbsNobody() throws Exception {
-        door.node.answersAll(applied(5));
+        server.node.answersAll(applied(5));
         Collected<CreateAccountRequest, CreateAccountResponse> gone = Collected.eagerly();
-        ChatGrpc.newStub(door.channel()).createAccount(ChatMessages.create(command(1), "Anna", "swordfish"), gone);
+        ChatGrpc.newStub(server.channel()).createAccount(ChatMessages.create(command(1), "Anna", "swordfish"), gone);
         gone.cancel();
         assertThat(gone.end().isOk()).isFalse();
         salts.let();
-        assertThat(door.chat()
+        assertThat(server.chat()
                         .createAccount(ChatMessages.create(command(2), "Bert", "swordfish"))
                         .getApplied()
                         .getAccount())
                 .isEqualTo(5);
-        GrpcTestServer.await().until(() -> !door.node.submitted.isEmpty());
+        GrpcTestServer.await().until(() -> !server.node.submitted.isEmpty());
     }
 }

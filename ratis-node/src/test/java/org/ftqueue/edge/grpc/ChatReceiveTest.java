@@ -40,13 +40,13 @@ class ChatReceiveTest {
     private volatile long lastId;
 
     @AutoClose
-    private final GrpcTestServer door = new GrpcTestServer();
+    private final GrpcTestServer server = new GrpcTestServer();
 
-    private final ManagedChannel channel = door.channel();
+    private final ManagedChannel channel = server.channel();
 
     @BeforeEach
     void answerFromTheInbox() {
-        door.node.stale = this::inbox;
+        server.node.stale = this::inbox;
     }
 
     /** An inbox of long messages up to {@link #lastId}. */
@@ -63,11 +63,11 @@ class ChatReceiveTest {
 
     private void receive(Collected<ReceiveRequest, ReceiveResponse> messages, long afterId) {
         ChatGrpc.newStub(channel).receive(ChatMessages.receive(LOGIN_BYTES, afterId), messages);
-        GrpcTestServer.await().until(() -> !door.node.watching.isEmpty());
+        GrpcTestServer.await().until(() -> !server.node.watching.isEmpty());
     }
 
     private FakeNode.Watching watching() {
-        return door.node.watching.get(0);
+        return server.node.watching.get(0);
     }
 
     private void mailThrough(long id) {
@@ -118,7 +118,7 @@ class ChatReceiveTest {
         mailThrough(all);
         GrpcTestServer.await().until(() -> messages.responses.size() == 1);
         for (int i = 0; i < 100; i++) {
-            door.client().status(StatusRequest.getDefaultInstance());
+            server.client().status(StatusRequest.getDefaultInstance());
             watching().listener().mailArrived();
         }
         assertThat(pagesRead.get())
@@ -166,7 +166,7 @@ class ChatReceiveTest {
     void aNodeThatStopsSaysSo() throws Exception {
         Collected<ReceiveRequest, ReceiveResponse> messages = Collected.eagerly();
         receive(messages, 0);
-        door.server.close();
+        server.grpc.close();
         Status end = messages.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(end.getDescription()).isEqualTo("node n1 is stopping");

@@ -53,16 +53,16 @@ class ChatServiceTest {
     private static final Outcome FENCED = Outcome.rejected(new Position(9, 1), Reason.FENCED, "elsewhere");
 
     @AutoClose
-    private final GrpcTestServer door = new GrpcTestServer();
+    private final GrpcTestServer server = new GrpcTestServer();
 
     @Test
-    void aCommandIsThatOfTheBinaryDoor() {
-        door.node.answersAll(FENCED);
+    void aCommandIsThatOfTheBinaryServer() {
+        server.node.answersAll(FENCED);
         RequestId id = new RequestId(SessionId.parse(command(1).getSession()), 1);
         COMMANDS.forEach((call, command) -> {
-            door.node.submitted.clear();
-            door.call(call);
-            assertThat(door.node.submitted)
+            server.node.submitted.clear();
+            server.call(call);
+            assertThat(server.node.submitted)
                     .as(call)
                     .extracting(FakeEngine.Submitted::envelope)
                     .usingRecursiveFieldByFieldElementComparator()
@@ -72,9 +72,9 @@ class ChatServiceTest {
 
     @Test
     void aRejectionIsAResponse() {
-        door.node.answersAll(FENCED);
+        server.node.answersAll(FENCED);
         for (String call : CALLS) {
-            Message response = door.call(call);
+            Message response = server.call(call);
             assertThat(GrpcCall.answer(response)).as(call).isEqualTo("FENCED: elsewhere");
             assertThat(((Rejected) GrpcCall.outcome(response)).getPosition().getIndex())
                     .as(call)
@@ -84,9 +84,9 @@ class ChatServiceTest {
 
     @Test
     void anUnknownOutcomeIsAResponse() {
-        door.node.answersAll(new Outcome.Unknown("the link broke"));
+        server.node.answersAll(new Outcome.Unknown("the link broke"));
         for (String call : CALLS) {
-            assertThat(GrpcCall.outcome(door.call(call)))
+            assertThat(GrpcCall.outcome(server.call(call)))
                     .as(call)
                     .isEqualTo(Unknown.newBuilder().setCause("the link broke").build());
         }
@@ -107,10 +107,10 @@ class ChatServiceTest {
 
     @Test
     void accountsAreListedPageByPage() {
-        door.node.answer = ChatServiceTest::accounts;
+        server.node.answer = ChatServiceTest::accounts;
         ListAccountsRequest request =
                 ListAccountsRequest.newBuilder().setRegex("a.*").setPageRows(2).build();
-        assertThat(door.chat().listAccounts(request))
+        assertThat(server.chat().listAccounts(request))
                 .toIterable()
                 .map(GrpcCall::answer)
                 .containsExactly(

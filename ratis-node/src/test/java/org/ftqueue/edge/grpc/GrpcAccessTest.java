@@ -83,7 +83,7 @@ class GrpcAccessTest {
     private Path directory;
 
     private GuardedNode node;
-    private GrpcTestServer door;
+    private GrpcTestServer server;
     private Channel channel;
     /** Without a certificate. */
     private Channel anonymous;
@@ -96,9 +96,9 @@ class GrpcAccessTest {
 
     private void connect(GuardedNode keysOf) throws IOException {
         Tls tls = Tls.ofNode(TestIdentities.N1.in(directory), "jobs", "n1", false, line -> {});
-        door = new GrpcTestServer(node, keysOf, tls);
-        channel = door.channel(GrpcTlsTest.as(TestIdentities.BILLING, directory));
-        anonymous = door.channel(GrpcTlsTest.anonymous(directory));
+        server = new GrpcTestServer(node, keysOf, tls);
+        channel = server.channel(GrpcTlsTest.as(TestIdentities.BILLING, directory));
+        anonymous = server.channel(GrpcTlsTest.anonymous(directory));
     }
 
     /** The client with these rights and no certificate. */
@@ -112,7 +112,7 @@ class GrpcAccessTest {
 
     @AfterEach
     void close() {
-        door.close();
+        server.close();
     }
 
     @Test
@@ -169,7 +169,7 @@ class GrpcAccessTest {
         // What the check of keys knows is older than what the service does.
         GuardedNode earlier = new GuardedNode(directory);
         node.change(new AccessCommand.RevokeKey(GuardedNode.key(held).id()));
-        door.close();
+        server.close();
         connect(earlier);
 
         assertThat(awaitItem(held).end().toString())

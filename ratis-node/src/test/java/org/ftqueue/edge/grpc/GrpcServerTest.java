@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class GrpcServerTest {
     @AutoClose
-    private final GrpcTestServer door = new GrpcTestServer();
+    private final GrpcTestServer server = new GrpcTestServer();
 
     private static PopRequest pop() {
         return PopRequest.newBuilder().setCommand(command(1)).setQueue(JOBS).build();
@@ -47,9 +47,9 @@ class GrpcServerTest {
 
     @Test
     void aRejectionIsAResponseWithItsReason() {
-        QueuesBlockingStub client = door.client();
+        QueuesBlockingStub client = server.client();
         for (Reason reason : Reason.values()) {
-            door.node.answersAll(Outcome.rejected(new Position(7, 3), reason, "so it is"));
+            server.node.answersAll(Outcome.rejected(new Position(7, 3), reason, "so it is"));
             Rejected rejected = client.pop(pop()).getRejected();
             assertThat(rejected.getReason().name()).isEqualTo(reason.name());
             assertThat(rejected.getReasonValue()).isEqualTo(reason.code());
@@ -62,32 +62,33 @@ class GrpcServerTest {
 
     @Test
     void aRejectionThatNeverEnteredTheOrderHasNoPosition() {
-        door.node.answersAll(Outcome.rejected(Reason.BUSY, "later"));
-        Rejected rejected = door.client().pop(pop()).getRejected();
+        server.node.answersAll(Outcome.rejected(Reason.BUSY, "later"));
+        Rejected rejected = server.client().pop(pop()).getRejected();
         assertThat(rejected.getReason()).isEqualTo(Rejected.Reason.BUSY);
         assertThat(rejected.hasPosition()).isFalse();
     }
 
     @Test
     void anUnknownOutcomeIsAResponseToo() {
-        door.node.answersAll(new Outcome.Unknown("the link broke"));
-        PopResponse response = door.client().pop(pop());
+        server.node.answersAll(new Outcome.Unknown("the link broke"));
+        PopResponse response = server.client().pop(pop());
         assertThat(response.getOutcomeCase()).isEqualTo(PopResponse.OutcomeCase.UNKNOWN);
         assertThat(response.getUnknown().getCause()).isEqualTo("the link broke");
     }
 
     @Test
     void aStaleReadIsAnsweredByThisNodeAlone() {
-        door.node.stale = query -> new Outcome.Applied(new Position(9, 0), QueueCodec.number(4));
-        SizeResponse.Applied size = ((SizeResponse) door.call("Size queue { label: 'jobs' } stale: true")).getApplied();
+        server.node.stale = query -> new Outcome.Applied(new Position(9, 0), QueueCodec.number(4));
+        SizeResponse.Applied size =
+                ((SizeResponse) server.call("Size queue { label: 'jobs' } stale: true")).getApplied();
         assertThat(size.getSize()).isEqualTo(4);
         assertThat(size.getPosition().getIndex()).isEqualTo(9);
-        assertThat(door.node.submitted).isEmpty();
+        assertThat(server.node.submitted).isEmpty();
     }
 
     @Test
     void aStatusIsThatOfTheNode() throws Exception {
-        assertThat(door.call("Status")).isEqualTo(TextFormat.parse("""
+        assertThat(server.call("Status")).isEqualTo(TextFormat.parse("""
             cluster: 'test' cluster_id: '00000000-0000-0001-0000-000000000002' node: 'n1' pid: 4711 version: '0.1.0'
             state: 'running' role: 'leader' term: 1 leader: 'n1' applied_index: 10 committed_index: 11 snapshot_index: -1
             sessions: 12 queues: 13 items: 14 pending: 15 uptime_millis: 16
@@ -98,8 +99,8 @@ class GrpcServerTest {
     // ---- messages that are no requests
 
     @Test
-    void aMessageLongerThanTheDoorReadsIsRefusedAndTheConnectionLives() {
-        QueuesBlockingStub client = door.client();
+    void aMessageLongerThanTheServerReadsIsRefusedAndTheConnectionLives() {
+        QueuesBlockingStub client = server.client();
         PushRequest huge = PushRequest.newBuilder()
                 .setCommand(command(1))
                 .setQueue(JOBS)
@@ -107,19 +108,19 @@ class GrpcServerTest {
                 .build();
         StatusRuntimeException refusal = catchThrowableOfType(StatusRuntimeException.class, () -> client.push(huge));
         assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-        assertThat(door.node.submitted).isEmpty();
+        assertThat(server.node.submitted).isEmpty();
         assertThat(client.status(StatusRequest.getDefaultInstance()).getNode()).isEqualTo("n1");
     }
 
     @Test
     void aConnectionThatSpeaksSomethingElseIsClosed() throws Exception {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), door.server.port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.grpc.port())) {
             socket.setSoTimeout(20_000);
             socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             byte[] all = socket.getInputStream().readAllBytes();
             assertThat(all.length).isLessThan(1024);
         }
-        assertThat(door.client().status(StatusRequest.getDefaultInstance()).getNode())
+        assertThat(server.client().status(StatusRequest.getDefaultInstance()).getNode())
                 .isEqualTo("n1");
     }
 
@@ -129,7 +130,7 @@ class GrpcServerTest {
     void reflectionListsTheServicesAndDescribesThem() throws Exception {
         Collected<ServerReflectionRequest, ServerReflectionResponse> answers = Collected.eagerly();
         StreamObserver<ServerReflectionRequest> questions =
-                ServerReflectionGrpc.newStub(door.channel()).serverReflectionInfo(answers);
+                ServerReflectionGrpc.newStub(server.channel()).serverReflectionInfo(answers);
         questions.onNext(
                 ServerReflectionRequest.newBuilder().setListServices("").build());
         questions.onNext(ServerReflectionRequest.newBuilder()
@@ -149,13 +150,13 @@ class GrpcServerTest {
     @Test
     void whatIsNotAnsweredWhenTheNodeStopsMayHaveHappened() throws Exception {
         Collected<PopRequest, PopResponse> popped = Collected.eagerly();
-        QueuesGrpc.newStub(door.channel()).pop(pop(), popped);
-        Awaitility.await().until(() -> door.node.submitted.size() == 1);
-        door.server.close();
+        QueuesGrpc.newStub(server.channel()).pop(pop(), popped);
+        Awaitility.await().until(() -> server.node.submitted.size() == 1);
+        server.grpc.close();
         assertThat(popped.end().isOk()).isTrue();
         assertThat(popped.responses)
                 .extracting(response -> response.getUnknown().getCause())
                 .containsExactly("node n1 is stopping");
-        door.node.submitted.get(0).outcome().complete(Outcome.rejected(Reason.QUEUE_EMPTY, "too late to be told"));
+        server.node.submitted.get(0).outcome().complete(Outcome.rejected(Reason.QUEUE_EMPTY, "too late to be told"));
     }
 }

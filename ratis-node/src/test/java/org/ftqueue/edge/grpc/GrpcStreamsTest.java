@@ -44,9 +44,9 @@ class GrpcStreamsTest {
     private static final int LAST_QUEUE = 40_000;
 
     @AutoClose
-    private final GrpcTestServer door = new GrpcTestServer();
+    private final GrpcTestServer server = new GrpcTestServer();
 
-    private final ManagedChannel channel = door.channel();
+    private final ManagedChannel channel = server.channel();
     private final QueuesGrpc.QueuesStub client = QueuesGrpc.newStub(channel);
 
     /** So many questions and answers on the same connection: whatever was on the way has arrived. */
@@ -71,14 +71,14 @@ class GrpcStreamsTest {
 
     @Test
     void aListingIsReadAsFastAsTheClientTakesIt() throws Exception {
-        door.node.answer = GrpcStreamsTest::page;
+        server.node.answer = GrpcStreamsTest::page;
         Collected<ListRequest, ListResponse> pages = Collected.byHand();
         client.list(ListRequest.getDefaultInstance(), pages);
         pages.read(1);
         GrpcTestServer.await().until(() -> pages.responses.size() == 1);
 
         goToAndFro(200);
-        assertThat(door.node.submitted.size())
+        assertThat(server.node.submitted.size())
                 .as("pages read for a client that took one of 40")
                 .isLessThan(15);
 
@@ -92,7 +92,7 @@ class GrpcStreamsTest {
 
     @Test
     void aListingThatIsCancelledIsReadNoFurther() throws Exception {
-        door.node.answer = GrpcStreamsTest::page;
+        server.node.answer = GrpcStreamsTest::page;
         Collected<ListRequest, ListResponse> pages = Collected.byHand();
         client.list(ListRequest.getDefaultInstance(), pages);
         pages.read(1);
@@ -100,12 +100,12 @@ class GrpcStreamsTest {
         pages.cancel();
         assertThat(pages.end().getCode()).isEqualTo(Status.Code.CANCELLED);
         goToAndFro(200);
-        assertThat(door.node.submitted.size()).isLessThan(15);
+        assertThat(server.node.submitted.size()).isLessThan(15);
     }
 
     @Test
     void aListingEndsWithWhatIsNotAPage() throws Exception {
-        door.node.answersAll(Outcome.rejected(Reason.NO_LEADER, "electing"));
+        server.node.answersAll(Outcome.rejected(Reason.NO_LEADER, "electing"));
         Collected<ListRequest, ListResponse> pages = Collected.eagerly();
         client.list(ListRequest.getDefaultInstance(), pages);
         assertThat(pages.end().isOk()).isTrue();
@@ -130,7 +130,7 @@ class GrpcStreamsTest {
     }
 
     private void answer(int index) {
-        FakeEngine.Submitted push = door.node.submitted.get(index);
+        FakeEngine.Submitted push = server.node.submitted.get(index);
         push.outcome().complete(pushed(push.envelope()));
     }
 
@@ -142,17 +142,17 @@ class GrpcStreamsTest {
             pushes.onNext(push(number));
         }
         pushes.onCompleted();
-        GrpcTestServer.await().until(() -> door.node.submitted.size() == 64);
+        GrpcTestServer.await().until(() -> server.node.submitted.size() == 64);
         goToAndFro(100);
-        assertThat(door.node.submitted).hasSize(64);
+        assertThat(server.node.submitted).hasSize(64);
 
-        door.node.answer = GrpcStreamsTest::pushed;
+        server.node.answer = GrpcStreamsTest::pushed;
         for (int i = 0; i < 64; i++) {
             answer(i);
         }
         assertThat(answers.end().isOk()).isTrue();
         List<Long> inOrder = LongStream.rangeClosed(1, 500).boxed().toList();
-        assertThat(door.node.numbers()).isEqualTo(inOrder);
+        assertThat(server.node.numbers()).isEqualTo(inOrder);
         // Those behind the window are answered while this thread still answers those before it.
         assertThat(answers.responses)
                 .extracting(PushStreamResponse::getNumber)
@@ -168,7 +168,7 @@ class GrpcStreamsTest {
         pushes.onNext(push(1));
         pushes.onNext(push(0));
         pushes.onNext(push(2));
-        GrpcTestServer.await().until(() -> door.node.submitted.size() == 1);
+        GrpcTestServer.await().until(() -> server.node.submitted.size() == 1);
         goToAndFro(20);
         assertThat(answers.responses).isEmpty();
 
@@ -177,7 +177,7 @@ class GrpcStreamsTest {
         assertThat(end.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(end.getDescription()).isEqualTo("request numbers start at 1, not 0");
         assertThat(answers.responses).extracting(PushStreamResponse::getNumber).containsExactly(1L);
-        assertThat(door.node.numbers()).containsExactly(1L);
+        assertThat(server.node.numbers()).containsExactly(1L);
     }
 
     // ---- AwaitItem
@@ -197,8 +197,8 @@ class GrpcStreamsTest {
     @Test
     void aWaiterIsWokenOnceAndKeepsItsTurnUntilItCancels() throws Exception {
         Collected<AwaitItemRequest, AwaitItemResponse> first = awaitItem(0);
-        GrpcTestServer.await().until(() -> door.node.waiting.size() == 1);
-        FakeNode.Waiting waiting = door.node.waiting.get(0);
+        GrpcTestServer.await().until(() -> server.node.waiting.size() == 1);
+        FakeNode.Waiting waiting = server.node.waiting.get(0);
         assertThat(waiting.afterIndex()).isEqualTo(12);
 
         waiting.wake().run();
@@ -212,29 +212,30 @@ class GrpcStreamsTest {
         first.cancel();
         GrpcTestServer.await().until(() -> waiting.cancelled().get());
         awaitItem(waiting.ticket());
-        GrpcTestServer.await().until(() -> door.node.waiting.size() == 2);
-        assertThat(door.node.waiting.get(1).ticket()).isEqualTo(waiting.ticket());
+        GrpcTestServer.await().until(() -> server.node.waiting.size() == 2);
+        assertThat(server.node.waiting.get(1).ticket()).isEqualTo(waiting.ticket());
     }
 
     @Test
     void aConnectionThatBreaksFreesItsWaiters() {
         awaitItem(0);
-        GrpcTestServer.await().until(() -> door.node.waiting.size() == 1);
-        assertThat(door.server.connectionCount()).isEqualTo(1);
+        GrpcTestServer.await().until(() -> server.node.waiting.size() == 1);
+        assertThat(server.grpc.connectionCount()).isEqualTo(1);
         channel.shutdownNow();
-        GrpcTestServer.await().until(() -> door.node.waiting.get(0).cancelled().get());
-        GrpcTestServer.await().until(() -> door.server.connectionCount() == 0);
+        GrpcTestServer.await()
+                .until(() -> server.node.waiting.get(0).cancelled().get());
+        GrpcTestServer.await().until(() -> server.grpc.connectionCount() == 0);
     }
 
     @Test
     void aNodeThatStopsTellsItsWaiters() throws Exception {
         Collected<AwaitItemRequest, AwaitItemResponse> wakes = awaitItem(0);
-        GrpcTestServer.await().until(() -> door.node.waiting.size() == 1);
-        door.server.close();
+        GrpcTestServer.await().until(() -> server.node.waiting.size() == 1);
+        server.grpc.close();
         Status end = wakes.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(end.getDescription()).isEqualTo("node n1 is stopping");
-        assertThat(door.node.waiting.get(0).cancelled()).isTrue();
+        assertThat(server.node.waiting.get(0).cancelled()).isTrue();
     }
 
     @Test
@@ -243,11 +244,11 @@ class GrpcStreamsTest {
         for (int i = 0; i < GrpcServer.MAX_CALLS + 10; i++) {
             waits.add(awaitItem(0));
         }
-        GrpcTestServer.await().until(() -> door.node.waiting.size() >= GrpcServer.MAX_CALLS);
+        GrpcTestServer.await().until(() -> server.node.waiting.size() >= GrpcServer.MAX_CALLS);
         for (int i = 0; i < 50; i++) {
-            door.client().status(StatusRequest.getDefaultInstance());
+            server.client().status(StatusRequest.getDefaultInstance());
         }
-        assertThat(door.node.waiting).hasSize(GrpcServer.MAX_CALLS);
+        assertThat(server.node.waiting).hasSize(GrpcServer.MAX_CALLS);
         waits.forEach(Collected::cancel);
     }
 }

@@ -31,7 +31,7 @@ import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ChatCodec;
 
-/** The door on a real port, with a {@link FakeNode} behind it, and clients. */
+/** The server on a real port, with a {@link FakeNode} behind it, and clients. */
 final class GrpcTestServer implements AutoCloseable {
     /** Of new passwords: few, so that a test does not wait for them. */
     static final int ITERATIONS = 1_000;
@@ -44,7 +44,7 @@ final class GrpcTestServer implements AutoCloseable {
 
     final FakeNode node;
     final PasswordThread passwords;
-    final GrpcServer server;
+    final GrpcServer grpc;
     private final Sockets sockets;
     private final List<ManagedChannel> channels = new ArrayList<>();
 
@@ -64,12 +64,12 @@ final class GrpcTestServer implements AutoCloseable {
 
     private GrpcTestServer(FakeNode node, FakeNode keysOf, Randomness salts, Optional<Tls> tls) {
         this.node = node;
-        sockets = Sockets.forNode(2, "door").with(tls);
+        sockets = Sockets.forNode(2, "server").with(tls);
         passwords = new PasswordThread(new PasswordHashing(salts, ITERATIONS));
         KeyCheck keys = new KeyCheck(keysOf, keysOf.router(Clock.system(), sockets.nextThread()));
-        server = new GrpcServer(node, node.router(Clock.system(), sockets.nextThread()), passwords, keys);
+        grpc = new GrpcServer(node, node.router(Clock.system(), sockets.nextThread()), passwords, keys);
         try {
-            server.listen(sockets, "127.0.0.1", 0);
+            grpc.listen(sockets, "127.0.0.1", 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -98,7 +98,7 @@ final class GrpcTestServer implements AutoCloseable {
     }
 
     ManagedChannel channel(ChannelCredentials credentials) {
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port(), credentials)
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", grpc.port(), credentials)
                 .build();
         channels.add(channel);
         return channel;
@@ -116,7 +116,7 @@ final class GrpcTestServer implements AutoCloseable {
     public void close() {
         channels.forEach(ManagedChannel::shutdownNow);
         passwords.close();
-        server.close();
+        grpc.close();
         sockets.close();
     }
 }

@@ -37,18 +37,18 @@ class MessageGuardTest {
     private static final byte[] NO_MESSAGE = {(byte) 0xFF, (byte) 0xFF, 1};
 
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-    private GrpcTestServer door;
+    private GrpcTestServer server;
 
     @BeforeEach
     void open() throws Exception {
         root().addAppender(log);
         log.start();
-        door = new GrpcTestServer();
+        server = new GrpcTestServer();
     }
 
     @AfterEach
     void close() {
-        door.close();
+        server.close();
         root().detachAppender(log);
     }
 
@@ -66,7 +66,7 @@ class MessageGuardTest {
     /** What was routed before is answered by the engine, and nobody listens any more. */
     @Test
     void aStreamEndsAtTheFirstMessageThatIsNone() throws Exception {
-        ManagedChannel channel = door.channel();
+        ManagedChannel channel = server.channel();
         Collected<byte[], byte[]> answers = Collected.eagerly();
         StreamObserver<byte[]> pushes = stream(channel, "ftqueue.v1.Queues/PushStream", answers);
         pushes.onNext(PushRequest.newBuilder()
@@ -75,17 +75,17 @@ class MessageGuardTest {
                 .addItems(ByteString.copyFromUtf8("x"))
                 .build()
                 .toByteArray());
-        Awaitility.await().until(() -> door.node.submitted.size() == 1);
+        Awaitility.await().until(() -> server.node.submitted.size() == 1);
         pushes.onNext(NO_MESSAGE);
         assertThat(answers.end().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(answers.end().getDescription())
                 .isEqualTo("the bytes are no message of ftqueue.v1.Queues/PushStream");
 
         Outcome pushed = new Outcome.Applied(new Position(7, 0), QueueCodec.number(1));
-        door.node.submitted.get(0).outcome().complete(pushed);
+        server.node.submitted.get(0).outcome().complete(pushed);
         // Each is served by the next of the event threads, so the answer has gone its way.
         for (int i = 0; i < 10; i++) {
-            assertStillServed(door.channel());
+            assertStillServed(server.channel());
         }
         assertStillServed(channel);
         assertThat(log.list).noneMatch(event -> event.getThrowableProxy() != null);
@@ -95,7 +95,7 @@ class MessageGuardTest {
     @ParameterizedTest
     @ValueSource(strings = {"ftqueue.v1.Queues/PushStream", "grpc.reflection.v1.ServerReflection/ServerReflectionInfo"})
     void aStreamEndsWithTheReasonForWhichItWasCancelled(String method) throws Exception {
-        ManagedChannel channel = door.channel();
+        ManagedChannel channel = server.channel();
         Collected<byte[], byte[]> answers = Collected.eagerly();
         StreamObserver<byte[]> messages = stream(channel, method, answers);
         messages.onNext(new byte[GrpcServer.MAX_MESSAGE_BYTES + 1]);
@@ -113,14 +113,14 @@ class MessageGuardTest {
     @ParameterizedTest
     @ValueSource(strings = {"ftqueue.v1.Queues/Push", "grpc.reflection.v1.ServerReflection/ServerReflectionInfo"})
     void bytesThatAreNoMessageAreRefusedAndTheConnectionLives(String method) {
-        ManagedChannel channel = door.channel();
+        ManagedChannel channel = server.channel();
         StatusRuntimeException refusal = catchThrowableOfType(
                 StatusRuntimeException.class,
                 () -> ClientCalls.blockingUnaryCall(
                         channel, Octets.method(MethodType.UNARY, method), CallOptions.DEFAULT, NO_MESSAGE));
         assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(refusal.getStatus().getDescription()).isEqualTo("the bytes are no message of " + method);
-        assertThat(door.node.submitted).isEmpty();
+        assertThat(server.node.submitted).isEmpty();
         assertStillServed(channel);
     }
 }

@@ -37,19 +37,19 @@ class WorkCallsTest {
             PushOptions.NONE.delayedBy(500).onceFor(Label.of("k"), 9_000);
 
     @AutoClose
-    private final GrpcTestServer door = new GrpcTestServer();
+    private final GrpcTestServer server = new GrpcTestServer();
 
     private void everythingAnswers(byte[] reply) {
-        door.node.answersAll(new Outcome.Applied(AT, reply));
+        server.node.answersAll(new Outcome.Applied(AT, reply));
     }
 
     /** What the client hears, with single quotes. */
     private String answer(String call) {
-        return GrpcCall.answer(door.call(call)).replace('"', '\'');
+        return GrpcCall.answer(server.call(call)).replace('"', '\'');
     }
 
     private void assertOrdered(QueueCommand command) {
-        assertThat(QueueCodec.decodeCommand(door.node.last().envelope().command()))
+        assertThat(QueueCodec.decodeCommand(server.node.last().envelope().command()))
                 .usingRecursiveComparison()
                 .withStrictTypeChecking()
                 .isEqualTo(command);
@@ -134,7 +134,7 @@ class WorkCallsTest {
         assertThat(answer("GetQueue queue { label: 'jobs' }")).isEqualTo("queue " + shown);
 
         everythingAnswers(WorkCodec.page(new QueueDetails.Page(List.of(details), 3, false)));
-        assertThat(WorkGrpc.newBlockingStub(door.channel()).listQueues(ListQueuesRequest.getDefaultInstance()))
+        assertThat(WorkGrpc.newBlockingStub(server.channel()).listQueues(ListQueuesRequest.getDefaultInstance()))
                 .toIterable()
                 .map(GrpcCall::answer)
                 .containsExactly("queues " + shown.replace('\'', '"') + " last_id: 3");

@@ -187,7 +187,7 @@ class HttpServerTest {
     }
 
     @Test
-    void aClosedDoorIsFreeAgain() throws IOException {
+    void aClosedPortIsFreeAgain() throws IOException {
         server.close();
         server.close();
         server.listen(Optional.empty(), HOST, port);

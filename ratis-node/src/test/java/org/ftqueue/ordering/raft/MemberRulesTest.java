@@ -100,8 +100,8 @@ class MemberRulesTest {
 
     private static Member member(String name) {
         String[] parts = name.split("\\.");
-        Endpoints doors = new Endpoints("h:1", "h:2", Optional.empty(), Optional.empty(), Optional.empty());
-        return new Member(new NodeId(parts[0]), parts.length == 1 ? 1 : Integer.parseInt(parts[1]), doors);
+        Endpoints endpoints = new Endpoints("h:1", "h:2", Optional.empty(), Optional.empty(), Optional.empty());
+        return new Member(new NodeId(parts[0]), parts.length == 1 ? 1 : Integer.parseInt(parts[1]), endpoints);
     }
 
     private static List<String> names(String names) {

@@ -36,7 +36,7 @@ class RaftPeersTest {
     }
 
     @Test
-    void aPeerOfAnOldLogHasNoDoors() {
+    void aPeerOfAnOldLogHasNoPorts() {
         RaftPeer old = RaftPeer.newBuilder().setId("n3").setAddress("h:1").build();
         assertThat(RaftPeers.member(old)).isEmpty();
         assertThat(RaftPeers.member(ProtoUtils.toRaftPeer(

@@ -40,12 +40,12 @@ final class LoopbackGroup implements AutoCloseable {
     private LoopbackGroup(int size, DatagramFaults faults, Optional<InetSocketAddress> multicast) {
         this.faults = faults;
         this.multicast = multicast;
-        List<Datagrams> doors = IntStream.range(0, size)
+        List<Datagrams> datagramss = IntStream.range(0, size)
                 .mapToObj(id -> open(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), id))
                 .toList();
-        doors.forEach(door -> addresses.add(door.localAddress()));
+        datagramss.forEach(datagrams -> addresses.add(datagrams.localAddress()));
         for (int id = 0; id < size; id++) {
-            members.add(member(settings(id), doors.get(id)));
+            members.add(member(settings(id), datagramss.get(id)));
         }
     }
 
@@ -105,8 +105,8 @@ final class LoopbackGroup implements AutoCloseable {
         return new GroupSettings(name, id, addresses, texts, multicast, DATAGRAM_BYTES, false, configuration);
     }
 
-    private LoopbackMember member(GroupSettings settings, Datagrams door) {
-        LoopbackMember member = new LoopbackMember(settings, door, Randomness.system());
+    private LoopbackMember member(GroupSettings settings, Datagrams datagrams) {
+        LoopbackMember member = new LoopbackMember(settings, datagrams, Randomness.system());
         everything.add(member);
         return member;
     }

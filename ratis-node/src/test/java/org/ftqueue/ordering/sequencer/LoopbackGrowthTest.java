@@ -43,8 +43,8 @@ class LoopbackGrowthTest {
     private LoopbackMember start(
             int id, InetSocketAddress bind, Optional<LoopbackMember> contact, DatagramFaults faults)
             throws IOException {
-        Datagrams door = Datagrams.open(bind, Optional.empty(), faults, Clock.system(), "member-" + id);
-        InetSocketAddress self = door.localAddress();
+        Datagrams datagrams = Datagrams.open(bind, Optional.empty(), faults, Clock.system(), "member-" + id);
+        InetSocketAddress self = datagrams.localAddress();
         GroupSettings group = new GroupSettings(
                 "test",
                 id,
@@ -54,9 +54,9 @@ class LoopbackGrowthTest {
                 DATAGRAM_BYTES,
                 false,
                 "agreed",
-                contact.<Growth>map(member -> new Growth.Joins(member.door.localAddress(), self))
+                contact.<Growth>map(member -> new Growth.Joins(member.datagrams.localAddress(), self))
                         .orElse(new Growth.Founds()));
-        LoopbackMember member = new LoopbackMember(group, door, Randomness.system());
+        LoopbackMember member = new LoopbackMember(group, datagrams, Randomness.system());
         everybody.add(member);
         member.start();
         return member;
@@ -87,7 +87,7 @@ class LoopbackGrowthTest {
 
     private Packet ask(int member, Packet question) throws IOException {
         try (RawClient client = new RawClient(
-                members.stream().map(one -> one.door.localAddress()).toList())) {
+                members.stream().map(one -> one.datagrams.localAddress()).toList())) {
             client.send(member, question);
             return client.receive().packet();
         }
@@ -172,7 +172,7 @@ class LoopbackGrowthTest {
     void aFirstMemberThatIsStartedAgainBeginsNoOtherGroup() throws IOException {
         join(DatagramFaults.NONE);
         join(DatagramFaults.NONE);
-        InetSocketAddress address = members.get(0).door.localAddress();
+        InetSocketAddress address = members.get(0).datagrams.localAddress();
         members.get(0).close();
 
         LoopbackMember again = start(0, address, Optional.empty(), DatagramFaults.NONE);

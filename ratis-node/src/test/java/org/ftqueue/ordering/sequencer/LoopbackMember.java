@@ -32,20 +32,20 @@ final class LoopbackMember implements AutoCloseable {
     /** Completes with the hint when the group refuses the member, and fails when the member halts. */
     final CompletableFuture<String> end = new CompletableFuture<>();
 
-    final Datagrams door;
+    final Datagrams datagrams;
     private final ExecutorService background = Executors.newSingleThreadExecutor();
     private final Replica replica;
     private final SequencerMember member;
     private final SequencerEngine engine;
 
-    LoopbackMember(GroupSettings group, Datagrams door, Randomness randomness) {
-        this.door = door;
+    LoopbackMember(GroupSettings group, Datagrams datagrams, Randomness randomness) {
+        this.datagrams = datagrams;
         this.replica = new Replica(background);
         OwnRequests requests = new OwnRequests(group);
         this.member = new SequencerMember(
                 group,
-                door,
-                new RequestFrames(recorded(), QueueLimits.DEFAULT, requests, background, door),
+                datagrams,
+                new RequestFrames(recorded(), QueueLimits.DEFAULT, requests, background, datagrams),
                 requests,
                 new View(replica),
                 new MemberContext(
@@ -127,7 +127,7 @@ final class LoopbackMember implements AutoCloseable {
     CompletableFuture<Void> pause() {
         CompletableFuture<Void> resume = new CompletableFuture<>();
         CompletableFuture<Void> paused = new CompletableFuture<>();
-        door.execute(() -> {
+        datagrams.execute(() -> {
             paused.complete(null);
             resume.join();
         });

@@ -46,10 +46,10 @@ class LoopbackMulticastTest {
 
     @Test
     void rawMessagesArriveEverywhereInOneOrderAndInTheirSendersOrder() throws Exception {
-        List<Datagrams> doors = new ArrayList<>();
+        List<Datagrams> datagramss = new ArrayList<>();
         for (int id = 0; id < MEMBERS; id++) {
             DatagramFaults faults = new DatagramFaults(0.05, 0.05, 0.05, 0, 0, DatagramFaults.Direction.IN, id);
-            doors.add(Datagrams.open(
+            datagramss.add(Datagrams.open(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                     Optional.empty(),
                     faults,
@@ -57,7 +57,7 @@ class LoopbackMulticastTest {
                     "member-" + id));
         }
         List<InetSocketAddress> addresses =
-                doors.stream().map(Datagrams::localAddress).toList();
+                datagramss.stream().map(Datagrams::localAddress).toList();
         List<List<String>> heard = new ArrayList<>();
         List<RawMulticast> raws = new ArrayList<>();
         List<SequencerMember> members = new ArrayList<>();
@@ -68,7 +68,7 @@ class LoopbackMulticastTest {
             RawMulticast raw = new RawMulticast(
                     settings, (from, number, bytes, offset, count) -> here.add(new String(bytes, offset, count)));
             SequencerMember member =
-                    new SequencerMember(settings, doors.get(id), raw, raw, new Nothing(), surroundings(id));
+                    new SequencerMember(settings, datagramss.get(id), raw, raw, new Nothing(), surroundings(id));
             raw.joins(member);
             raws.add(raw);
             members.add(member);

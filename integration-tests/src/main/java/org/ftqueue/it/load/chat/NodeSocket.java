@@ -24,7 +24,7 @@ import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
-/** One connection to the binary door of one node, with a thread that reads it. Safe for use by several threads. */
+/** One connection to the binary port of one node, with a thread that reads it. Safe for use by several threads. */
 final class NodeSocket implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
 

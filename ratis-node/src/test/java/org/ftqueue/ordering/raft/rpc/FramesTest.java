@@ -33,9 +33,9 @@ class FramesTest {
 
     @BeforeEach
     void connect() throws IOException {
-        try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            sender = new Socket(door.getInetAddress(), door.getLocalPort());
-            receiver = door.accept();
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            sender = new Socket(listener.getInetAddress(), listener.getLocalPort());
+            receiver = listener.accept();
         }
         frames = new Frames(receiver);
     }
@@ -133,20 +133,20 @@ class FramesTest {
     @Test
     void nobodyIsAtAnAddressThatRefusesOrHangsUp() throws IOException {
         String address;
-        try (ServerSocket door = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            address = "127.0.0.1:" + door.getLocalPort();
+        try (ServerSocket listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            address = "127.0.0.1:" + listener.getLocalPort();
             assertThat(PeerAddress.isDeserted(address, 50)).as("silent").isFalse();
 
-            new Thread(() -> hangUpOn(2, door)).start();
+            new Thread(() -> hangUpOn(2, listener)).start();
             assertThat(PeerAddress.isDeserted(address, 5_000)).as("hangs up").isTrue();
         }
         assertThat(PeerAddress.isDeserted(address, 5_000)).as("refuses").isTrue();
     }
 
-    private static void hangUpOn(int callers, ServerSocket door) {
+    private static void hangUpOn(int callers, ServerSocket listener) {
         try {
             for (int i = 0; i < callers; i++) {
-                door.accept().close();
+                listener.accept().close();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

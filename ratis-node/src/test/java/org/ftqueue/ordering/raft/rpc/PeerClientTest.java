@@ -21,11 +21,11 @@ class PeerClientTest {
     /** As when the network is gone in the middle of a large frame. */
     @Test
     void aNodeThatTakesNothingIsGivenUp() throws IOException {
-        try (ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 PeerClient client = new PeerClient(
                         RaftPeer.newBuilder()
                                 .setId("n2")
-                                .setAddress("127.0.0.1:" + door.getLocalPort())
+                                .setAddress("127.0.0.1:" + listener.getLocalPort())
                                 .build(),
                         new PeerSecurity(Optional.empty()),
                         CONNECT_MILLIS)) {

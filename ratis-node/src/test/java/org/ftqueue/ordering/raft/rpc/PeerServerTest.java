@@ -41,14 +41,14 @@ class PeerServerTest {
     void theEndOfTheLogIsToldWhenTheLastEntriesOfADeadLeaderAreInIt() throws Exception {
         RaftServer server = server();
         int port = FreePorts.take();
-        PeerServer door = new PeerServer(
+        PeerServer listener = new PeerServer(
                 server,
                 new InetSocketAddress("127.0.0.1", port),
                 new LeaderFailureDetector(server, (peer, group, patience) -> last),
                 new PendingAppends(TimeUnit.MINUTES.toMillis(1)),
                 new RecipientCheck(SELF, Optional::empty, Optional::empty, new EventLog(new NodeId("n2"))),
                 new PeerSecurity(Optional.empty()));
-        door.open();
+        listener.open();
         RaftRpcRequestProto.Builder header = RaftRpcRequestProto.newBuilder().setReplyId(SELF.toByteString());
         header.getRaftGroupIdBuilder().setId(RaftGroupId.randomId().toByteString());
         try (Socket leader = new Socket("127.0.0.1", port);
@@ -71,7 +71,7 @@ class PeerServerTest {
             TermIndexProto told = TermIndexProto.parseFrom(question.read().content());
             assertThat(TermIndex.valueOf(told)).isEqualTo(TermIndex.valueOf(1, 8));
         } finally {
-            door.close();
+            listener.close();
         }
     }
 

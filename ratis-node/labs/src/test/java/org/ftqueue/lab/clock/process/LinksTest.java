@@ -88,7 +88,7 @@ class LinksTest {
     }
 
     @Test
-    void aStrangerIsShownTheDoor() throws Exception {
+    void aStrangerIsTurnedAway() throws Exception {
         listen();
         try (Socket stranger =
                 new Socket(InetAddress.getLoopbackAddress(), links.get(0).port())) {
