@@ -246,7 +246,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.basedir}/../ratis-node/docs</src>
-                  <includes>*.md</includes>
+                  <includes>**/*.md,*.svg,*.txt</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/doc/ftqueue</prefix>
