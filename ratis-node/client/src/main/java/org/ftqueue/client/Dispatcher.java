@@ -399,7 +399,7 @@ final class Dispatcher {
         public void denied(String why) {
             whyUnsent = Outcome.rejected(Reason.ACCESS_DENIED, why);
             for (Operation operation : List.copyOf(unnumbered)) {
-                if (operation.request() == null && !operation.mayHaveHappened()) {
+                if (operation.isRead() || operation.request() == null && !operation.mayHaveHappened()) {
                     unnumbered.remove(operation);
                     operation.answered(whyUnsent);
                 }

@@ -123,7 +123,7 @@ public final class FtqClient implements AutoCloseable {
 
     private CompletableFuture<Answer> read(Machine machine, byte[] query) {
         Envelope envelope = Envelope.read(machine, query);
-        return unnumbered(correlation -> new ClientFrame.Submit(correlation, envelope));
+        return sendRead(correlation -> new ClientFrame.Submit(correlation, envelope));
     }
 
     /** A read of what the connected node has applied; the outcome carries the position it stands at. */
@@ -137,7 +137,7 @@ public final class FtqClient implements AutoCloseable {
     }
 
     private CompletableFuture<Answer> staleRead(Machine machine, byte[] query) {
-        return unnumbered(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
+        return sendRead(correlation -> new ClientFrame.StaleRead(correlation, machine, query));
     }
 
     /**
@@ -194,6 +194,12 @@ public final class FtqClient implements AutoCloseable {
                         .start()
                         .thenAccept(result::complete));
         return result;
+    }
+
+    private CompletableFuture<Answer> sendRead(LongFunction<ClientFrame> frame) {
+        Operation operation = Operation.read(frame, dispatcher.deadlineNanos());
+        dispatcher.unnumbered(operation);
+        return operation.future();
     }
 
     private CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {

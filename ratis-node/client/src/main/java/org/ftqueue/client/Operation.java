@@ -21,6 +21,7 @@ final class Operation {
     private final long deadlineNanos;
 
     private RequestId request;
+    private boolean read;
     private boolean mayHaveHappened;
     private boolean settled;
     private boolean turnedAway;
@@ -43,6 +44,17 @@ final class Operation {
         this.commandBytes = commandBytes;
         this.frame = frame;
         this.deadlineNanos = deadlineNanos;
+    }
+
+    /** One that changes nothing, however often it is executed. */
+    static Operation read(LongFunction<ClientFrame> frame, long deadlineNanos) {
+        Operation operation = new Operation(frame, deadlineNanos);
+        operation.read = true;
+        return operation;
+    }
+
+    boolean isRead() {
+        return read;
     }
 
     CompletableFuture<Answer> future() {

@@ -39,6 +39,7 @@ final class FakeNode implements AutoCloseable {
     private final String leaderAddress;
     private final Script script;
     private volatile Client latest;
+    private volatile String denial;
 
     /** @param leader whom it calls the leader; empty for itself */
     FakeNode(Optional<NodeAddress> leader, Script script) throws IOException {
@@ -83,6 +84,11 @@ final class FakeNode implements AutoCloseable {
         client.connection.thread().execute(() -> client.send(frames));
     }
 
+    /** From now on it hangs up on whoever says anything, as a node does on a key that was revoked. */
+    void deny(String why) {
+        denial = why;
+    }
+
     /** Breaks the connection of the client that connected last. */
     void drop() {
         Client client = latest;
@@ -121,7 +127,9 @@ final class FakeNode implements AutoCloseable {
 
         private void frame(WireReader in) {
             ClientFrame frame = FrameCodec.decodeClient(in);
-            if (frame instanceof ClientFrame.Hello) {
+            if (denial != null) {
+                refused(connection, denial);
+            } else if (frame instanceof ClientFrame.Hello) {
                 send(new NodeFrame.Welcome(
                         FrameCodec.VERSION,
                         new NodeId("n1"),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client and nodes that prove to each other who they are. */
 @Timeout(30)
@@ -46,6 +48,24 @@ class SecuredClientTest extends ClientFixture {
 
         assertApplied(pushAs(TestIdentities.BILLING, List.of(follower.address())));
         assertThat(leader.received()).hasSize(1);
+    }
+
+    /** A read changes nothing, so the attempt that went with the connection leaves nothing in doubt. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReadOnItsWayWhenTheClientIsThrownOutIsRefusedAtOnce(boolean stale) throws Exception {
+        FakeNode node = node(TestIdentities.N1, Optional.empty());
+        Tls tls = Tls.ofClient(TestIdentities.BILLING.in(directory));
+        FtqClient client = connect(
+                ClientOptions.of(List.of(node.address())).withIdentity(tls).withDeadline(PATIENCE));
+        QueueCommand.Query size = new QueueCommand.Query.Size(QUEUE);
+        assertApplied(client.read(size));
+
+        node.deny("the key was revoked");
+        Outcome.Rejected refusal = assertRejected(stale ? client.staleRead(size) : client.read(size));
+
+        assertThat(refusal.reason()).isEqualTo(Reason.ACCESS_DENIED);
+        assertThat(refusal.hint()).contains("the key was revoked");
     }
 
     /** Asking again until the deadline changes nothing about a certificate. */
