@@ -18,9 +18,7 @@ public record Screen(List<Row> rows, int cursorColumn, int cursorRow) {
      *
      * @param foreground four bits each of red, green and blue; empty for the usual colour
      */
-    public record Style(OptionalInt foreground, OptionalInt background, boolean bold, boolean underlined) {
-        public static final Style PLAIN = new Style(OptionalInt.empty(), OptionalInt.empty(), false, false);
-    }
+    public record Style(OptionalInt foreground, OptionalInt background, boolean bold, boolean underlined) {}
 
     /** Characters that stand next to each other and look the same. */
     public record Run(int column, String text, Style style) {}

@@ -29,10 +29,6 @@ public record UserEnvironment(Map<String, String> variables) {
         return new UserEnvironment(more);
     }
 
-    public UserEnvironment without(String name) {
-        return with(name, "");
-    }
-
     /** Where {@code ftq} keeps what outlives a command. */
     public Path state() {
         return Path.of(variables.get("XDG_STATE_HOME"), "ftqueue");
