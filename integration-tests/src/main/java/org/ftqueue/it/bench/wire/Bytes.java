@@ -3,11 +3,10 @@ package org.ftqueue.it.bench.wire;
 /**
  * What passed the socket of one client.
  *
- * @param setUp      until the connection stood and the session was open
- * @param first      for the first operation after that
- * @param later      for {@code operations} more
+ * @param setUp until the connection stood and the session was open
+ * @param later for {@code operations} after the first one, which teaches the two sides of gRPC their headers
  */
-record Bytes(String operation, String client, Traffic setUp, Traffic first, Traffic later, int operations) {
+record Bytes(String operation, String client, Traffic setUp, Traffic later, int operations) {
 
     double toNode() {
         return (double) later.toNode() / operations;
@@ -15,9 +14,5 @@ record Bytes(String operation, String client, Traffic setUp, Traffic first, Traf
 
     double fromNode() {
         return (double) later.fromNode() / operations;
-    }
-
-    double both() {
-        return (double) later.both() / operations;
     }
 }

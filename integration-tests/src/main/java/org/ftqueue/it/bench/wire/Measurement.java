@@ -67,13 +67,7 @@ record Measurement(MeasuredCluster cluster, Subject subject) {
                     load.once(0).join();
                 }
                 Traffic later = relay.awaitQuiet(QUIET_MILLIS);
-                return new Bytes(
-                        subject.operation(),
-                        subject.client(),
-                        setUp,
-                        first.minus(setUp),
-                        later.minus(first),
-                        BYTES_OPERATIONS);
+                return new Bytes(subject.operation(), subject.client(), setUp, later.minus(first), BYTES_OPERATIONS);
             }
         });
     }

@@ -61,6 +61,6 @@ final class Part {
 
     /** As Markdown, with a heading. */
     String text() {
-        return "### " + title + "\n\n" + ByteTables.text(bytes) + "\n" + RunTable.text(runs);
+        return "### " + title + "\n\n" + Tables.ofBytes(bytes) + "\n" + Tables.ofSpeed(runs);
     }
 }

@@ -11,8 +11,4 @@ record Traffic(long toNode, long fromNode) {
     Traffic minus(Traffic earlier) {
         return new Traffic(toNode - earlier.toNode, fromNode - earlier.fromNode);
     }
-
-    long both() {
-        return toNode + fromNode;
-    }
 }

@@ -19,50 +19,37 @@ class WireTablesTest {
         return new Run("push", client, clients, rate, p50Millis, 4, 100, 200);
     }
 
-    private static Run send(String client, int clients, double rate) {
-        return new Run("send", client, clients, rate, 1, 4, 100, 200);
-    }
-
     @Test
     void aRateIsTheMedianBesideThatOfTheFirstClient() {
-        String text = RunTable.text(List.of(
+        String text = Tables.ofSpeed(List.of(
                 push("binary", 1, 1000, 1),
                 push("gRPC", 1, 1000, 2),
                 push("binary", 64, 8000, 8),
-                send("binary", 1, 500),
-                send("line", 1, 600),
+                push("gRPC", 64, 2000, 9),
                 push("gRPC", 1, 2000, 3),
                 push("binary", 1, 3000, 3),
                 push("binary", 1, 2000, 2)));
         assertThat(text).isEqualTo("""
-                        | operation | clients | protocol | operations/s, median (min to max) | ratio | p50 ms | p99 ms \
-                        | client microseconds | leader microseconds |
-                        |---|--:|---|--:|--:|--:|--:|--:|--:|
-                        | push | 1 | binary | 2,000 (1,000 to 3,000) | 1.00 | 2.00 | 4.00 | 100 | 200 |
-                        | push | 1 | gRPC | 1,500 (1,000 to 2,000) | 0.75 | 2.50 | 4.00 | 100 | 200 |
-                        | push | 64 | binary | 8,000 (8,000 to 8,000) | 1.00 | 8.00 | 4.00 | 100 | 200 |
-                        | send | 1 | binary | 500 (500 to 500) | 1.00 | 1.00 | 4.00 | 100 | 200 |
-                        | send | 1 | line | 600 (600 to 600) | 1.20 | 1.00 | 4.00 | 100 | 200 |
+                        | operation | clients | a second (least to most) | binary | gRPC |
+                        |---|--:|--:|--:|--:|
+                        | push | 1 | 2,000 (1,000 to 3,000) | 1.00; 2.0, 4.0; 100, 200 | 0.75; 2.5, 4.0; 100, 200 |
+                        | push | 64 | 8,000 (8,000 to 8,000) | 1.00; 8.0, 4.0; 100, 200 | 0.25; 9.0, 4.0; 100, 200 |
                         """);
     }
 
     @Test
     void bytesAreThoseOfOneOperation() {
-        String text = ByteTables.text(List.of(
-                new Bytes("pop", "binary", new Traffic(84, 90), new Traffic(60, 50), new Traffic(6000, 4000), 100),
-                new Bytes("pop", "gRPC", new Traffic(300, 200), new Traffic(150, 80), new Traffic(9050, 6000), 100),
-                new Bytes("size", "binary", NONE, NONE, new Traffic(1, 1), 1)));
+        String text = Tables.ofBytes(List.of(
+                new Bytes("pop", "binary", new Traffic(84, 90), new Traffic(6000, 4000), 100),
+                new Bytes("pop", "gRPC", new Traffic(300, 200), new Traffic(9060, 6000), 100),
+                new Bytes("size", "binary", NONE, new Traffic(1, 2), 1),
+                new Bytes("size", "gRPC", NONE, new Traffic(3, 4), 1)));
         assertThat(text).isEqualTo("""
-                        | operation | protocol | to the node | from the node | both | ratio | first: to | first: from |
-                        |---|---|--:|--:|--:|--:|--:|--:|
-                        | pop | binary | 60.0 | 40.0 | 100.0 | 1.00 | 60 | 50 |
-                        | pop | gRPC | 90.5 | 60.0 | 150.5 | 1.51 | 150 | 80 |
-                        | size | binary | 1.0 | 1.0 | 2.0 | 1.00 | 0 | 0 |
-
-                        | before the first operation | to the node | from the node |
+                        | bytes to and from the node | binary | gRPC |
                         |---|--:|--:|
-                        | binary | 84 | 90 |
-                        | gRPC | 300 | 200 |
+                        | connecting | 84, 90 | 300, 200 |
+                        | pop | 60, 40 | 91, 60 |
+                        | size | 1, 2 | 3, 4 |
                         """);
     }
 

@@ -1,0 +1,83 @@
+package org.ftqueue.it.bench.wire;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** What was measured, as Markdown: a column for each kind of client. Rows and columns are in the order in which they came first. */
+final class Tables {
+    private Tables() {}
+
+    /** Bytes on the socket: until a client can begin, and for each operation. */
+    static String ofBytes(List<Bytes> all) {
+        List<List<Bytes>> operations = groups(all, Bytes::operation);
+        StringBuilder text = head(
+                "bytes to and from the node",
+                0,
+                operations.get(0).stream().map(Bytes::client).toList());
+        text.append("| connecting |");
+        operations
+                .get(0)
+                .forEach(bytes -> cell(
+                        text, "%d, %d", bytes.setUp().toNode(), bytes.setUp().fromNode()));
+        for (List<Bytes> ofOperation : operations) {
+            text.append("\n| ").append(ofOperation.get(0).operation()).append(" |");
+            ofOperation.forEach(bytes -> cell(text, "%.0f, %.0f", bytes.toNode(), bytes.fromNode()));
+        }
+        return text.append('\n').toString();
+    }
+
+    /** Medians over the repetitions; the first kind of client is what the others are compared with. */
+    static String ofSpeed(List<Run> runs) {
+        List<String> kinds = runs.stream().map(Run::client).distinct().toList();
+        StringBuilder text = head("operation | clients | a second (least to most)", 2, kinds);
+        for (List<Run> ofLoad : groups(runs, run -> List.of(run.operation(), run.clients()))) {
+            List<List<Run>> ofKinds = groups(ofLoad, Run::client);
+            double[] rates = sorted(ofKinds.get(0), Run::operationsPerSecond);
+            double base = median(ofKinds.get(0), Run::operationsPerSecond);
+            text.append('|');
+            cell(text, "%s | %d", ofLoad.get(0).operation(), ofLoad.get(0).clients());
+            cell(text, "%,.0f (%,.0f to %,.0f)", base, rates[0], rates[rates.length - 1]);
+            for (List<Run> repetitions : ofKinds) {
+                cell(
+                        text,
+                        "%.2f; %.1f, %.1f; %.0f, %.0f",
+                        median(repetitions, Run::operationsPerSecond) / base,
+                        median(repetitions, Run::p50Millis),
+                        median(repetitions, Run::p99Millis),
+                        median(repetitions, Run::clientMicros),
+                        median(repetitions, Run::leaderMicros));
+            }
+            text.append('\n');
+        }
+        return text.toString();
+    }
+
+    private static StringBuilder head(String first, int figuresInFirst, List<String> kinds) {
+        return new StringBuilder("| " + first + " | " + String.join(" | ", kinds) + " |\n|---|"
+                + "--:|".repeat(figuresInFirst + kinds.size()) + "\n");
+    }
+
+    private static void cell(StringBuilder text, String format, Object... figures) {
+        text.append(String.format(Locale.ROOT, " " + format + " |", figures));
+    }
+
+    private static <T> List<List<T>> groups(List<T> all, Function<T, ?> key) {
+        return List.copyOf(all.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    /** Of an even number the mean of the two in the middle. */
+    private static double median(List<Run> runs, ToDoubleFunction<Run> figure) {
+        double[] sorted = sorted(runs, figure);
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    private static double[] sorted(List<Run> runs, ToDoubleFunction<Run> figure) {
+        return runs.stream().mapToDouble(figure).sorted().toArray();
+    }
+}
