@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,13 +21,16 @@ class ConfigurationPageTest {
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
     private static final Pattern VARIABLE = Pattern.compile("`(FTQ_[A-Z0-9_]+)=[^`]+`");
 
+    private static final List<String> OF_ANY_PROCESS = List.of("host", "bind");
+
     private static final String REWRITE = "mvn -q test -pl ratis-node -Dtest=ConfigurationPageTest -Dftq.write=true";
 
     @Test
     void theTablesAreTheDeclarations() throws Exception {
         String page = Files.readString(PAGE);
-        String right = withTables(withTables(page, "keys", ConfigKeys.FILE), "keys of a group", GroupKeys.FILE);
-        right = withTables(right, "keys of data centres", CausalKeys.FILE);
+        String right = withTable(page, "keys", ConfigKeys.FILE);
+        right = withTable(right, "keys of a group", GroupKeys.FILE);
+        right = withTable(right, "keys of data centres", CausalKeys.FILE);
         if (Boolean.getBoolean("ftq.write")) {
             Files.writeString(PAGE, right);
         } else {
@@ -38,13 +40,13 @@ class ConfigurationPageTest {
         }
     }
 
-    private static String withTables(String page, String title, ConfigSchema schema) {
+    private static String withTable(String page, String title, ConfigSchema schema) {
         String before = BEGIN.formatted(title);
         int begin = page.indexOf(before) + before.length();
         int end = page.indexOf(END.formatted(title));
         assertThat(begin).isGreaterThan(before.length());
         assertThat(end).isGreaterThanOrEqualTo(begin);
-        return page.substring(0, begin) + tables(schema) + page.substring(end);
+        return page.substring(0, begin) + table(schema) + page.substring(end);
     }
 
     @ParameterizedTest
@@ -75,40 +77,31 @@ class ConfigurationPageTest {
                 .toList();
         Stream<String> named =
                 VARIABLE.matcher(Files.readString(PAGE)).results().map(variable -> variable.group(1));
-        assertThat(named.filter(Overrides::isVariable)).hasSize(7).isSubsetOf(keys);
+        assertThat(named.filter(Overrides::isVariable)).hasSize(3).isSubsetOf(keys);
     }
 
-    private static String tables(ConfigSchema schema) {
-        StringBuilder out = new StringBuilder();
-        List<Section> sections = new ArrayList<>(List.of(Section.TOP));
-        sections.addAll(schema.sections());
-        for (Section section : sections) {
-            out.append("\n### ").append(heading(section)).append("\n\n");
-            out.append("| key | values | unit | when left out | meaning |\n|---|---|---|---|---|\n");
-            for (ConfigKey<?> key : schema.of(section)) {
-                row(out, key);
-            }
-        }
+    private static String table(ConfigSchema schema) {
+        StringBuilder out =
+                new StringBuilder("\n| key | values | unit | when left out | meaning |\n|---|---|---|---|---|\n");
+        Stream.concat(Stream.of(Section.TOP), schema.sections().stream())
+                .flatMap(section -> schema.of(section).stream())
+                .forEach(key -> row(out, key, schema != ConfigKeys.FILE));
         return out.append('\n').toString();
     }
 
-    private static String heading(Section section) {
-        return switch (section) {
-            case TOP -> "At the top";
-            case NODES -> "`nodes`, a list with one entry for each node";
-            case TLS -> "`tls`";
-            case RAFT -> "`raft`";
-            case LIMITS -> "`limits`";
-            case MEMBERS -> "`members`, a list with one entry for each member";
-            case MULTICAST -> "`multicast`";
-            case DATA_CENTRES -> "`dataCentres`, a list with one entry for each of them";
-            case LINKS -> "`links`, with one key for each slow link";
-            case PREREQUISITES -> "`prerequisites`, with one key for each key of the store that has one";
-        };
-    }
-
-    private static void row(StringBuilder out, ConfigKey<?> key) {
-        Stream.of("`" + key.name() + "`", key.type().says(), key.type().unit(), key.says(), key.meaning())
+    private static void row(StringBuilder out, ConfigKey<?> key, boolean belowThatOfNodes) {
+        String values = key.type().says().replace("a number from ", "").replace(" to " + Long.MAX_VALUE, " or more");
+        String meaning = key.meaning();
+        if (belowThatOfNodes && (key.section() == Section.LIMITS || OF_ANY_PROCESS.contains(key.name()))) {
+            values = "";
+            meaning = "As in a cluster.";
+        }
+        Stream.of(
+                        "`" + key.path(key.section().title() + "[]") + "`",
+                        values,
+                        key.type().unit(),
+                        key.says(),
+                        meaning)
                 .forEach(cell -> out.append("| ").append(cell).append(cell.isEmpty() ? "" : " "));
         out.append("|\n");
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class MetricsDocumentTest {
     private static final Path DOCUMENT = Path.of("docs/metrics.md");
-    private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([^|]*)\\| (.+) \\|");
+    private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([^|]*)\\| (.*)\\|");
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
     private static final Pattern SAMPLE = Pattern.compile("([a-z0-9_]+)\\{([^}]*)\\} .*");
     private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"[^\"]*\"");

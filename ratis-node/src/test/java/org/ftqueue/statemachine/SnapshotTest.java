@@ -5,11 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
+import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.Golden;
@@ -31,6 +47,39 @@ class SnapshotTest {
         }
         assertThat(rig.snapshot()).isEqualTo(Golden.bytes("snapshot"));
         assertThat(Rig.restored(Golden.bytes("snapshot")).snapshot()).isEqualTo(Golden.bytes("snapshot"));
+    }
+
+    @Test
+    void aSnapshotOfFormatThreeIsItsGoldenBytes() throws Exception {
+        Rig rig = new Rig();
+        rig.deliver(Rig.founding(), Envelope.raiseLevel(Golden.bytes("level")));
+        Identity ann = Identity.client("ann");
+        SessionId ofNobody = rig.open(ann);
+        rig.by(
+                ann,
+                Rig.request(
+                        ofNobody, 1, 0, new AccessCommand.Grant(new AccessGrant("ann", Rights.of(Right.ADMIN), "*"))));
+        rig.by(
+                ann,
+                Rig.request(ofNobody, 2, 1, new AccessCommand.AddKey("1a2b3c4d", "ann", "c5".repeat(32), 1_000, 0)));
+        rig.by(ann, Rig.request(ofNobody, 3, 2, new AccessCommand.Enable()));
+        SessionId session = rig.open(ann);
+        QueueRef jobs = QueueRef.of(1);
+        List<QueueCommand> commands = List.of(
+                Rig.create("jobs"),
+                new QueueCommand.SetOptions(jobs, new QueueOptions(5, Optional.of(Label.of("bad")))),
+                new QueueCommand.Push(jobs, List.of(Item.of(40), Item.of(41), Item.of(42)), PushOptions.NONE),
+                new QueueCommand.Push(
+                        jobs, List.of(Item.of(43)), new PushOptions(60_000, Optional.of(Label.of("k")), 90_000)),
+                new QueueCommand.Push(jobs, List.of(Item.of(44)), PushOptions.NONE),
+                new QueueCommand.Take(List.of(jobs), 2, 30_000),
+                new QueueCommand.Release(new Lease(1, 0, 1), 0));
+        long number = 0;
+        for (QueueCommand command : commands) {
+            rig.after(Duration.ofSeconds(1)).by(ann, Rig.request(session, ++number, number - 1, command));
+        }
+        assertThat(rig.snapshot()).isEqualTo(Golden.bytes("snapshot-3"));
+        assertThat(Rig.restored(Golden.bytes("snapshot-3")).snapshot()).isEqualTo(Golden.bytes("snapshot-3"));
     }
 
     @Test

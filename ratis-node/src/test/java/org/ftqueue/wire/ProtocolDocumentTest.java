@@ -39,7 +39,7 @@ class ProtocolDocumentTest {
 
     @Test
     void everyBlockOfBytesIsItsGoldenFile() {
-        assertThat(Documented.checkBytes(lines)).contains("hello", "submit-push", "answer-rejected", "entry-commands");
+        assertThat(Documented.checkBytes(lines)).contains("submit-push", "answer-pushed", "entry-open");
     }
 
     @Test

@@ -29,7 +29,6 @@ class ReleasedNamesTest {
     /** Tests of the node hold these tables against what it does. */
     private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| ([^|]*)\\| ([^|]*)\\| ([^|]*)\\|.*");
 
-    private static final Pattern SECTION = Pattern.compile("### (?:`([^`]+)`)?.*");
     private static final Pattern FILE = Pattern.compile("<!-- keys( of .*)?: written by .*");
 
     @Test
@@ -90,19 +89,15 @@ class ReleasedNamesTest {
     void configurationKeys() throws IOException {
         SortedMap<String, String> now = new TreeMap<>();
         String file = "";
-        String section = "";
         for (String line : Files.readAllLines(DOCS.resolve("configuration.md"))) {
             Matcher begin = FILE.matcher(line);
-            Matcher heading = SECTION.matcher(line);
             Matcher row = ROW.matcher(line);
             if (begin.matches()) {
                 file = begin.group(1) == null ? " of a cluster" : begin.group(1);
-            } else if (heading.matches()) {
-                section = heading.group(1) == null ? "" : heading.group(1) + ".";
             } else if (!file.isEmpty() && row.matches()) {
                 String unit = row.group(3).strip();
                 now.put(
-                        "file" + file + ": " + section + row.group(1),
+                        "file" + file + ": " + row.group(1).replace("[]", ""),
                         (unit.isEmpty() ? "no unit" : unit)
                                 + (row.group(4).strip().equals("required") ? ", required" : ""));
             } else if (line.startsWith("<!-- end")) {

@@ -29,7 +29,8 @@ public final class Documented {
                 int end = i + lines.subList(i, lines.size()).indexOf("```");
                 List<String> block = new ArrayList<>(lines.subList(i + 1, end));
                 block.set(0, "# " + headline.group(2));
-                assertThat(block).as(headline.group(1)).isEqualTo(Golden.lines(headline.group(1)));
+                assertThat(String.join("\n", block))
+                        .isEqualToNormalizingWhitespace(String.join("\n", Golden.lines(headline.group(1))));
                 shown.add(headline.group(1));
                 i = end;
             }

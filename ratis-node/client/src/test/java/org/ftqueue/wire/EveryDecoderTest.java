@@ -44,7 +44,7 @@ class EveryDecoderTest {
     private static final Set<String> ENCODERS = Set.of("QueueCodec.asOneItemReply");
 
     /** Read by the state machine and by restores, whose tests damage them. */
-    private static final List<String> SNAPSHOTS = List.of("snapshot", "chat-snapshot", "backup");
+    private static final List<String> SNAPSHOTS = List.of("snapshot", "snapshot-3", "chat-snapshot", "backup");
 
     /** Public methods of the package that take bytes and nothing else. */
     private static Set<String> methodsThatTakeBytes() {

@@ -12,6 +12,9 @@ import org.ftqueue.wire.datagram.Packet;
  * The protocol of one member: what arrives goes in, what is to be done comes out. Pure: no thread, clock, socket or
  * chance but what is handed in, so that the same inputs give the same actions. Not safe for use by two threads.
  *
+ * <p>Packets and actions are records and not views of pooled buffers, so that simulations and scenarios can compare, print and
+ * keep them. That allocates about 1,400 bytes for a frame, nearly all of it the payload, which has to be kept anyhow.
+ *
  * <p>{@code docs/sequencer.md} has the rules; methods name them.
  */
 public final class SequencerCore {

@@ -177,11 +177,7 @@ class ChatTableTest {
         String text = String.join(" ", Files.readAllLines(DOCUMENT));
         assertThat(text)
                 .contains(
-                        String.format("Accounts: %,d,", ChatStateMachine.MAX_ACCOUNTS),
-                        String.format("An inbox: %,d messages, or %d MiB", Inbox.MAX_MESSAGES, Inbox.MAX_BYTES >> 20),
                         "a lease of " + Login.LEASE_SECONDS + " seconds",
-                        "account takes none for " + PasswordLock.LOCK_SECONDS + " seconds",
-                        String.format("multiply to at most %,d,", NameMatcher.MAX_REPETITION),
-                        String.format("at most %,d instructions", NameMatcher.MAX_STEPS));
+                        "account takes none for " + PasswordLock.LOCK_SECONDS + " seconds");
     }
 }

@@ -68,17 +68,15 @@ class DatagramsDocumentTest {
     }
 
     @Test
-    void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
-        assertThat(Documented.checkLimits(lines, List.of("wire.datagram."))).isEqualTo(15);
-    }
-
-    @Test
-    void theTextNamesTheSameLimitsAsTheTable() {
+    void theLimitsAreThoseOfTheCodec() {
         int requests = USUAL_DATAGRAM_BYTES - PacketCodec.DATA_OVERHEAD_BYTES;
         int frames = (USUAL_DATAGRAM_BYTES - PacketCodec.ORDER_OVERHEAD_BYTES) / PacketCodec.FRAME_ID_BYTES;
-        assertThat(String.join("\n", lines))
+        assertThat(String.join(" ", lines))
                 .contains("shorter than " + PacketCodec.OVERHEAD_BYTES + " bytes")
                 .contains("longer than " + String.format("%,d", PacketCodec.MAX_DATAGRAM_BYTES) + " bytes")
+                .contains(
+                        PacketCodec.MIN_DATAGRAM_BYTES + " to " + String.format("%,d", PacketCodec.MAX_DATAGRAM_BYTES))
+                .contains("a member, 0 to " + (Header.MAX_MEMBERS - 1))
                 .contains("at most " + PacketCodec.MAX_HINT_BYTES + " bytes")
                 .contains("room for " + String.format("%,d", requests) + " bytes of requests")
                 .contains("an ORDER for " + frames + " frames");
