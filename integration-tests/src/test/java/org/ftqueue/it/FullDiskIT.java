@@ -20,8 +20,10 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.QueueCodec;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,6 +42,11 @@ class FullDiskIT {
     @RegisterExtension
     static final Scenario SCENARIO =
             Scenario.on(ClusterSpec.ofThree().withSmallDisks(DISK_MEBIBYTES).withSnapshotEvery(SNAPSHOT_EVERY));
+
+    @BeforeAll
+    static void leaveNoNodesIdle() {
+        SharedCluster.discard();
+    }
 
     /** Large items are pushed until they are refused, and popped until they are accepted again. Nobody dies. */
     @Test

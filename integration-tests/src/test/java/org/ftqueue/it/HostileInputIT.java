@@ -37,7 +37,7 @@ class HostileInputIT {
     private static final Watcher.Answer OK = new Watcher.Answer(200, "ok\n");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onThreeNodes();
+    static final Scenario SCENARIO = Scenario.onSharedNodes();
 
     private static int tests;
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,11 @@ class InstalledPackageIT {
 
     @TempDir
     private Path directory;
+
+    @BeforeAll
+    static void leaveNoNodesIdle() {
+        SharedCluster.discard();
+    }
 
     /** On this machine as it is, with a stand-in for systemd that goes by the installed unit. */
     @Test

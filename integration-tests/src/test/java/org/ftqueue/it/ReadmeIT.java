@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.SharedCluster;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,11 @@ class ReadmeIT {
 
     private final Path repository =
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();
+
+    @BeforeAll
+    static void leaveNoNodesIdle() {
+        SharedCluster.discard();
+    }
 
     @Test
     void theReadmeSaysHowToTest() throws IOException {

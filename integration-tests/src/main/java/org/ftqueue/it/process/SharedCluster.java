@@ -27,7 +27,10 @@ public final class SharedCluster {
         return cluster;
     }
 
-    /** Nobody knows what a test that has failed leaves behind. */
+    /**
+     * After a test that has failed, since nobody knows what it left behind; and before a minute without them, in which idle nodes
+     * cost more than a new start.
+     */
     public static synchronized void discard() {
         if (cluster != null) {
             cluster.close();

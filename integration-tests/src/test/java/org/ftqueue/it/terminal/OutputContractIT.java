@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.release.JsonNames;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.OutputContract.Kind;
@@ -74,6 +75,7 @@ class OutputContractIT {
 
     @BeforeAll
     static void start() throws IOException {
+        SharedCluster.discard();
         directory = Files.createTempDirectory("ftq-contract-");
         ftq = new InProcessFtq(UserEnvironment.at(directory.resolve("home")));
         ftq.done("local", "start", "--nodes", "1", "--dir", alone());
