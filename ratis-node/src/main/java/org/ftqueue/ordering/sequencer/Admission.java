@@ -112,7 +112,9 @@ final class Admission {
     private Optional<Objection> objection(int id, Packet.StateQuery query) {
         if (givenUp.contains(query.incarnation())) {
             return Optional.of(new Objection(
-                    JoinRefusal.GIVEN_UP, "member " + id + " was silent for too long while it joined: start it again"));
+                    JoinRefusal.GIVEN_UP,
+                    "member " + id + " was given up while it joined, and the log of member " + group.self()
+                            + " says why: start it again"));
         }
         Optional<Objection> taken = objection(id, query.address());
         if (taken.isPresent()) {

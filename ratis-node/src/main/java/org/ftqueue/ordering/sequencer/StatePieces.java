@@ -14,9 +14,10 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
  * Writes a frozen state down on a thread of its own, no faster than it is sent: a large state must not stand in memory twice,
  * for a member that ran out of it would take its group along.
  */
-final class StatePieces extends OutputStream implements StateSource {
+final class StatePieces implements StateSource {
+    static final int MOST_PIECES = 64;
+
     private static final int PIECE_BYTES = 16 << 10;
-    private static final int MOST_PIECES = 64;
 
     private final BlockingQueue<byte[]> pieces = new ArrayBlockingQueue<>(MOST_PIECES);
     private final Runnable arrived;
@@ -26,11 +27,14 @@ final class StatePieces extends OutputStream implements StateSource {
     /** @param arrived called when there is a new piece; must not block */
     StatePieces(ReplicatedStateMachine.Frozen state, Runnable arrived) {
         this.arrived = arrived;
-        this.writer = DaemonThreads.start("state-writer", () -> write(state));
+        this.writer = DaemonThreads.unstarted("state-writer", () -> write(state));
+        writer.start();
     }
 
     private void write(ReplicatedStateMachine.Frozen state) {
-        try (OutputStream out = new BufferedOutputStream(this, PIECE_BYTES)) {
+        // Never closed: after an interrupt that would flush again, and wait for ever for somebody to take it.
+        OutputStream out = new BufferedOutputStream(new Cutter(), PIECE_BYTES);
+        try {
             state.writeTo(out);
             out.flush();
             put(new byte[0]);
@@ -40,15 +44,17 @@ final class StatePieces extends OutputStream implements StateSource {
         }
     }
 
-    @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
-    }
+    private final class Cutter extends OutputStream {
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
 
-    @Override
-    public void write(byte[] bytes, int offset, int count) throws IOException {
-        for (int at = offset; at < offset + count; at += PIECE_BYTES) {
-            put(Arrays.copyOfRange(bytes, at, Math.min(at + PIECE_BYTES, offset + count)));
+        @Override
+        public void write(byte[] bytes, int offset, int count) throws IOException {
+            for (int at = offset; at < offset + count; at += PIECE_BYTES) {
+                put(Arrays.copyOfRange(bytes, at, Math.min(at + PIECE_BYTES, offset + count)));
+            }
         }
     }
 
@@ -71,8 +77,6 @@ final class StatePieces extends OutputStream implements StateSource {
 
     @Override
     public void close() {
-        if (Thread.currentThread() != writer) {
-            writer.interrupt();
-        }
+        writer.interrupt();
     }
 }

@@ -18,7 +18,7 @@ public enum JoinRefusal {
     FIXED_GROUP(7),
     /** Something else comes first; the process tries on. */
     NOT_YET(8),
-    /** It was silent for too long while it joined. */
+    /** It was silent for too long while it joined, or the state could not be sent. */
     GIVEN_UP(9),
     /** Only the member with the highest id can leave. */
     NOT_THE_LAST(10);
