@@ -28,7 +28,9 @@ public final class BacklogSpeed {
                 FtqSystem many = new FtqSystem(distribution);
                 FtqTarget atFew = few.connect(WORKERS);
                 FtqTarget atMany = many.connect(WORKERS)) {
-            int forWorkers = (int) (MOST_A_SECOND * (warmUpSeconds + pairs * (1 + seconds)));
+            // Whole batches, so the last round of the queues may be incomplete.
+            int forWorkers = (int) (MOST_A_SECOND * (warmUpSeconds + pairs * (1 + seconds)))
+                    + atFew.queues().size() * QueueCommand.MAX_BATCH;
             fill(few, atFew.queues(), forWorkers, PushOptions.NONE);
             fill(many, atMany.queues(), forWorkers + READY, PushOptions.NONE);
             fill(many, atMany.queues(), DELAYED, PushOptions.NONE.delayedBy(PushOptions.MAX_MILLIS));
