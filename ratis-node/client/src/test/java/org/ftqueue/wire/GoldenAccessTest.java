@@ -1,5 +1,6 @@
 package org.ftqueue.wire;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.wire.Golden.assertGolden;
 
 import java.util.List;
@@ -73,5 +74,13 @@ class GoldenAccessTest {
         assertGolden("access-reply-keys", keys, AccessCodec::keys, AccessCodec::decodeKeys);
         AccessRules rules = new AccessRules(true, List.of(new AccessGrant("ann", Rights.of(Right.ADMIN), "*")));
         assertGolden("access-reply-rules", rules, AccessCodec::rules, AccessCodec::decodeRules);
+    }
+
+    @Test
+    void aRefusalThatQuotesWhatWasReadIsOneLine() {
+        byte[] rules = Golden.bytes("access-reply-rules");
+        rules[rules.length - 1] = '\n';
+        assertThatThrownBy(() -> AccessCodec.decodeRules(rules))
+                .hasMessage("admin is a right on the whole cluster, not on '?'");
     }
 }
