@@ -146,6 +146,10 @@ final class Client implements Network.Endpoint {
         if (!open.containsKey(frame.id())) {
             return;
         }
+        if (waitNanos == LONGEST_WAIT_NANOS && now() >= simulation.conditions().calmAtNanos()) {
+            // After so much silence a client asks for the members (rule 14), and by now nothing is lost.
+            members = simulation.order().memberships().latest();
+        }
         List<Integer> all = members();
         int attempt = frame.nextAttempt(all);
         for (int member : all) {
