@@ -3,6 +3,7 @@ package org.ftqueue.ordering.sequencer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.wire.datagram.Header;
 import org.ftqueue.wire.datagram.PacketCodec;
 
 /**
@@ -28,7 +29,6 @@ public record GroupSettings(
         boolean strict,
         String configuration,
         Growth growth) {
-    private static final int MOST_FRAMES_OF_A_NUMBER = 1024;
 
     public GroupSettings {
         members = List.copyOf(members);
@@ -66,10 +66,12 @@ public record GroupSettings(
         int count = Math.max(members.size(), self + 1);
         SequencerSettings shipped = SequencerSettings.of(count, self);
         int fitting = (datagramBytes - PacketCodec.ORDER_OVERHEAD_BYTES) / PacketCodec.FRAME_ID_BYTES;
+        // For as many members as the group can come to have.
+        int remembered = shipped.maxClients() / (SequencerSettings.ROUNDS_KEPT * Header.MAX_MEMBERS);
         return new SequencerSettings(
                 count,
                 self,
-                strict ? 1 : Math.min(fitting, MOST_FRAMES_OF_A_NUMBER),
+                strict ? 1 : Math.min(fitting, remembered),
                 shipped.maxOrderBytes(),
                 shipped.history(),
                 shipped.maxWaitingFrames(),

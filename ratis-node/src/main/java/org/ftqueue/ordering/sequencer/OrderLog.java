@@ -142,7 +142,7 @@ final class OrderLog {
             return;
         }
         underWay = change;
-        sequence.makeRoom(4 * turns.members());
+        sequence.makeRoom(SequencerSettings.ROUNDS_KEPT * turns.members());
         if (turns.members() > before) {
             progress.change(turns.members(), sequence.nextDelivered());
             actions.add(new Action.Change(change, true));

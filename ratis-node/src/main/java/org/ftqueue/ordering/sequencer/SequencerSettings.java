@@ -12,8 +12,8 @@ import org.ftqueue.wire.datagram.Header;
  * @param history         numbers that may be remembered because somebody may still need them; an issuer waits beyond
  * @param maxWaitingFrames frames without a number that are kept; one more is refused
  * @param maxWaitingBytes bytes of them
- * @param maxClients      clients remembered, the one least recently ordered is forgotten first; at least members times
- *                        frames under one number, so that nobody is forgotten whose frame may still have to be repaired
+ * @param maxClients      clients remembered, the one least recently ordered is forgotten first; at least the frames of
+ *                        {@link #ROUNDS_KEPT} rounds, so that no frame is ordered again while a member holds its first number
  * @param timers          when to ask again
  */
 public record SequencerSettings(
@@ -26,6 +26,9 @@ public record SequencerSettings(
         long maxWaitingBytes,
         int maxClients,
         SequencerTimers timers) {
+    /** No member holds more numbers than so many for each member: two, and two more while somebody joins. */
+    public static final int ROUNDS_KEPT = 4;
+
     public SequencerSettings {
         if (members < 1 || members > Header.MAX_MEMBERS) {
             throw new IllegalArgumentException("1 to " + Header.MAX_MEMBERS + " members make a group, not " + members);
@@ -36,10 +39,6 @@ public record SequencerSettings(
         }
         if (maxOrderFrames < 1 || maxOrderBytes < 1 || history < 1 || maxWaitingFrames < 1 || maxWaitingBytes < 1) {
             throw new IllegalArgumentException("there must be room for one frame at least");
-        }
-        if (maxClients < members * maxOrderFrames) {
-            throw new IllegalArgumentException("with numbers of " + maxOrderFrames + " frames " + members
-                    + " members must remember " + members * maxOrderFrames + " clients, not " + maxClients);
         }
     }
 

@@ -147,8 +147,9 @@ record Conditions(
         int maxOrderFrames = random.nextInt(3) == 0 ? 1 : (int) pick(random, 2, 5, shipped.maxOrderFrames());
         int maxWaitingFrames = seldom(random, shipped.maxWaitingFrames(), 1, 2, 4);
         List<Change> changes = changes(new SplittableRandom(~seed), calmAtNanos);
-        int fewestClients =
-                (members + (int) changes.stream().filter(Change::comes).count()) * maxOrderFrames;
+        int coming = (int) changes.stream().filter(Change::comes).count();
+        int rounds = coming == 0 ? 2 : SequencerSettings.ROUNDS_KEPT;
+        int fewestClients = rounds * (members + coming) * maxOrderFrames;
         int maxClients = seldom(random, shipped.maxClients(), fewestClients, fewestClients + 1, fewestClients + 2);
         return new Conditions(
                 members,
