@@ -4,6 +4,7 @@
 # It wants systemd-container, and a network and processes of its own: unshare --net --pid --fork --kill-child --mount-proc.
 set -euo pipefail
 directory=$1 package=$2 configuration=$3 commands=$4
+command -v systemd-nspawn >/dev/null || { echo "there is no systemd-nspawn; install systemd-container" >&2; exit 7; }
 
 ip link add machines type bridge
 ip addr add 192.168.1.1/24 dev machines
