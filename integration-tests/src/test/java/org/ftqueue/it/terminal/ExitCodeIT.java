@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
@@ -242,16 +243,18 @@ class ExitCodeIT {
     /** A limit on the size of files is what a full disk is to the node. */
     @Test
     void aNodeThatCannotWriteItsLogEndsWith74() throws IOException {
-        String directory = DESK.home().resolve("small").toString();
-        given("local start --nodes 1 --dir " + directory + "; local stop --dir " + directory);
+        // Not those of a stopped local cluster, which a cluster of another JVM may take meanwhile.
+        Path config = Files.writeString(
+                DESK.home().resolve("small.yaml"), "cluster: small\nnodes:\n  - {id: n1, raft: 1, binary: 2}\n");
+        ConfigPorts.renew(config);
+        String ftq = "ftq --connect 127.0.0.1:" + Files.readString(config).replaceFirst("(?s).*binary: (\\d+).*", "$1");
         Path items = Files.writeString(DESK.home().resolve("items"), ("x".repeat(1_000_000) + "\n").repeat(12));
         Ended ended = DESK.ftq()
-                .shell("(ulimit -f 5000; ftq node start --config " + directory + "/cluster.yaml --id n1) & node=$!; "
-                        + "ftq --dir " + directory + " --deadline 30s queue create q; "
-                        + "while kill -0 $node; do ftq --dir " + directory + " --deadline 3s queue push q --file "
-                        + items
+                .shell("(ulimit -f 5000; ftq node start --config " + config + " --id n1 --bootstrap) & node=$!; "
+                        + ftq + " --deadline 30s queue create q; "
+                        + "while kill -0 $node; do " + ftq + " --deadline 3s queue push q --file " + items
                         + "; done; wait $node");
-        assertThat(ended.code()).as(ended.out()).isEqualTo(74);
+        assertThat(ended.code()).as(ended.out() + ended.err()).isEqualTo(74);
         assertThat(ended.out()).contains("node n1 halts: the Raft log cannot be written");
     }
 
