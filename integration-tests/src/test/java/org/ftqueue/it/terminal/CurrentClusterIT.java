@@ -2,6 +2,8 @@ package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.Test;
@@ -43,5 +45,24 @@ class CurrentClusterIT {
         shell.awaitCursorAfter("ftq:two (unreachable)> ");
         shell.type("use it\r");
         shell.awaitCursorAfter(prompt);
+    }
+
+    @Test
+    void anotherClusterOnThePortOfAStoppedOneGetsNoneOfItsCommands() throws IOException {
+        InProcessFtq ftq = DESK.inProcess();
+        String stopped = DESK.home().resolve("stopped").toString();
+        ftq.done("local", "start", "--nodes", "1", "--dir", stopped);
+        ftq.done("local", "stop", "--dir", stopped);
+        Path file = Path.of(stopped, "cluster.yaml");
+        int taken = DESK.cluster().addresses().get(0).port();
+        Files.writeString(file, Files.readString(file).replaceFirst("binary: \\d+", "binary: " + taken));
+
+        Ended create = ftq.run("--dir", stopped, "--deadline", "2s", "queue", "create", "astray");
+        assertThat(create.code()).as(create.err()).isEqualTo(4);
+        assertThat(create.err()).contains("belongs to cluster it ");
+        assertThat(ftq.run("queue", "id", "astray").code()).isEqualTo(1);
+        assertThat(ftq.run("--dir", stopped, "--deadline", "1s", "cluster", "status")
+                        .out())
+                .contains("unreachable");
     }
 }

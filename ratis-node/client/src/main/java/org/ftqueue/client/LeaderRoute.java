@@ -161,6 +161,11 @@ final class LeaderRoute implements Route, NodeLink.Listener {
             listener.pushed(frame);
         } else if (frame instanceof NodeFrame.Leader leader) {
             leader(leader);
+        } else if (frame instanceof NodeFrame.Welcome welcome
+                && welcome.clusterId().isEmpty()
+                && link.address().clusterId().isPresent()) {
+            // It refuses no client yet, and may be about to found another cluster than ours.
+            link.drop(link.address() + " does not know yet which cluster it belongs to");
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.tls.Tls;
@@ -12,9 +13,10 @@ import org.ftqueue.tls.Tls;
  * Host and port of a node's binary port, {@code 127.0.0.1:7201}, or of a member of a sequencer group,
  * {@code udp://127.0.0.1:9000}.
  *
- * @param tls as whom to connect there; empty for a node that speaks no TLS, and for a group
+ * @param tls       as whom to connect there; empty for a node that speaks no TLS, and for a group
+ * @param clusterId the cluster that a node there must belong to, or else it counts as unreachable; empty for any
  */
-public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls> tls) {
+public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls> tls, Optional<UUID> clusterId) {
     private static final String UDP = "udp://";
     private static final String SCHEME = "udp:";
 
@@ -35,7 +37,7 @@ public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls
     }
 
     public NodeAddress(Protocol protocol, String host, int port) {
-        this(protocol, host, port, Optional.empty());
+        this(protocol, host, port, Optional.empty(), Optional.empty());
     }
 
     /** A node's binary port. */
@@ -47,12 +49,17 @@ public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls
     public NodeAddress as(Optional<Tls> identity) {
         return protocol == Protocol.UDP || identity.equals(tls)
                 ? this
-                : new NodeAddress(protocol, host, port, identity);
+                : new NodeAddress(protocol, host, port, identity, clusterId);
+    }
+
+    /** The same, where only a node of this cluster will do. */
+    public NodeAddress inCluster(Optional<UUID> id) {
+        return new NodeAddress(protocol, host, port, tls, id);
     }
 
     /** Another node of the same cluster, which is reached in the same way. */
     public NodeAddress another(String hostAndPort) {
-        return parse(hostAndPort).as(tls);
+        return parse(hostAndPort).as(tls).inCluster(clusterId);
     }
 
     /** Parses {@code host:port}, with {@code udp://} in front for a member of a group; an IPv6 host stands in brackets. */

@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import java.util.Optional;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeLevels;
@@ -144,7 +143,7 @@ final class NodeLink implements Connection.Handler {
         String key = version == FrameCodec.FIRST_VERSION
                 ? ""
                 : address.tls().flatMap(Tls::key).map(AccessKey::text).orElse("");
-        send(new ClientFrame.Hello(version, false, Optional.empty(), name, key));
+        send(new ClientFrame.Hello(version, false, address.clusterId(), name, key));
         flush();
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Envelope;
@@ -185,6 +186,17 @@ class FtqClientTest extends ClientFixture {
         assertUnknown(full);
         assertThat(assertRejected(neverSent).reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(answer(neverSent).request()).isEmpty();
+    }
+
+    @Test
+    void aClientOfOneClusterSendsNothingToANodeThatHasNoneYet() throws Exception {
+        FakeNode unfounded = node(APPLIES);
+        NodeAddress address = unfounded.address().inCluster(Optional.of(new UUID(1, 2)));
+
+        Outcome.Rejected refusal = assertRejected(push(connect(options(List.of(address))), 1));
+        assertThat(refusal.reason()).isEqualTo(Reason.NO_LEADER);
+        assertThat(refusal.hint()).contains("does not know yet which cluster it belongs to");
+        assertThat(unfounded.received()).isEmpty();
     }
 
     /** Like the session table and a leader without room, which refuses odd items before they use their number. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.ClusterConfig;
@@ -13,6 +14,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.GroupConfigFile;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.node.StoredClusterId;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 
@@ -44,6 +46,9 @@ public record ClusterChoice(
 
     /** Holds a sequencer group's. */
     public static final String GROUP_FILE = "group.yaml";
+
+    /** Is in the directory of a cluster that {@code ftq local start} made, once a leader has served. */
+    public static final String FOUNDED_FILE = "founded";
 
     public static final String VARIABLE = "FTQ_CONNECT";
 
@@ -135,7 +140,13 @@ public record ClusterChoice(
                     + "); 'ftq local start --dir " + directory + "' makes one");
         }
         ClusterConfig config = ClusterConfigFile.read(file);
-        return ofConfig(source, config).called(title(config.name(), directory));
+        return ofDirectory(source, directory, config).called(title(config.name(), directory));
+    }
+
+    /** The ports of a local cluster's nodes are free for another one while they are down, so only its own nodes will do. */
+    public static ClusterChoice ofDirectory(Source source, Path directory, ClusterConfig config) {
+        boolean local = Files.exists(directory.resolve(FOUNDED_FILE));
+        return ofConfig(source, config, local ? StoredClusterId.of(config) : Optional.empty());
     }
 
     /** Its name or, if it has the one that most local clusters have, that of its directory. */
@@ -240,8 +251,12 @@ public record ClusterChoice(
     }
 
     public static ClusterChoice ofConfig(Source source, ClusterConfig config) {
+        return ofConfig(source, config, Optional.empty());
+    }
+
+    private static ClusterChoice ofConfig(Source source, ClusterConfig config, Optional<UUID> clusterId) {
         List<NodeAddress> nodes = config.nodes().stream()
-                .map(node -> new NodeAddress(node.host(), node.binaryPort()))
+                .map(node -> new NodeAddress(node.host(), node.binaryPort()).inCluster(clusterId))
                 .toList();
         ClusterChoice choice = new ClusterChoice(source, nodes, Optional.of(config));
         return config.tls()

@@ -70,7 +70,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     }
 
     public ClusterChoice choice() {
-        return ClusterChoice.ofConfig(ClusterChoice.Source.DIR_OPTION, config);
+        return ClusterChoice.ofDirectory(ClusterChoice.Source.DIR_OPTION, root(), config);
     }
 
     public ClusterView view() {

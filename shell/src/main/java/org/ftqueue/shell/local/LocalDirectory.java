@@ -95,6 +95,6 @@ public record LocalDirectory(Path root) {
     }
 
     private Path foundedMarker() {
-        return root.resolve("founded");
+        return root.resolve(ClusterChoice.FOUNDED_FILE);
     }
 }
