@@ -20,7 +20,7 @@ rm -f "$root/usr/sbin/policy-rc.d" # in images for containers, where it forbids 
 echo 'APT::Get::Assume-Yes "true";' >"$root/etc/apt/apt.conf.d/99-test"
 # The package needs nothing that is not here, and apt would read all that there is. Nor is every manual page looked at anew.
 rm -rf "$root"/var/lib/apt/lists "$root"/var/cache/apt/*.bin
-sed -i '/ man-db$/d' "$root/var/lib/dpkg/triggers/File"
+sed -i '/ man-db/d' "$root/var/lib/dpkg/triggers/File"
 # What makes starts quicker takes longer than it saves here, and has its own test.
 echo 'path-exclude=/usr/share/ftqueue/lib/make-class-archive' >"$root/etc/dpkg/dpkg.cfg.d/test"
 
