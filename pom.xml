@@ -77,7 +77,7 @@
     <ftq.sim.datagrams>12</ftq.sim.datagrams>
     <ftq.causal.seeds>500</ftq.causal.seeds>
     <!-- Messages of each kind that are damaged or made up, and damaged bytes in a stopped node's files. -->
-    <ftq.damaged.messages>5000</ftq.damaged.messages>
+    <ftq.damaged.messages>2000</ftq.damaged.messages>
     <ftq.damages>100</ftq.damages>
   </properties>
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.ChatServer;
 import org.ftqueue.it.protocol.ChatServer.Ability;
@@ -65,7 +66,7 @@ class ChatTableIT {
                     unsaid.add(operation);
                     continue;
                 }
-                for (int column = 1; column < columns.size(); column++) {
+                for (int column : columnsToTry(which, operation, columns.size() - 1)) {
                     String state = columns.get(column);
                     String expected = expected(row.get(column), operation, state, server);
                     String answer = scene.answer(operation, state);
@@ -75,8 +76,15 @@ class ChatTableIT {
                 }
             }
         }
-        assertThat(wrong).isEmpty();
+        assertThat(wrong).as("seed %d", SCENARIO.seed()).isEmpty();
         assertThat(unsaid).isEqualTo(UNSAID.get(which));
+    }
+
+    /** All with {@code -Pfull}. Otherwise the servers share the states of each operation, in another way in each run. */
+    private static List<Integer> columnsToTry(ChatServers which, String operation, int states) {
+        int own = 1 + Math.floorMod(SCENARIO.seed() + operation.hashCode() + which.ordinal(), states);
+        return Scenario.sized(
+                List.of(own), IntStream.rangeClosed(1, states).boxed().toList());
     }
 
     /** A server that forgets a login with its account has nobody who could be told that the account is gone. */
