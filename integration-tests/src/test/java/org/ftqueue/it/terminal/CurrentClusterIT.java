@@ -52,7 +52,7 @@ class CurrentClusterIT {
         InProcessFtq ftq = DESK.inProcess();
         String stopped = DESK.home().resolve("stopped").toString();
         ftq.done("local", "start", "--nodes", "1", "--dir", stopped);
-        ftq.done("local", "stop", "--dir", stopped);
+        ftq.done("local", "kill", "n1", "--dir", stopped);
         Path file = Path.of(stopped, "cluster.yaml");
         int taken = DESK.cluster().addresses().get(0).port();
         Files.writeString(file, Files.readString(file).replaceFirst("binary: \\d+", "binary: " + taken));

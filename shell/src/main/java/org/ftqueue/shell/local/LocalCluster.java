@@ -18,6 +18,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.env.DurableFiles;
+import org.ftqueue.node.StoredClusterId;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;
@@ -183,6 +184,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
      * @throws Failure if a started node ends, or no leader serves in time
      */
     public ClusterView awaitLeader(Map<NodeId, Process> started) throws IOException, InterruptedException {
+        boolean founding = !directory.founded();
         return await(
                 started,
                 late -> {
@@ -191,7 +193,9 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                         return Optional.empty();
                     }
                     directory.markFounded();
-                    return late || allServe(view, started) ? Optional.of(view) : Optional.empty();
+                    // Nodes store the id a moment later, and all following commands must name the cluster alike.
+                    boolean named = !founding || StoredClusterId.of(config).isPresent();
+                    return late || named && allServe(view, started) ? Optional.of(view) : Optional.empty();
                 },
                 "no leader",
                 this::whereLogsAre);
