@@ -6,7 +6,7 @@
 
   <groupId>org.ftqueue</groupId>
   <artifactId>ftqueue</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>FTQueue</name>
   <description>A replicated queue and mailbox on Raft, with laboratories for distributed ordering.</description>
@@ -51,6 +51,8 @@
     <amqp-client.version>5.38.0</amqp-client.version>
     <jnats.version>2.21.1</jnats.version>
     <jmh.version>1.37</jmh.version>
+    <jspecify.version>1.0.0</jspecify.version>
+    <jol.version>0.17</jol.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -268,6 +270,17 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
+      </dependency>
+      <!-- Measures the heap that a state really takes. -->
+      <dependency>
+        <groupId>org.openjdk.jol</groupId>
+        <artifactId>jol-core</artifactId>
+        <version>${jol.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit.jupiter</groupId>

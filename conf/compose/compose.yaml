@@ -6,7 +6,7 @@
 name: ftqueue
 
 x-ftq: &ftq
-  image: ftqueue:0.2.0
+  image: ftqueue:0.3.0
   pull_policy: never
   volumes:
     - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z

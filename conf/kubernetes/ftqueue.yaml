@@ -62,7 +62,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: node
-          image: ftqueue:0.2.0
+          image: ftqueue:0.3.0
           # A node that finds its volume empty waits to be added, unless it is the first start of all.
           command: [bash, -c, 'exec ftq node start --config /etc/ftqueue/cluster.yaml --id "$NODE" "${FIRST_START:---join}"']
           env:

@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.ftqueue</groupId>
     <artifactId>ftqueue</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -20,6 +20,12 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <!-- Annotations for the null checker; programs that use the client do not need them. -->
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>

@@ -290,7 +290,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public boolean needsTime() {
-        return sessions.size() > 0 || chat.loginCount() > 0 || access.needsTime(stampNanos);
+        return sessions.size() > 0 || queues.needsTime() || chat.loginCount() > 0 || access.needsTime(stampNanos);
     }
 
     @Override

@@ -123,7 +123,11 @@ public final class Rig {
     }
 
     public static Envelope raiseLevel() {
-        return Envelope.raiseLevel(LevelCodec.encode(Level.NEWEST));
+        return raiseLevel(Level.NEWEST);
+    }
+
+    public static Envelope raiseLevel(Level level) {
+        return Envelope.raiseLevel(LevelCodec.encode(level));
     }
 
     public static QueueCommand create(String label) {

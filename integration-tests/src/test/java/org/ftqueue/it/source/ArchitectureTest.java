@@ -163,6 +163,7 @@ class ArchitectureTest {
             return to.equals(from) || MAY_IMPORT.get(from).contains(to);
         }
         return name.startsWith("java.")
+                || name.startsWith("org.jspecify.")
                 || LIBRARIES.getOrDefault(from, List.of()).stream().anyMatch(name::startsWith);
     }
 

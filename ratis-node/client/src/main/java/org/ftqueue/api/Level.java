@@ -16,8 +16,14 @@ public record Level(int number, String since) {
     /** Of the first release. */
     public static final Level FIRST = new Level(1, "0.1.0");
 
+    /** Adds work queues and access control. */
+    public static final Level SECOND = new Level(2, "0.2.0");
+
+    /** The level of FTQueue 0.3.0; {@code upgrading.md} lists what it changes. */
+    public static final Level THIRD = new Level(3, "0.3.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = new Level(2, "0.2.0");
+    public static final Level NEWEST = THIRD;
 
     private static final int HIGHEST = 0xFFFF;
 

@@ -91,6 +91,11 @@ public final class QueueStateMachine implements StateMachine {
         return deliveries.nextDueNanos();
     }
 
+    /** Whether a lease or a delay is waiting for replicated time to pass. */
+    public boolean needsTime() {
+        return nextDueNanos() != Long.MAX_VALUE;
+    }
+
     // ---- commands
 
     @Override
