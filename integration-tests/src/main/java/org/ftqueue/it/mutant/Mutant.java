@@ -155,7 +155,29 @@ public enum Mutant {
     SKIPS_THE_DISK(
             "entries count as written before they are forced to the disk",
             List.of(FaultKind.CUT_POWER, FaultKind.CUT_POWER),
-            new Patch("../apache/ratis/server/raftlog/segmented/BlockAppender.java", "channel.force(false);", ""));
+            // Ratis' unsafe flush still forces a moment later. This runs just before the log's flush, and disarms it.
+            new Patch("ordering/raft/RatisStateMachine.java", "    // ---- events\n", """
+                    @Override
+                    public CompletableFuture<Void> flush(long index) {
+                        try {
+                            Object part = getServer().join().getDivision(getGroupId()).getRaftLog();
+                            for (String name : List.of("fileLogWorker", "out", "out")) {
+                                var field = part.getClass().getDeclaredField(name);
+                                field.setAccessible(true);
+                                part = field.get(part);
+                            }
+                            var write = part.getClass().getDeclaredMethod("flushBuffer");
+                            var forced = part.getClass().getDeclaredField("forced");
+                            write.setAccessible(true);
+                            forced.setAccessible(true);
+                            write.invoke(part);
+                            forced.set(part, true);
+                            return CompletableFuture.completedFuture(null);
+                        } catch (IOException | ReflectiveOperationException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    }
+                    """));
 
     private final String bug;
     private final List<FaultKind> kinds;
