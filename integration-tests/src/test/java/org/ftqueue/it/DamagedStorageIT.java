@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.load.RecordingClient;
@@ -57,6 +59,7 @@ class DamagedStorageIT {
     @Test
     void damageIsRefusedAndATornEntryIsNot() throws IOException {
         assertRefused(ftq.run("log", "verify", data.toString()), "another process uses " + data + "; stop it first");
+        assertRefused(repair("--yes"), "another process uses " + data + "; stop it first");
         cluster.kill(node);
         assertThat(ftq.run("log", "verify", data.toString()).out())
                 .startsWith("node\t" + node + " of cluster it, incarnation 1\nvote\tterm ")
@@ -80,19 +83,74 @@ class DamagedStorageIT {
         assertRefused(
                 ftq.run("log", "verify", data.toString()),
                 vote + " is damaged at byte 0: not the last term and vote that this node gave");
+        assertRefused(repair("--yes"), "cutting the tail of the log would not repair this: " + vote);
         flip(vote, 3);
 
+        // Without the mark, nothing shows that the entry was fsynced.
+        Files.deleteIfExists(mark());
         cut(log, position + 30);
         String torn = log + " ends at byte " + position + " with ";
         FtqCommand.Ended verified = ftq.run("log", "verify", data.toString());
         assertThat(verified.code()).as(verified.err()).isZero();
         assertThat(verified.out()).contains("unfinished\t" + torn);
+        assertThat(repair().out()).isEqualTo("no\n");
         cluster.restart(node);
         cluster.awaitCaughtUp(node);
         assertThat(Files.readString(cluster.directory().resolve(node + ".log")))
                 .contains("node " + node + " was not stopped in order: " + torn)
                 .contains(" bytes of an entry that was being written; cleared away");
         SCENARIO.conclude();
+    }
+
+    @Test
+    void anAppliedEntryThatTheDiskLostIsDroppedOnlyByAConfirmedRepair() throws IOException {
+        long applied = cluster.status(node).orElseThrow().appliedIndex();
+        Path mark = mark();
+        Awaitility.await("the mark to follow")
+                .atMost(Duration.ofSeconds(30))
+                .ignoreExceptions()
+                .until(() -> Long.parseLong(Files.readString(mark).split(" ")[0]) >= applied);
+        cluster.kill(node);
+        Path log = newestSegment();
+        long position = Long.parseLong(lastField(
+                ftq.run("log", "dump", data.toString(), "--from", "" + applied, "--count", "1", "-o", "csv")));
+        cut(log, position + 30);
+        byte[] damaged = Files.readAllBytes(log);
+        assertRefused(ftq.run("log", "verify", data.toString()), "'ftq log repair " + data + "'");
+        assertThat(ftq.run("recover", data.toString(), "-o", "json").out())
+                .contains("has a damaged tail, at byte " + position + " of " + log);
+
+        FtqCommand.Ended unconfirmed = repair();
+        assertThat(unconfirmed.code()).as(unconfirmed.err()).isEqualTo(2);
+        assertThat(unconfirmed.err())
+                .contains("the disk has lost acknowledged data", "Risk: ", "add --yes")
+                .contains("cut " + log + " at byte " + position + " and drop entr");
+        assertThat(log).hasBinaryContent(damaged);
+
+        Path copy = data.resolve("before-repair-1").resolve(log.getFileName());
+        assertThat(repair("--yes", "-o", "json").out())
+                .startsWith("{\"repaired\":true,\"file\":\"" + log + "\",\"position\":" + position + ",")
+                .contains("\"firstEntry\":" + applied + ",", "\"committed\":true,\"copy\":\"" + copy + "\"}");
+        assertThat(copy).hasBinaryContent(damaged);
+        assertThat(repair("-o", "csv").out())
+                .isEqualTo("repaired,file,position,bytes,firstEntry,lastEntry,committed,copy\r\nfalse,,,,,,,\r\n");
+        assertThat(repair("-o", "table").err()).contains("The node starts without a repair");
+        cluster.restart(node);
+        cluster.awaitCaughtUp(node);
+        SCENARIO.conclude();
+    }
+
+    private FtqCommand.Ended repair(String... options) throws IOException {
+        return ftq.run(Stream.concat(Stream.of("log", "repair", data.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private Path mark() throws IOException {
+        return newestSegment().getParent().resolveSibling("applied");
+    }
+
+    private static String lastField(FtqCommand.Ended csv) {
+        return csv.out().substring(csv.out().lastIndexOf(',') + 1).strip();
     }
 
     /** As CSV tells it, whose last column it is. */
@@ -102,9 +160,7 @@ class DamagedStorageIT {
         String json = ftq.run("log", "dump", data.toString(), "-o", "json").out();
         assertThat(json).contains("\"what\":\"push id 1: 1 item\"").contains("\"contents\":[{\"id\":\"");
         JsonNames.check("log dump", json);
-        String[] fields =
-                csv.out().lines().reduce((one, next) -> next).orElseThrow().split(",");
-        return Long.parseLong(fields[fields.length - 1]);
+        return Long.parseLong(lastField(csv));
     }
 
     private Path newestSegment() throws IOException {

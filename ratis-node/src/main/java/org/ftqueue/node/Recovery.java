@@ -156,7 +156,7 @@ public final class Recovery implements AutoCloseable {
             ClusterSeed.clear(prepared);
         }
         cluster.writeTo(prepared, survivor.id());
-        Path kept = unused(directory);
+        Path kept = unused(directory, KEPT);
         Path keptLogs = kept.resolve(RAFT);
         Files.createDirectories(keptLogs);
         Files.createLink(kept.resolve(NodeIdentity.FILE), identity);
@@ -189,12 +189,13 @@ public final class Recovery implements AutoCloseable {
         }
     }
 
-    private static Path unused(Path directory) {
+    /** Returns the first name of the form prefix and number that the directory does not have. */
+    static Path unused(Path directory, String prefix) {
         int number = 1;
-        while (Files.exists(directory.resolve(KEPT + number))) {
+        while (Files.exists(directory.resolve(prefix + number))) {
             number++;
         }
-        return directory.resolve(KEPT + number);
+        return directory.resolve(prefix + number);
     }
 
     /** Lets go of the directories. */

@@ -28,10 +28,7 @@ public final class StoppedNode implements AutoCloseable {
      * @throws NodeStartException if it is none, is damaged, or a node runs on it
      */
     public static StoppedNode open(Path directory) throws IOException {
-        if (!Files.exists(directory.resolve(NodeIdentity.FILE))) {
-            throw new NodeStartException(directory + " is not the data directory of a node: "
-                    + (Files.isDirectory(directory) ? "it has no " + NodeIdentity.FILE : "it does not exist"));
-        }
+        requireDataDirectory(directory);
         // A node that never ran has no lock.
         Optional<DirectoryLock> lock = Files.exists(directory.resolve(DirectoryLock.FILE))
                 ? Optional.of(DirectoryLock.share(directory))
@@ -41,6 +38,14 @@ public final class StoppedNode implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             lock.ifPresent(DirectoryLock::close);
             throw e;
+        }
+    }
+
+    /** Throws a {@link NodeStartException} unless the directory has a {@code node.json}. */
+    static void requireDataDirectory(Path directory) {
+        if (!Files.exists(directory.resolve(NodeIdentity.FILE))) {
+            throw new NodeStartException(directory + " is not the data directory of a node: "
+                    + (Files.isDirectory(directory) ? "it has no " + NodeIdentity.FILE : "it does not exist"));
         }
     }
 

@@ -2,11 +2,13 @@ package org.ftqueue.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.StoppedLog;
 import org.ftqueue.ordering.raft.disk.CrashLeftover;
 import org.ftqueue.ordering.raft.disk.DamagedFileException;
+import org.ftqueue.ordering.raft.disk.DamagedTail;
 import org.ftqueue.ordering.raft.disk.LogReader;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
@@ -33,10 +35,35 @@ final class Storage implements AutoCloseable {
      */
     VerifyResult examineOrRefuse() throws IOException {
         try {
-            return StorageVerifier.examine(directory, identity.clusterId().isPresent() && identity.member());
+            return StorageVerifier.examine(directory, tookPart());
         } catch (DamagedFileException e) {
-            throw new NodeStartException(e.getMessage() + "; " + remedy(), e);
+            String repair = repairableTail().isEmpty()
+                    ? ""
+                    : "; or cut the tail of the log with 'ftq log repair " + ShellWord.of(data.toString())
+                            + "', which first says what that risks";
+            throw new NodeStartException(e.getMessage() + "; " + remedy() + repair, e);
         }
+    }
+
+    /** Returns the damaged tail of the log, if it is the only reason why the node cannot start. */
+    Optional<DamagedTail> repairableTail() throws IOException {
+        Optional<DamagedTail> tail = DamagedTail.in(directory);
+        try {
+            if (tail.isPresent()) {
+                StorageVerifier.examine(directory, tookPart(), tail);
+            }
+            return tail;
+        } catch (DamagedFileException elsewhere) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean tookPart() {
+        return identity.clusterId().isPresent() && identity.member();
+    }
+
+    RaftDirectory raftDirectory() {
+        return directory;
     }
 
     /**

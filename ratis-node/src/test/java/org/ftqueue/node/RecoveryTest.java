@@ -10,7 +10,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.ftqueue.Slow;
@@ -20,6 +22,8 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.ordering.raft.disk.DamagedTail;
+import org.ftqueue.ordering.raft.disk.SegmentFile;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.wire.Golden;
 import org.junit.jupiter.api.Test;
@@ -66,6 +70,7 @@ class RecoveryTest {
             both.newest().log().replay(state);
             assertThat(state.figures().items()).isEqualTo(2 * PUSHES);
         }
+        aDamagedTailIsLeftOut(two);
         Path foreign = data.resolve("foreign");
         aNodeOfAnotherCluster(foreign);
         assertThatThrownBy(() -> Recovery.of(List.of(three, foreign)))
@@ -94,6 +99,27 @@ class RecoveryTest {
             assertThat(again.newest().log().index()).isEqualTo(recovered.index());
             assertThat(again.newest().log().members()).extracting(Member::id).containsExactly(N3);
             assertThat(again.majority()).isTrue();
+        }
+    }
+
+    private static void aDamagedTailIsLeftOut(Path directory) throws IOException {
+        long last;
+        Path segment;
+        try (Recovery whole = Recovery.of(List.of(directory))) {
+            last = whole.newest().log().index();
+            List<SegmentFile> segments = whole.newest().log().directory().segments();
+            segment = segments.get(segments.size() - 1).path();
+        }
+        byte[] tail = new byte[2048];
+        Arrays.fill(tail, 0, 8, (byte) 1);
+        Arrays.fill(tail, 1536, 2048, (byte) 1);
+        Files.write(segment, tail, StandardOpenOption.APPEND);
+        try (Recovery torn = Recovery.of(List.of(directory))) {
+            assertThat(torn.newest().log().index()).isEqualTo(last);
+            assertThat(torn.newest().log().tail()).map(DamagedTail::first).contains(last + 1);
+            Replica state = new Replica(task -> {});
+            torn.newest().log().replay(state);
+            assertThat(state.figures().items()).isEqualTo(2 * PUSHES);
         }
     }
 

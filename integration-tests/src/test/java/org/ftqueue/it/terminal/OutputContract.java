@@ -101,6 +101,7 @@ final class OutputContract {
             Map.entry("access revoke-key", "AccessIT"),
             Map.entry("log verify", "DamagedStorageIT"),
             Map.entry("log dump", "DamagedStorageIT"),
+            Map.entry("log repair", "DamagedStorageIT"),
             Map.entry("cluster add", "MembersIT"),
             Map.entry("cluster remove", "MembersIT"),
             Map.entry("cluster replace", "MembersIT"),

@@ -241,6 +241,7 @@ class OutputContractIT {
         checkJson("backup restore", backup + " --config " + config + " --id n1 --set data=" + alone() + "/restored");
         ftq.done(words("local stop"));
         checkJson("log verify", data);
+        checkJson("log repair", data);
         checkJson("recover", data);
         checkJson("node readdress", "--config " + config + " --id n1 --set nodes.n1.raft=9");
         ftq.done(words("local start"));

@@ -21,8 +21,10 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
+import org.ftqueue.env.DurableFiles;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -43,6 +45,8 @@ final class RatisStateMachine extends BaseStateMachine {
 
     /** Held while state and place change together. */
     private final Object cut = new Object();
+
+    private volatile RaftDirectory directory;
 
     /** What the engine hears from Ratis. Called on Ratis' threads; must not block nor call back. */
     interface Listener {
@@ -80,6 +84,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(server, groupId, raftStorage);
+        directory = new RaftDirectory(raftStorage.getStorageDir().getRoot().toPath());
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -107,6 +112,8 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void reinitialize() throws IOException {
         try {
+            // Ratis renamed the snapshot into place without an fsync; from now on the applied mark relies on it.
+            DurableFiles.forceDirectory(directory.root());
             load();
         } catch (IOException | RuntimeException e) {
             listener.fatal("the snapshot of the leader cannot be loaded", e);
@@ -132,6 +139,17 @@ final class RatisStateMachine extends BaseStateMachine {
         synchronized (cut) {
             return new SnapshotWriter.Cut(getLastAppliedTermIndex(), stateMachine.freeze());
         }
+    }
+
+    /** Returns where Ratis keeps the log and the snapshots. Any thread, once the server has started. */
+    RaftDirectory directory() {
+        return directory;
+    }
+
+    /** Returns the index of the last entry that the state holds, -1 before the first. Any thread. */
+    long appliedIndex() {
+        TermIndex applied = getLastAppliedTermIndex();
+        return applied == null ? -1 : applied.getIndex();
     }
 
     /** From before the files of the leader's snapshot come in place of ours until they are loaded. Any thread. */

@@ -13,6 +13,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.raft.disk.DamagedTail;
 import org.ftqueue.ordering.raft.disk.LogReader;
 import org.ftqueue.ordering.raft.disk.LogRecord;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
@@ -27,8 +28,15 @@ import org.ftqueue.wire.LogEntryCodec;
  * @param index          of the last entry
  * @param committedIndex up to here the node knows that a majority had the entries; it may have been more
  * @param members        who belonged to the group last, as far as the node knows
+ * @param tail           a damaged end of the log, which is left out
  */
-public record StoppedLog(RaftDirectory directory, long term, long index, long committedIndex, List<Member> members) {
+public record StoppedLog(
+        RaftDirectory directory,
+        long term,
+        long index,
+        long committedIndex,
+        List<Member> members,
+        Optional<DamagedTail> tail) {
     public StoppedLog {
         members = List.copyOf(members);
     }
@@ -37,7 +45,7 @@ public record StoppedLog(RaftDirectory directory, long term, long index, long co
      * Reads the whole log.
      *
      * @param raft the directory that {@link RaftEngine} was given
-     * @throws IOException one line, with the place, if something is damaged
+     * @throws IOException one line, with the place, if something other than the tail of the log is damaged
      */
     public static StoppedLog of(Path raft, UUID group) throws IOException {
         RaftDirectory directory = RaftDirectory.of(raft, group);
@@ -45,12 +53,13 @@ public record StoppedLog(RaftDirectory directory, long term, long index, long co
         Ending ending = new Ending(
                 snapshot.map(SnapshotFile::term).orElse(0L),
                 snapshot.map(SnapshotFile::index).orElse(-1L));
-        try (LogReader log = directory.log()) {
+        Optional<DamagedTail> tail = DamagedTail.in(directory);
+        try (LogReader log = new LogReader(directory.segments(), tail)) {
             for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
                 ending.add(next.get());
             }
         }
-        return new StoppedLog(directory, ending.term, ending.index, ending.committed, members(directory));
+        return new StoppedLog(directory, ending.term, ending.index, ending.committed, members(directory), tail);
     }
 
     /**
@@ -99,7 +108,7 @@ public record StoppedLog(RaftDirectory directory, long term, long index, long co
 
     /** With what the cluster began, as long as the log goes back to that. It counts if the entry is committed. */
     public Optional<Found> found() throws IOException {
-        try (LogReader log = directory.log()) {
+        try (LogReader log = new LogReader(directory.segments(), tail)) {
             for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
                 Optional<Found> found = found(next.get());
                 if (found.isPresent()) {
@@ -142,7 +151,7 @@ public record StoppedLog(RaftDirectory directory, long term, long index, long co
             SnapshotFile.load(snapshot.get().path(), state::restore);
         }
         long next = snapshot.map(SnapshotFile::index).orElse(-1L) + 1;
-        try (LogReader log = directory.log()) {
+        try (LogReader log = new LogReader(directory.segments(), tail)) {
             for (Optional<LogRecord> read = log.next(); read.isPresent(); read = log.next()) {
                 LogRecord record = read.get();
                 if (record.index() > next) {

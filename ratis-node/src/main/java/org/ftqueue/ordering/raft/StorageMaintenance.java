@@ -11,6 +11,7 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.RaftMetrics;
+import org.ftqueue.ordering.raft.disk.AppliedMarkWriter;
 
 /**
  * What a running node does for its disk: watches how much room there is, writes snapshots when they are due, has the log
@@ -29,6 +30,7 @@ final class StorageMaintenance implements AutoCloseable {
 
     private volatile RatisStateMachine machine;
     private volatile LongConsumer purge;
+    private volatile AppliedMarkWriter mark;
 
     /**
      * @param directory holds the log and the snapshots, or will; the one above it is there
@@ -80,7 +82,8 @@ final class StorageMaintenance implements AutoCloseable {
      *
      * @param purgeLog lets entries up to this index go
      */
-    void begin(RatisStateMachine ofState, LongConsumer purgeLog) {
+    void begin(RatisStateMachine ofState, LongConsumer purgeLog) throws IOException {
+        mark = AppliedMarkWriter.start(ofState.directory(), ofState::appliedIndex);
         machine = ofState;
         purge = purgeLog;
     }
@@ -115,6 +118,9 @@ final class StorageMaintenance implements AutoCloseable {
     @Override
     public void close() {
         writer.close();
+        if (mark != null) {
+            mark.close();
+        }
     }
 
     private final class Written implements SnapshotWriter.Listener {

@@ -168,6 +168,8 @@ class BadInputTest {
             2 | DIR is missing; see | log verify
             7 | nowhere is not the data directory of a node: it does not exist | log verify nowhere
             7 | is not the data directory of a node: it has no node.json | log dump .
+            2 | DIR is missing; see | log repair
+            7 | nowhere is not the data directory of a node: it does not exist | log repair nowhere --yes
             2 | --from -1: entries are counted from 0 | log dump . --from -1
             2 | --count 0: at least one entry | log dump . --count 0
             2 | --id names a node of a file; add --config FILE | doctor --id n1 --connect h:1

@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public final class LogReader implements Closeable {
     private final Iterator<SegmentFile> segments;
+    private final Optional<DamagedTail> dropped;
     private SegmentFile segment;
     private SegmentReader reader;
     private LogRecord previous;
@@ -22,7 +23,13 @@ public final class LogReader implements Closeable {
      * @param segments in the order of the log; if the first are left out, reading begins later
      */
     public LogReader(List<SegmentFile> segments) {
+        this(segments, Optional.empty());
+    }
+
+    /** Reads the log as it would be with this tail cut off. */
+    public LogReader(List<SegmentFile> segments, Optional<DamagedTail> dropped) {
         this.segments = segments.iterator();
+        this.dropped = dropped;
     }
 
     /**
@@ -63,8 +70,13 @@ public final class LogReader implements Closeable {
         try {
             return reader.next();
         } catch (DamagedFileException damage) {
+            if (dropped.isPresent()
+                    && dropped.get().file().equals(damage.file())
+                    && dropped.get().position() == damage.position()) {
+                return Optional.empty();
+            }
             if (segment.open() && !segments.hasNext() && damage.position() >= SegmentReader.HEADER.length) {
-                tornTail = TornTail.at(segment.path(), damage.position());
+                tornTail = TornTail.at(segment.path(), damage.position(), nextIndex());
             }
             if (tornTail.isEmpty()) {
                 throw damage;

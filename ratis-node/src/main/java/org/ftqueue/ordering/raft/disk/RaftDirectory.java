@@ -115,6 +115,11 @@ public record RaftDirectory(Path root) {
         return root.resolve("seal");
     }
 
+    /** The {@link AppliedMark}. */
+    Path applied() {
+        return root.resolve("applied");
+    }
+
     /** The files of the log in its order; none if there is no log. */
     public List<SegmentFile> segments() throws IOException {
         return SegmentFile.in(current());

@@ -1,7 +1,9 @@
 package org.ftqueue.ordering.raft.disk;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,14 @@ public record SegmentFile(Path path, long first, OptionalLong last) {
         return open.matches()
                 ? Optional.of(new SegmentFile(file, Long.parseLong(open.group(1)), OptionalLong.empty()))
                 : Optional.empty();
+    }
+
+    /** Cuts a segment to this length in bytes; on return that is on disk. */
+    static void truncate(Path file, long length) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(length);
+            channel.force(true);
+        }
     }
 
     public boolean open() {

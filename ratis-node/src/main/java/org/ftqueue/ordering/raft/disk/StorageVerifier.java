@@ -26,6 +26,7 @@ public final class StorageVerifier {
     private static final long MORE_TERMS = 1_000;
 
     private final RaftDirectory directory;
+    private final Optional<DamagedTail> dropped;
     private final List<CrashLeftover> remains = new ArrayList<>();
     /** Moves a directory in which others may clear something away. */
     private Optional<CrashLeftover> lastOfAll = Optional.empty();
@@ -33,8 +34,11 @@ public final class StorageVerifier {
     /** Entries of the log that say who the members are, by their index. */
     private final Map<Long, LogRecord> members = new HashMap<>();
 
-    private StorageVerifier(RaftDirectory directory) {
+    private Optional<LogRecord> lastRecord = Optional.empty();
+
+    private StorageVerifier(RaftDirectory directory, Optional<DamagedTail> dropped) {
         this.directory = directory;
+        this.dropped = dropped;
     }
 
     /**
@@ -42,7 +46,13 @@ public final class StorageVerifier {
      * @throws DamagedFileException if something is wrong that no crash explains
      */
     public static VerifyResult examine(RaftDirectory directory, boolean tookPart) throws IOException {
-        VerifyResult found = new StorageVerifier(directory).examine();
+        return examine(directory, tookPart, Optional.empty());
+    }
+
+    /** Judges the directory as it would be with this tail cut off. */
+    public static VerifyResult examine(RaftDirectory directory, boolean tookPart, Optional<DamagedTail> dropped)
+            throws IOException {
+        VerifyResult found = new StorageVerifier(directory, dropped).examine();
         if (tookPart && found.snapshot().isEmpty() && found.log().entries() == 0) {
             throw DamagedFileException.missing(
                     directory.current(), "the node has stored entries, and neither its log nor a snapshot is there");
@@ -65,6 +75,7 @@ public final class StorageVerifier {
         Optional<MetadataChecksum> seal = MetadataChecksum.read(directory);
         LogExtent log = read(segments);
         Optional<SnapshotFile> snapshot = loadable(snapshots, log, segments);
+        requireApplied(Math.max(log.last(), snapshot.map(SnapshotFile::index).orElse(-1L)), segments);
         TermAndVote vote =
                 vote(seal, Math.max(log.term(), snapshot.map(SnapshotFile::term).orElse(0L)));
         checkMembers(log, vote, seal);
@@ -96,7 +107,7 @@ public final class StorageVerifier {
         long bytes = 0;
         LogRecord first = null;
         LogRecord last = null;
-        try (LogReader reader = new LogReader(segments)) {
+        try (LogReader reader = new LogReader(segments, dropped)) {
             for (Optional<LogRecord> next = reader.next(); next.isPresent(); next = reader.next()) {
                 last = next.get();
                 first = first == null ? last : first;
@@ -112,9 +123,28 @@ public final class StorageVerifier {
                                     + " bytes of an entry that was being written",
                             torn::remove)));
         }
+        lastRecord = Optional.ofNullable(last);
         return last == null
                 ? LogExtent.EMPTY
                 : new LogExtent(segments.size(), first.index(), last.index(), last.term(), bytes);
+    }
+
+    /** An applied entry was fsynced: if it is torn or missing, the disk has lost it. */
+    private void requireApplied(long stored, List<SegmentFile> segments) throws IOException {
+        long applied = AppliedMark.read(directory);
+        if (applied <= stored || dropped.isPresent()) {
+            return;
+        }
+        String what = "the log ends before entry " + (stored + 1) + ", but this node had applied entry " + applied;
+        if (segments.isEmpty()) {
+            throw DamagedFileException.missing(directory.current().resolve("log_inprogress_" + (stored + 1)), what);
+        }
+        Path file = segments.get(segments.size() - 1).path();
+        long end = lastRecord
+                .filter(record -> record.file().equals(file))
+                .map(record -> record.position() + record.length())
+                .orElse(Math.min(Files.size(file), SegmentReader.HEADER.length));
+        throw DamagedFileException.at(file, end, what);
     }
 
     // ---- snapshots

@@ -2,31 +2,34 @@ package org.ftqueue.ordering.raft.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What is left of an entry that was being written when its node was killed: a beginning of it, then zeros or the end of
- * the file. It was not on disk, so nobody was told that it was.
+ * What is left of a write that a kill or a power cut interrupted: the beginning of an entry, followed by zeros or the end of
+ * the file, or any later sectors of a write whose first sector is missing. It was not fsynced, so it was not acknowledged.
  *
  * @param position where the entry begins
- * @param bytes    how many of its bytes are there
+ * @param bytes    up to the last one that is not zero
  */
 public record TornTail(Path file, long position, int bytes) {
 
     /**
      * Tells a torn entry from a damaged one. Whatever survives of a torn entry is as it was written, so a checksum of
      * which a part survives must agree with the entry, and the entry must not be complete under another length than the
-     * one before it. What cannot be told apart: the last byte of an entry that became zero.
+     * one before it. An entry whose end became zeros looks torn; only the {@link AppliedMark} tells them apart.
      *
      * @param position where the last record begins, which is none
+     * @param index    that this record must have
      */
-    static Optional<TornTail> at(Path file, long position) throws IOException {
+    static Optional<TornTail> at(Path file, long position, long index) throws IOException {
         try (FileWindow in = new FileWindow(file)) {
-            long left = in.lastByteThatIsNotZero() + 1 - position;
+            TailBytes found = new TailBytes(in, position, index);
+            long left = found.length();
+            if (found.startsInOldSector() && found.fitsOneWrite()) {
+                return Optional.of(new TornTail(file, position, (int) left));
+            }
             Varint length = length(in, position);
             long whole = length.bytes() + length.value() + SegmentReader.CRC_BYTES;
             if (length.value() > SegmentReader.MAX_ENTRY_BYTES || left > whole) {
@@ -89,14 +92,8 @@ public record TornTail(Path file, long position, int bytes) {
                 .array();
     }
 
-    /** Writes zeros over it; on return they are on disk, and the log ends with the entry before. */
+    /** Cuts it off in one step; on return that is on disk, and the log ends with the entry before. */
     void remove() throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            ByteBuffer zeros = ByteBuffer.allocate(bytes);
-            while (zeros.hasRemaining()) {
-                channel.write(zeros, position + zeros.position());
-            }
-            channel.force(true);
-        }
+        SegmentFile.truncate(file, position);
     }
 }

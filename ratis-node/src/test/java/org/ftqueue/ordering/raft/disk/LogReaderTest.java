@@ -186,9 +186,11 @@ class LogReaderTest {
             }
         }
         cutShort(first, "it ends before entry 2, but its last should be 2");
-        Bytes.flip(last, Files.size(last) - 1, 1);
+        // In the sector in which the log ends, which therefore is not as it was before a write.
+        long stray = records.get(8).position() + records.get(8).length() + 10;
+        Bytes.flip(last, stray, 1);
         assertThatThrownBy(written::read).hasMessageContaining("bytes behind its end");
-        Bytes.flip(last, Files.size(last) - 1, 1);
+        Bytes.flip(last, stray, 1);
 
         Path aside = Files.move(second, root.resolve("aside"));
         assertThatThrownBy(written::read)

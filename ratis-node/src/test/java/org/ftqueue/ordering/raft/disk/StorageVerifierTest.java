@@ -129,7 +129,7 @@ class StorageVerifierTest {
         }
     }
 
-    private static int entriesByRatis(Path log) throws IOException {
+    static int entriesByRatis(Path log) throws IOException {
         return LogSegment.readSegmentFile(
                 log.toFile(),
                 LogSegmentPath.matchLogSegment(log).getStartEnd(),

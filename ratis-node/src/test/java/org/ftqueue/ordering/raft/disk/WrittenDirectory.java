@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -32,6 +33,7 @@ final class WrittenDirectory {
     private final Random random;
     final RaftDirectory directory;
     private long next;
+    private boolean zeros;
 
     WrittenDirectory(Path root, long seed) throws IOException {
         this.random = new Random(seed);
@@ -46,6 +48,11 @@ final class WrittenDirectory {
     WrittenDirectory from(long index) {
         next = index;
         return this;
+    }
+
+    /** Whether the middle half of each further command is zeros, which look like missing sectors. */
+    void commandsWithZeros(boolean zeros) {
+        this.zeros = zeros;
     }
 
     /** A closed segment with a configuration entry and requests of so many bytes. */
@@ -148,6 +155,9 @@ final class WrittenDirectory {
     private StateMachineLogEntryProto requests(int bytes) {
         byte[] command = new byte[bytes];
         random.nextBytes(command);
+        if (zeros) {
+            Arrays.fill(command, bytes / 4, bytes - bytes / 4, (byte) 0);
+        }
         LogEntryCodec.Builder entry = new LogEntryCodec.Builder().start(next);
         entry.add(Envelope.read(Machine.QUEUE, command));
         return StateMachineLogEntryProto.newBuilder()

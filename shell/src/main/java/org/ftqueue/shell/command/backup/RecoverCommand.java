@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.Randomness;
@@ -54,6 +55,7 @@ public final class RecoverCommand extends ShellCommand {
                 throw new Failure(ExitCode.REJECTED, majority(recovery));
             }
             List<String> story = new ArrayList<>(story(recovery));
+            recovery.survivors().forEach(survivor -> damagedTail(survivor).ifPresent(story::add));
             if (!apply) {
                 print(recovery, story, shell);
                 return ExitCode.APPLIED;
@@ -118,6 +120,15 @@ public final class RecoverCommand extends ShellCommand {
         story.add("Never start " + names(recovery.lost())
                 + " with their old data again: they would be the old cluster, beside the new one.");
         return story;
+    }
+
+    private static Optional<String> damagedTail(Recovery.Survivor survivor) {
+        return survivor.log()
+                .tail()
+                .map(tail -> "The log of " + survivor.id() + " has a damaged tail, at byte " + tail.position() + " of "
+                        + tail.file() + ". Its entries from " + tail.first() + " on are left out here"
+                        + (tail.holdsCommitted() ? ", though they were committed up to " + tail.applied() : "")
+                        + ". To start it in the old cluster, it needs 'ftq log repair'.");
     }
 
     private static String majority(Recovery recovery) {

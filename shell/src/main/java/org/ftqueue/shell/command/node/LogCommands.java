@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ftq log}: what a node has on its disk, while it does not run. */
-@Command(name = "log", description = "Check and read what a stopped node has stored.")
-@Subcommands({LogCommands.Verify.class, LogCommands.Dump.class})
+@Command(name = "log", description = "Check, read and repair what a stopped node has stored.")
+@Subcommands({LogCommands.Verify.class, LogCommands.Dump.class, LogRepairCommand.class})
 public final class LogCommands extends CommandGroup {
 
     /** A command that looks into the directory of a stopped node. */

@@ -1,0 +1,70 @@
+package org.ftqueue.ordering.raft.disk;
+
+import java.io.IOException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.ftqueue.env.DaemonThreads;
+
+/**
+ * Advances the {@link AppliedMark} of a running node, on a thread of its own, so that no entry waits for it. The mark is
+ * written every 100 ms and fsynced every second, but only if it has changed.
+ */
+public final class AppliedMarkWriter implements AutoCloseable {
+    private static final long WRITE_MILLIS = 100;
+    private static final int WRITES_PER_FSYNC = 10;
+
+    private final RaftDirectory directory;
+    private final LongSupplier appliedIndex;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-applied"));
+
+    private long written;
+    private long fsynced = -1;
+    private long ticks;
+
+    private AppliedMarkWriter(RaftDirectory directory, LongSupplier appliedIndex) throws IOException {
+        this.directory = directory;
+        this.appliedIndex = appliedIndex;
+        this.written = AppliedMark.read(directory);
+    }
+
+    /**
+     * Starts the thread. The mark never moves back while a restarted node replays its log.
+     *
+     * @param appliedIndex returns the index of the last applied entry, -1 before the first; called on any thread
+     */
+    public static AppliedMarkWriter start(RaftDirectory directory, LongSupplier appliedIndex) throws IOException {
+        AppliedMarkWriter writer = new AppliedMarkWriter(directory, appliedIndex);
+        var unused =
+                writer.thread.scheduleWithFixedDelay(writer::tick, WRITE_MILLIS, WRITE_MILLIS, TimeUnit.MILLISECONDS);
+        return writer;
+    }
+
+    private synchronized void tick() {
+        ticks++;
+        advance(ticks % WRITES_PER_FSYNC == 0);
+    }
+
+    private synchronized void advance(boolean fsync) {
+        long index = Math.max(written, appliedIndex.getAsLong());
+        if (index == (fsync ? fsynced : written)) {
+            return;
+        }
+        try {
+            AppliedMark.write(directory, index, fsync);
+            written = index;
+            fsynced = fsync ? index : fsynced;
+        } catch (IOException e) {
+            // The disk is full, or the directory is being removed. The older mark stays true.
+        }
+    }
+
+    /** Stops the thread, and writes and fsyncs the mark for the last time. Any thread. */
+    @Override
+    public void close() {
+        thread.shutdown();
+        advance(true);
+    }
+}
