@@ -40,6 +40,7 @@ public final class RequestRouter {
     private final EventThread timer;
     private final Duration patience;
     private final RequestMetrics metrics;
+    private final Supplier<Optional<Level>> level;
     private final LevelCheck levels;
     private final BooleanSupplier accessControlled;
     private final AccessLog accessLog;
@@ -112,6 +113,7 @@ public final class RequestRouter {
         this.timer = timer;
         this.patience = patience;
         this.metrics = metrics;
+        this.level = level;
         this.levels = new LevelCheck(level);
         this.accessControlled = accessControlled;
         this.accessLog = new AccessLog(timer::schedule);
@@ -171,10 +173,15 @@ public final class RequestRouter {
         // An engine that does not lead says so, and this node may have an old level.
         Outcome refusal = engine.accepting() ? levels.refusal(envelope) : null;
         if (refusal == null) {
-            engine.submit(withCallerIfNeeded(envelope), answer);
+            engine.submit(withCallerIfNeeded(limited(envelope)), answer);
         } else {
             answer.accept(refusal);
         }
+    }
+
+    /** Also before forwarding: the leader may be of an earlier version. */
+    private Envelope limited(Envelope envelope) {
+        return TakeLimit.at(level.get().orElse(Level.FIRST), envelope);
     }
 
     /**
@@ -220,7 +227,7 @@ public final class RequestRouter {
             return true;
         }
         Optional<NodeId> leader = engine.leadership().leader().filter(node -> !node.equals(self));
-        leader.ifPresent(node -> forwarding.forward(node, request.envelope, request));
+        leader.ifPresent(node -> forwarding.forward(node, limited(request.envelope), request));
         return leader.isPresent();
     }
 

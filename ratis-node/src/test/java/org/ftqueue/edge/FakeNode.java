@@ -75,7 +75,7 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
                 thread,
                 Duration.ofSeconds(1),
                 metrics,
-                () -> Optional.of(Level.NEWEST),
+                () -> Optional.of(levels().cluster()),
                 this::isAccessControlled);
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.statemachine.SessionRulesTest.assertRejected;
 
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -36,15 +35,6 @@ class DeterminismTest {
         return LongStream.rangeClosed(1, Workload.SEEDS);
     }
 
-    /** Replies are arrays, which equal themselves only. */
-    private static List<Object> comparable(List<Outcome> outcomes) {
-        return outcomes.stream()
-                .<Object>map(outcome -> outcome instanceof Outcome.Applied applied
-                        ? List.of(applied.position(), ByteBuffer.wrap(applied.reply()))
-                        : outcome)
-                .toList();
-    }
-
     @ParameterizedTest
     @MethodSource("seeds")
     void theSameEntriesGiveTheSameAnswersAndDigestsAtEveryEntry(long seed) {
@@ -53,9 +43,9 @@ class DeterminismTest {
         int applied = 0;
         for (OrderedEntry entry : new Workload(seed).entries(1_000)) {
             List<Outcome> answers = one.deliver(entry);
-            assertThat(comparable(two.deliver(entry)))
+            assertThat(Rig.comparable(two.deliver(entry)))
                     .as("seed %s entry %s", seed, entry.index())
-                    .isEqualTo(comparable(answers));
+                    .isEqualTo(Rig.comparable(answers));
             applied += (int)
                     answers.stream().filter(Outcome.Applied.class::isInstance).count();
             assertThat(two.snapshot())

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,10 +41,9 @@ import org.ftqueue.wire.QueueCodec;
 /** One host, driven entry by entry as an engine drives it. */
 public final class Rig {
     final List<Digest> digests = new ArrayList<>();
-    final StateMachineHost host = new StateMachineHost(
-            new QueueStateMachine(Ignored.CHANGES),
-            new ChatStateMachine(Unheard.CHANGES),
-            taken -> digests.add(taken.get()));
+    final QueueStateMachine queues = new QueueStateMachine(Ignored.CHANGES);
+    final ChatStateMachine chat = new ChatStateMachine(Unheard.CHANGES);
+    final StateMachineHost host = new StateMachineHost(queues, chat, taken -> digests.add(taken.get()));
 
     private long index;
     private long stampNanos;
@@ -80,6 +80,15 @@ public final class Rig {
         });
         return Arrays.stream(outcomes)
                 .map(each -> each instanceof Supplier<?> later ? (Outcome) later.get() : (Outcome) each)
+                .toList();
+    }
+
+    /** Replies are arrays, which equal themselves only. */
+    static List<Object> comparable(List<Outcome> outcomes) {
+        return outcomes.stream()
+                .<Object>map(outcome -> outcome instanceof Outcome.Applied applied
+                        ? List.of(applied.position(), ByteBuffer.wrap(applied.reply()))
+                        : outcome)
                 .toList();
     }
 

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
@@ -19,6 +17,7 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
@@ -27,13 +26,9 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderedEntry;
-import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.Golden;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotTest {
     @Test
@@ -90,56 +85,6 @@ class SnapshotTest {
         assertThat(restored.snapshot()).isEqualTo(new Rig().snapshot());
     }
 
-    static LongStream seeds() {
-        return LongStream.range(11, 11 + Workload.SEEDS);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void aSnapshotAtAnyEntryAndTheRestIsTheReplayOfAll(long seed) throws Exception {
-        List<OrderedEntry> entries = new Workload(seed).entries(600);
-        Rig straight = new Rig();
-        List<byte[]> snapshots = new ArrayList<>();
-        for (OrderedEntry entry : entries) {
-            snapshots.add(straight.snapshot());
-            straight.deliver(entry);
-        }
-        byte[] end = straight.snapshot();
-        Random random = new Random(seed);
-        for (int i = 0; i < 40; i++) {
-            int at = random.nextInt(entries.size());
-            Rig restored = Rig.restored(snapshots.get(at));
-            entries.subList(at, entries.size()).forEach(restored::deliver);
-            assertThat(restored.snapshot())
-                    .as("seed %s, snapshot before entry %s", seed, at)
-                    .isEqualTo(end);
-            // Counted entry by entry on one side, and from what was loaded on the other.
-            assertThat(restored.host.heldBytes()).isEqualTo(straight.host.heldBytes());
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {21, 22, 23})
-    void aSnapshotWrittenAThousandEntriesLaterIsTheOneOfItsMoment(long seed) {
-        List<OrderedEntry> entries = new Workload(seed).entries(2_000);
-        Rig rig = new Rig();
-        List<ReplicatedStateMachine.Frozen> frozen = new ArrayList<>();
-        List<byte[]> atOnce = new ArrayList<>();
-        for (int i = 0; i < entries.size(); i++) {
-            rig.deliver(entries.get(i));
-            if (i < 1_000 && i % 25 == 0) {
-                frozen.add(rig.host.freeze());
-                atOnce.add(Rig.write(frozen.get(frozen.size() - 1)));
-            }
-        }
-        for (int i = 0; i < frozen.size(); i++) {
-            assertThat(Rig.write(frozen.get(i)))
-                    .as("seed %s freeze %s", seed, i)
-                    .isEqualTo(atOnce.get(i));
-            assertThat(frozen.get(i).index()).isEqualTo(entries.get(25 * i).index());
-        }
-    }
-
     @Test
     void restoringReplacesWhateverWasThere() throws Exception {
         List<OrderedEntry> entries = new Workload(31).entries(300);
@@ -158,7 +103,7 @@ class SnapshotTest {
 
     private static byte[] someSnapshot() {
         Rig rig = new Rig();
-        new Workload(41).entries(150).forEach(rig::deliver);
+        new Workload(41, Level.FIRST, false).entries(150).forEach(rig::deliver);
         return rig.snapshot();
     }
 

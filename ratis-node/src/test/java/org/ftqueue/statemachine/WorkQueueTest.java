@@ -7,11 +7,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -36,6 +38,10 @@ import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WorkCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What leases, delays, keys and transactions promise, one sentence a test. */
 class WorkQueueTest {
@@ -43,13 +49,19 @@ class WorkQueueTest {
     private static final QueueRef DEAD = QueueRef.of(Label.of("jobs.dead"));
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    private Rig rig = new Rig();
+    private Rig rig;
     private SessionId session;
     private long number;
 
     @BeforeEach
     void create() {
-        rig.one(Rig.raiseLevel());
+        beginAt(Level.NEWEST);
+    }
+
+    private void beginAt(Level level) {
+        rig = new Rig();
+        number = 0;
+        rig.one(Rig.raiseLevel(level));
         session = rig.open();
         apply(Rig.create("jobs"));
     }
@@ -188,12 +200,142 @@ class WorkQueueTest {
         assertThat(popAll(DEAD)).containsExactly("a", "b");
     }
 
+    /** How an item can fail to become a dead letter. */
+    enum NoPlace {
+        TOO_MANY_QUEUES,
+        QUEUE_FULL,
+        OWN_QUEUE
+    }
+
+    /** Each item has one delivery, and "bad" is ahead of "good". */
+    private Lease takeWithoutDeadLetters(NoPlace why) {
+        apply(new QueueCommand.SetLimits(new QueueLimits(why == NoPlace.TOO_MANY_QUEUES ? 1 : 2, 2, 100)));
+        apply(new SetOptions(
+                JOBS, new QueueOptions(1, Optional.of(Label.of(why == NoPlace.OWN_QUEUE ? "jobs" : "jobs.dead")))));
+        if (why == NoPlace.QUEUE_FULL) {
+            apply(Rig.create("jobs.dead"));
+            apply(new Push(DEAD, List.of(Item.of(1), Item.of(2))));
+        }
+        push("bad", "good");
+        return takeOne("bad");
+    }
+
+    private void assertBadWaitsBehindGood(Duration delay) {
+        assertThat(popAll(JOBS)).containsExactly("good");
+        rig.after(delay.minusMillis(1));
+        assertThat(refusal(new Pop(JOBS, 1, false))).isEqualTo(Reason.QUEUE_EMPTY);
+        rig.after(Duration.ofMillis(1));
+        assertThat(popAll(JOBS)).containsExactly("bad");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anItemThatCannotBecomeADeadLetterKeepsTheDelayOfItsRelease(NoPlace why) {
+        apply(new Release(takeWithoutDeadLetters(why), 600_000));
+        assertBadWaitsBehindGood(Duration.ofMinutes(10));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutADelayItWaitsAMinute(NoPlace why) {
+        apply(new Release(takeWithoutDeadLetters(why), 0));
+        assertBadWaitsBehindGood(Duration.ofMinutes(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void afterARejectItWaitsAMinute(NoPlace why) {
+        apply(new Reject(takeWithoutDeadLetters(why)));
+        assertBadWaitsBehindGood(Duration.ofMinutes(1));
+    }
+
     @Test
-    void anItemStaysWhereTheDeadLetterQueueHasNoRoom() {
-        apply(new QueueCommand.SetLimits(new QueueLimits(1, 10, 10)));
+    void itBecomesADeadLetterAfterItsDelayIfThereIsRoomThen() {
+        apply(new Release(takeWithoutDeadLetters(NoPlace.QUEUE_FULL), 1_000));
+        apply(new QueueCommand.Purge(DEAD));
+        rig.after(Duration.ofSeconds(1));
+        assertThat(popAll(DEAD)).containsExactly("bad");
+    }
+
+    private static Push keyed(Object key, long millis) {
+        return new Push(JOBS, List.of(Item.of("a")), PushOptions.NONE.onceFor(Label.of(key.toString()), millis));
+    }
+
+    @Test
+    void aKnownKeyIsNoErrorOnAFullQueue() {
+        apply(new QueueCommand.SetLimits(new QueueLimits(1, 1, 100)));
+        apply(keyed("k", 1_000));
+        assertThat(QueueCodec.decodeNumber(apply(keyed("k", 1_000)))).isEqualTo(QueueCommand.STORED_BEFORE);
+        assertThat(refusal(keyed("other", 1_000))).isEqualTo(Reason.LIMIT_EXCEEDED);
+    }
+
+    /** As replicas of FTQueue 0.2.0 answer. */
+    @Test
+    void atLevelTwoAKnownKeyOnAFullQueueIsRefused() {
+        beginAt(Level.SECOND);
+        apply(new QueueCommand.SetLimits(new QueueLimits(1, 1, 100)));
+        apply(keyed("k", 1_000));
+        assertThat(refusal(keyed("k", 1_000))).isEqualTo(Reason.LIMIT_EXCEEDED);
+    }
+
+    @Test
+    void aSnapshotLacksTheKeysOfPushesAfterAPurge() throws IOException {
+        var frozen = rig.host.freeze();
+        apply(new QueueCommand.Purge(JOBS));
+        apply(keyed("k", 1_000));
+        rig = Rig.restored(Rig.write(frozen));
+        number -= 2;
+        assertThat(QueueCodec.decodeNumber(apply(keyed("k", 1_000)))).isEqualTo(1);
+    }
+
+    @Test
+    void expiredKeysAreRemovedWithoutAPushAndInBoundedSteps() {
+        long empty = rig.queues.heldBytes();
+        for (int key = 0; key < 25_000; key++) {
+            apply(keyed(key, 1_000 + key / 10_000));
+        }
+        apply(new QueueCommand.Purge(JOBS));
+        long full = rig.queues.heldBytes() - empty;
+        rig.after(Duration.ofSeconds(2)).deliver();
+        assertThat(rig.queues.heldBytes() - empty).isBetween(full * 59 / 100, full * 61 / 100);
+        // This one has expired, and is not removed before the entry after the next.
+        assertThat(QueueCodec.decodeNumber(apply(keyed(24_999, 1_000)))).isEqualTo(1);
+        assertThat(QueueCodec.decodeNumber(apply(keyed(24_999, 1_000)))).isEqualTo(QueueCommand.STORED_BEFORE);
+        popAll(JOBS);
+        rig.after(Duration.ofSeconds(1)).deliver();
+        assertThat(rig.queues.needsTime()).isFalse();
+        assertThat(rig.queues.heldBytes()).isEqualTo(empty);
+    }
+
+    static Stream<Arguments> levelsAndWhatWaits() {
+        List<QueueCommand> waiting = List.of(
+                keyed("k", 1_000),
+                new Push(JOBS, List.of(Item.of("a")), PushOptions.NONE.delayedBy(1_000)),
+                new Take(List.of(JOBS), 1, 1_000));
+        return Stream.of(Level.SECOND, Level.NEWEST)
+                .flatMap(level -> waiting.stream().map(command -> Arguments.of(level, command)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("levelsAndWhatWaits")
+    void timeGoesOnWithoutASessionWhileSomethingWaitsForIt(Level level, QueueCommand command) throws IOException {
+        beginAt(level);
+        push("ready");
+        apply(command);
+        rig.one(Envelope.close(session));
+        assertThat(rig.host.needsTime()).isTrue();
+        rig = Rig.restored(rig.snapshot());
+        rig.after(Duration.ofMillis(999)).deliver();
+        assertThat(rig.host.needsTime()).isTrue();
+        rig.after(Duration.ofMillis(1)).deliver();
+        assertThat(rig.host.needsTime()).isFalse();
+    }
+
+    @Test
+    void aSettledLeaseNeedsNoTime() {
         push("a");
-        apply(new Reject(takeOne("a")));
-        assertThat(popAll(JOBS)).containsExactly("a");
+        apply(new Acknowledge(takeOne("a")));
+        assertThat(rig.queues.needsTime()).isFalse();
     }
 
     @Test

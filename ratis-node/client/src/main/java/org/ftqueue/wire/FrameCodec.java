@@ -234,7 +234,7 @@ public final class FrameCodec {
             out.u8(REJECTED)
                     .position(rejected.position().orElse(Position.NONE))
                     .u16(rejected.reason().code())
-                    .textCut(rejected.hint(), MAX_HINT_BYTES);
+                    .textCut(OneLine.of(rejected.hint()), MAX_HINT_BYTES);
         } else if (outcome instanceof Outcome.Unknown unknown) {
             out.u8(UNKNOWN).position(Position.NONE).textCut(unknown.cause(), MAX_HINT_BYTES);
         }

@@ -3,6 +3,7 @@ package org.ftqueue.wire;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -36,6 +37,16 @@ public final class WorkCodec {
     static final int SET_OPTIONS = 15;
     static final int LIST_DETAILS = 0x46;
     static final int DETAILS = 0x47;
+
+    /** Bytes of a reply before its leased items: their count. */
+    public static final int BEFORE_LEASED_ITEMS = Short.BYTES;
+
+    /** Bytes of a reply beside each leased item: its lease and its length. */
+    public static final int BESIDE_LEASED_ITEM = 20;
+
+    /** So many leased items fit a reply, whatever their sizes in a full batch are. */
+    public static final int ALWAYS_FITTING_LEASES =
+            (Envelope.MAX_COMMAND_BYTES - QueueCommand.MAX_BATCH_BYTES - BEFORE_LEASED_ITEMS) / BESIDE_LEASED_ITEM;
 
     /** Longest answer to one operation of a transaction: a full batch of items, with their lengths. */
     private static final int MAX_REPLY_BYTES = 2 * QueueCommand.MAX_BATCH_BYTES;
@@ -112,6 +123,17 @@ public final class WorkCodec {
         int count = in.u16("count");
         long leaseMillis = in.i64("lease length");
         return new Take(in.list(in.u8("queue count"), QueueCodec::ref), count, leaseMillis);
+    }
+
+    /** Returns the take in these bytes; empty if they are another command, or malformed. */
+    public static Optional<Take> asTake(byte[] command) {
+        try {
+            return command.length > 0 && command[0] == TAKE
+                    ? Optional.of((Take) QueueCodec.decodeCommand(command))
+                    : Optional.empty();
+        } catch (WireException malformed) {
+            return Optional.empty();
+        }
     }
 
     private static QueueCommand operation(WireReader in) {

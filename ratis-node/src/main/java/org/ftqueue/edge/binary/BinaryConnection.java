@@ -328,10 +328,21 @@ final class BinaryConnection implements Connection.Handler {
     // ---- frames to the client
 
     private void reply(long correlation, Outcome outcome) {
+        reply(correlation, outcome, true);
+    }
+
+    /** @param toRead whether the request changes nothing; only then is an answer that fits no frame a rejection */
+    private void reply(long correlation, Outcome outcome, boolean toRead) {
         try {
             FrameCodec.answer(out, correlation, version == FrameCodec.FIRST_VERSION ? forVersionOne(outcome) : outcome);
         } catch (WireException tooLong) {
-            FrameCodec.answer(out, correlation, Outcome.rejected(Reason.TOO_LARGE, tooLong.getMessage()));
+            FrameCodec.answer(
+                    out,
+                    correlation,
+                    toRead
+                            ? Outcome.rejected(Reason.TOO_LARGE, tooLong.getMessage())
+                            : new Outcome.Unknown(
+                                    "it was applied, but its answer cannot be sent: " + tooLong.getMessage()));
         }
     }
 
@@ -367,7 +378,7 @@ final class BinaryConnection implements Connection.Handler {
         @Override
         public void run() {
             outstanding--;
-            reply(correlation, toRead && isSlow() ? SLOW_READER : outcome);
+            reply(correlation, toRead && isSlow() ? SLOW_READER : outcome, toRead);
             // From here on the connection counts it.
             if (outcome instanceof Outcome.Applied applied) {
                 OutputBudget.ofProcess().left(applied.reply().length);

@@ -25,6 +25,7 @@ import org.ftqueue.grpc.v1.SetLimitsResponse;
 import org.ftqueue.grpc.v1.SizeResponse;
 import org.ftqueue.grpc.v1.TopResponse;
 import org.ftqueue.grpc.v1.Unknown;
+import org.ftqueue.wire.OneLine;
 import org.ftqueue.wire.QueueCodec;
 
 /** What became of a request, as the response of its call. */
@@ -51,7 +52,7 @@ final class Responses {
     static Rejected rejected(Outcome.Rejected no) {
         Rejected.Builder rejected = Rejected.newBuilder()
                 .setReasonValue(no.reason().code())
-                .setHint(no.hint())
+                .setHint(OneLine.of(no.hint()))
                 .setPassing(no.reason().passing());
         no.position().ifPresent(at -> rejected.setPosition(position(at)));
         return rejected.build();

@@ -5,9 +5,19 @@ import org.ftqueue.api.LoginId;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
+import org.ftqueue.statemachine.machine.HeapSize;
 
 /** One account, with what waits for it. */
 final class Account extends CopyOnWriteTable.Row<Account> {
+    /** The objects of an account without messages, and its places in the tables by id and by name. */
+    private static final long EMPTY_BYTES = 380;
+
+    private static final long PASSWORD_BYTES = 160;
+    private static final long LOGIN_BYTES = 104;
+
+    /** Its place in {@link Leases}. */
+    private static final long LEASE_BYTES = HeapSize.TREE_NODE + 32;
+
     private final long id;
     private final UserName name;
     private final Optional<StoredPassword> password;
@@ -77,6 +87,19 @@ final class Account extends CopyOnWriteTable.Row<Account> {
 
     void login(Login latest) {
         login = Optional.of(latest);
+    }
+
+    /** Bytes of heap that it takes, with its messages. */
+    long heldBytes() {
+        int keyBytes = name.key().bytes().length;
+        // Characters beyond ASCII take two bytes each in most strings.
+        int textBytes = name.text().length() * (keyBytes > name.text().length() ? 2 : 1);
+        return EMPTY_BYTES
+                + HeapSize.bytes(keyBytes)
+                + HeapSize.bytes(textBytes)
+                + (password.isPresent() ? PASSWORD_BYTES : 0)
+                + (login.isEmpty() ? 0 : LOGIN_BYTES + (login.get().open() ? LEASE_BYTES : 0))
+                + inbox.heldBytes();
     }
 
     boolean loggedIn(long nowSecond) {

@@ -47,16 +47,13 @@ public final class ChatStateMachine implements StateMachine {
     private static final byte[] NOTHING = new byte[0];
 
     private final Changes changes;
-    private final CopyOnWriteTable<Long, Account> accounts = new CopyOnWriteTable<>();
+    private final CopyOnWriteTable<Long, Account> accounts = new CopyOnWriteTable<>(Account::heldBytes);
 
     /** Derived from {@link #accounts}; persistent, so that a listing can be computed on the side. */
     private TreePMap<UserKey, Long> ids = TreePMap.empty();
 
     /** Derived from {@link #accounts}: the logins that were not ended. */
     private final Leases leases = new Leases();
-
-    /** Derived from {@link #accounts}. */
-    private long mailBytes;
 
     private long lastId;
     private long nowSecond;
@@ -108,9 +105,7 @@ public final class ChatStateMachine implements StateMachine {
             return asUser(send.login(), at, sender -> send(at, sender, send));
         } else if (decoded instanceof Acknowledge acknowledge) {
             return asUser(acknowledge.login(), at, account -> {
-                mailBytes -= account.inbox().bytes();
                 account.inbox().acknowledge(acknowledge.through());
-                mailBytes += account.inbox().bytes();
                 return number(at, account.inbox().size());
             });
         } else if (decoded instanceof Renew renew) {
@@ -203,7 +198,6 @@ public final class ChatStateMachine implements StateMachine {
                             + recipient.inbox().size() + " messages");
         }
         long id = recipient.inbox().add(message);
-        mailBytes += message.length;
         boolean loggedIn = recipient.loggedIn(nowSecond);
         if (loggedIn) {
             changes.mailArrived(recipient.login().orElseThrow().id());
@@ -221,7 +215,6 @@ public final class ChatStateMachine implements StateMachine {
         }
         endLogin(account, Reason.NO_SUCH_ACCOUNT);
         accounts.remove(account.id());
-        mailBytes -= account.inbox().bytes();
         ids = ids.minus(account.name().key());
         return number(at, size);
     }
@@ -326,9 +319,9 @@ public final class ChatStateMachine implements StateMachine {
         return accounts.size();
     }
 
-    /** Bytes of all messages that wait, as they count for the limit of an inbox. */
+    /** Bytes of heap that accounts, logins and messages take. */
     public long mailBytes() {
-        return mailBytes;
+        return accounts.heldBytes();
     }
 
     /** Logins that were not ended; a lease that ran out in this moment may still be among them. */
@@ -368,11 +361,9 @@ public final class ChatStateMachine implements StateMachine {
         accounts.clear();
         ids = TreePMap.empty();
         leases.clear();
-        mailBytes = 0;
         ChatSnapshot.Header header = ChatSnapshot.read(in, account -> {
             accounts.put(account.id(), account);
             ids = ids.plus(account.name().key(), account.id());
-            mailBytes += account.inbox().bytes();
             account.login().filter(Login::open).ifPresent(leases::add);
         });
         nowSecond = header.nowSecond();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import org.ftqueue.api.ChatCommand.Query;
 import org.ftqueue.api.InboxPage;
+import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.ItemLog;
 import org.pcollections.TreePMap;
 
@@ -52,9 +53,8 @@ final class Inbox {
         return messages.size();
     }
 
-    /** As they count for {@link #MAX_BYTES}. */
-    long bytes() {
-        return messages.bytes();
+    long heldBytes() {
+        return messages.heldBytes() + marks.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG + 24);
     }
 
     long nextId() {

@@ -1,6 +1,9 @@
 package org.ftqueue.statemachine.machine;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.function.ToLongFunction;
 import org.pcollections.TreePMap;
 
 /**
@@ -13,9 +16,30 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
     private TreePMap<K, R> rows = TreePMap.empty();
     private long epoch = 1;
 
+    /** Null if the rows are not counted. */
+    private final ToLongFunction<R> size;
+
+    /** The sum of what each row was last counted with. */
+    private long heldBytes;
+
+    /** Rows that were handed out to be changed since they were last counted. */
+    private final List<R> uncounted = new ArrayList<>();
+
+    /** A table that does not count what its rows hold. */
+    public CopyOnWriteTable() {
+        this(null);
+    }
+
+    /** @param size bytes of heap that a row holds now; takes constant time */
+    public CopyOnWriteTable(ToLongFunction<R> size) {
+        this.size = size;
+    }
+
     /** A row that knows since which freeze it belongs to the table alone. */
     public abstract static class Row<R extends Row<R>> {
         private long ownedSince;
+        private long countedBytes;
+        private boolean isUncounted;
 
         /** A row with the same content that can be changed without changing this one. */
         protected abstract R copy();
@@ -26,28 +50,74 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
         return rows.get(key);
     }
 
-    /** The row to change, or null. */
+    /** The row to change, or null. It may be changed until the table is frozen. */
     public R write(K key) {
         R row = rows.get(key);
-        if (row == null || row(row).ownedSince == epoch) {
+        if (row == null) {
+            return null;
+        }
+        if (row(row).ownedSince == epoch) {
+            countLater(row);
             return row;
         }
         R own = row.copy();
-        put(key, own);
+        row(own).countedBytes = row(row).countedBytes;
+        own(key, own);
         return own;
     }
 
+    /** Adds a new row, which may be changed as one from {@link #write}. */
     public void put(K key, R row) {
+        uncount(key);
+        own(key, row);
+    }
+
+    private void own(K key, R row) {
         row(row).ownedSince = epoch;
         rows = rows.plus(key, row);
+        countLater(row);
     }
 
     public void remove(K key) {
+        uncount(key);
         rows = rows.minus(key);
     }
 
     public void clear() {
+        count();
         rows = TreePMap.empty();
+        heldBytes = 0;
+    }
+
+    /** Bytes of heap that all rows hold. Must not be called while a row is being changed. */
+    public long heldBytes() {
+        count();
+        return heldBytes;
+    }
+
+    private void countLater(R row) {
+        if (size != null && !row(row).isUncounted) {
+            row(row).isUncounted = true;
+            uncounted.add(row);
+        }
+    }
+
+    private void count() {
+        for (int last = uncounted.size() - 1; last >= 0; last--) {
+            R row = uncounted.remove(last);
+            long bytes = size.applyAsLong(row);
+            heldBytes += bytes - row(row).countedBytes;
+            row(row).countedBytes = bytes;
+            row(row).isUncounted = false;
+        }
+    }
+
+    private void uncount(K key) {
+        R row = size == null ? null : rows.get(key);
+        if (row != null) {
+            count();
+            heldBytes -= row(row).countedBytes;
+        }
     }
 
     public int size() {
@@ -61,13 +131,20 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
 
     /** The table as it is now; later changes do not show in it. */
     public TreePMap<K, R> freeze() {
+        count();
         epoch++;
         return rows;
     }
 
-    /** Forgets all changes since the table was frozen so. */
-    public void returnTo(TreePMap<K, R> frozen) {
+    /**
+     * Forgets all changes since the table was frozen so.
+     *
+     * @param frozenBytes what {@link #heldBytes} said then
+     */
+    public void returnTo(TreePMap<K, R> frozen, long frozenBytes) {
+        count();
         rows = frozen;
+        heldBytes = frozenBytes;
     }
 
     private static <R extends Row<R>> Row<R> row(R row) {

@@ -19,11 +19,14 @@ public final class ItemLog {
     private static final int FIRST_CHUNK_BYTES = 32;
     private static final int LARGEST_CHUNK_BYTES = 32 << 10;
     private static final int LONGEST_LENGTH_BYTES = 4;
+    private static final int CHUNK_OBJECT_BYTES = 32;
 
     /** Fewer than eight of them would fill a chunk, and leave up to half of it empty. */
     private static final int LARGE_ITEM_BYTES = LARGEST_CHUNK_BYTES / 8;
 
+    /** Invariant: holds the first item. */
     private Chunk head;
+
     private int headOffset;
     private Chunk tail;
 
@@ -32,6 +35,9 @@ public final class ItemLog {
 
     private long size;
     private long bytes;
+
+    /** Bytes of heap that the chunks from head to tail take, used or not. */
+    private long heldBytes;
 
     /** Invariant: {@code next} is null in the tail only; {@code used} grows in the tail only. */
     private static final class Chunk {
@@ -54,6 +60,10 @@ public final class ItemLog {
             used = item.length;
         }
 
+        long heldBytes() {
+            return CHUNK_OBJECT_BYTES + HeapSize.bytes(content.length);
+        }
+
         boolean hasRoomFor(int bytes) {
             return content.length - used >= bytes;
         }
@@ -67,6 +77,7 @@ public final class ItemLog {
         copy.tailEnd = tailEnd;
         copy.size = size;
         copy.bytes = bytes;
+        copy.heldBytes = heldBytes;
         return copy;
     }
 
@@ -90,6 +101,11 @@ public final class ItemLog {
         return bytes;
     }
 
+    /** Bytes of heap that the items take, with the unused parts of their chunks. */
+    public long heldBytes() {
+        return heldBytes;
+    }
+
     /** @param item must not change afterwards */
     public void push(byte[] item) {
         if (item.length >= LARGE_ITEM_BYTES) {
@@ -110,6 +126,7 @@ public final class ItemLog {
         }
         tail = chunk;
         tailEnd = chunk.used;
+        heldBytes += chunk.heldBytes();
     }
 
     private void pack(byte[] item) {
@@ -177,10 +194,13 @@ public final class ItemLog {
     private void removed(Cursor behind, int length) {
         size--;
         bytes -= length;
-        head = behind.chunk;
         headOffset = behind.offset;
         if (size == 0) {
             clear();
+        } else if (headOffset == end(head)) {
+            heldBytes -= head.heldBytes();
+            head = head.next;
+            headOffset = 0;
         }
     }
 
@@ -191,6 +211,7 @@ public final class ItemLog {
         tailEnd = 0;
         size = 0;
         bytes = 0;
+        heldBytes = 0;
     }
 
     // ---- snapshots

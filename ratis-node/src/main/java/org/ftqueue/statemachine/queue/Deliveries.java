@@ -3,12 +3,12 @@ package org.ftqueue.statemachine.queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
@@ -26,83 +26,37 @@ import org.ftqueue.wire.WorkCodec;
  * time. Nothing is remembered of old leases: a lease is good as long as its item has had no later delivery.
  */
 final class Deliveries {
-    /** Most items that one entry makes ready; the others follow with the next entries. */
-    private static final int MAX_DUE = 10_000;
+    /** The delay of an item that cannot become a dead letter, unless its worker asked for one. From level 3 on. */
+    private static final long STRANDED_MILLIS = 60_000;
 
     private static final byte[] NOTHING = new byte[0];
 
     private final QueueTable queues;
     private final QueueStateMachine.Changes changes;
 
-    /**
-     * For each queue with unready items a time at which none of them is ready yet, or the first one just is. Derived. One for each
-     * queue, however many leases come and go before their time.
-     */
-    private final TreeSet<Due> schedule = new TreeSet<>();
-
-    /** The same by queue. */
-    private final TreeMap<Integer, Due> scheduled = new TreeMap<>();
-
-    private record Due(long atNanos, int queueId) implements Comparable<Due> {
-        @Override
-        public int compareTo(Due other) {
-            int byTime = Long.compare(atNanos, other.atNanos);
-            return byTime != 0 ? byTime : Integer.compare(queueId, other.queueId);
-        }
-    }
+    private final Schedule schedule;
 
     Deliveries(QueueTable queues, QueueStateMachine.Changes changes) {
         this.queues = queues;
         this.changes = changes;
+        this.schedule = new Schedule(queues, queue -> queue.tracked().nextReadyNanos());
     }
 
     // ---- time
 
-    /** Notes when the queue has something to become ready. To be called after each change that adds unready items. */
-    void schedule(Queue queue) {
-        TrackedItem next = queue.tracked().nextReady();
-        Due known = scheduled.get(queue.id());
-        if (next != null && (known == null || next.readyAtNanos() < known.atNanos())) {
-            if (known != null) {
-                schedule.remove(known);
-            }
-            Due due = new Due(next.readyAtNanos(), queue.id());
-            schedule.add(due);
-            scheduled.put(queue.id(), due);
-        }
+    /** When the leased and delayed items of each queue become ready. */
+    Schedule schedule() {
+        return schedule;
     }
 
-    void clearSchedule() {
-        schedule.clear();
-        scheduled.clear();
-    }
-
-    /** How many times are kept to look again. */
-    int scheduledCount() {
-        return schedule.size();
-    }
-
-    /** The time at which the next item may become ready; the largest number if none does by itself. */
-    long nextDueNanos() {
-        return schedule.isEmpty() ? Long.MAX_VALUE : schedule.first().atNanos();
-    }
-
-    /** Makes items ready in the order of their times, which is the same on each replica whatever else is in the schedule. */
+    /** Makes items ready in the order of their times, or moves them away if they were given out too often. */
     void timePasses(long stampNanos) {
-        int left = MAX_DUE;
-        while (left > 0 && nextDueNanos() <= stampNanos) {
-            Due due = schedule.pollFirst();
-            scheduled.remove(due.queueId());
-            Queue queue = queues.read(due.queueId());
-            TrackedItem next = queue == null ? null : queue.tracked().nextReady();
-            if (next != null && next.readyAtNanos() == due.atNanos()) {
-                giveBack(queues.write(due.queueId()), stampNanos, next, next);
-                left--;
+        schedule.runUntil(stampNanos, queue -> {
+            TrackedItem item = queue.tracked().nextReady();
+            if (!isExhausted(queue, item) || !moveToDeadLetters(queue, stampNanos, item)) {
+                setReady(queue, item, item);
             }
-            if (queue != null) {
-                schedule(queues.read(due.queueId()));
-            }
-        }
+        });
     }
 
     // ---- taking
@@ -149,7 +103,7 @@ final class Deliveries {
         List<LeasedItem> taken = new ArrayList<>(Math.min(count, 16));
         long bytes = 0;
         while (taken.size() < count && queue.readyCount() > 0) {
-            if (!taken.isEmpty() && bytes + queue.firstLength() > QueueCommand.MAX_BATCH_BYTES) {
+            if (!taken.isEmpty() && !fitsOneAnswer(taken.size() + 1, bytes + queue.firstLength())) {
                 break;
             }
             TrackedItem item = queue.lease(untilNanos);
@@ -160,9 +114,16 @@ final class Deliveries {
             }
         }
         if (leaseMillis > 0) {
-            schedule(queue);
+            schedule.note(queue);
         }
         return taken;
+    }
+
+    /** Below level 3 the leases are not counted, and the node that orders a take limits its count instead. */
+    private boolean fitsOneAnswer(int items, long itemBytes) {
+        long replyBytes = WorkCodec.BEFORE_LEASED_ITEMS + (long) items * WorkCodec.BESIDE_LEASED_ITEM + itemBytes;
+        return itemBytes <= QueueCommand.MAX_BATCH_BYTES
+                && (replyBytes <= Envelope.MAX_COMMAND_BYTES || !queues.isAt(Level.THIRD));
     }
 
     // ---- settling
@@ -181,20 +142,13 @@ final class Deliveries {
         if (settlement instanceof Extend extend) {
             queue.setUnready(
                     item, item.extendedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis())));
-            schedule(queue);
+            schedule.note(queue);
         } else if (settlement instanceof Release release) {
-            TrackedItem released =
-                    item.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(release.delayMillis()));
-            if (release.delayMillis() == 0 || isExhausted(queue, item)) {
-                giveBack(queue, stampNanos, item, released);
-            } else {
-                queue.setUnready(item, released);
-                schedule(queue);
-            }
+            giveBack(queue, stampNanos, item, release.delayMillis(), isExhausted(queue, item));
         } else if (settlement instanceof QueueCommand.Acknowledge) {
             queue.settle(item);
-        } else if (!moveToDeadLetters(queue, stampNanos, item)) {
-            setReady(queue, item, item.releasedUntil(stampNanos));
+        } else {
+            giveBack(queue, stampNanos, item, 0, true);
         }
         return new Outcome.Applied(at, NOTHING);
     }
@@ -204,10 +158,22 @@ final class Deliveries {
         return most > 0 && item.deliveries() >= most;
     }
 
-    /** Makes an item ready, or moves it away if it was given out too often. */
-    private void giveBack(Queue queue, long stampNanos, TrackedItem before, TrackedItem after) {
-        if (!isExhausted(queue, before) || !moveToDeadLetters(queue, stampNanos, before)) {
-            setReady(queue, before, after);
+    /**
+     * Ends a lease. An item that should become a dead letter and cannot is delayed, or it would be first in its queue again and
+     * block the others. At level 2 it is ready at once, as on replicas of FTQueue 0.2.0.
+     */
+    private void giveBack(Queue queue, long stampNanos, TrackedItem item, long delayMillis, boolean dead) {
+        if (dead && moveToDeadLetters(queue, stampNanos, item)) {
+            return;
+        }
+        boolean stranded = dead && queues.isAt(Level.THIRD);
+        long millis = stranded && delayMillis == 0 ? STRANDED_MILLIS : delayMillis;
+        TrackedItem released = item.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
+        if (millis == 0 || (dead && !stranded)) {
+            setReady(queue, item, released);
+        } else {
+            queue.setUnready(item, released);
+            schedule.note(queue);
         }
     }
 

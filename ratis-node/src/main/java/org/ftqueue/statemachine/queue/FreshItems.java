@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
+import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.ItemLog;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.pcollections.TreePMap;
@@ -63,6 +64,10 @@ final class FreshItems {
 
     ItemLog items() {
         return items;
+    }
+
+    long heldBytes() {
+        return items.heldBytes() + (gaps.size() + times.size()) * (HeapSize.TREE_NODE + 2 * HeapSize.BOXED_LONG);
     }
 
     /** Number of the first item, if there is one. */

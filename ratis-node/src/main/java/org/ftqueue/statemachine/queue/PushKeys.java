@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Comparator;
 import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -16,15 +17,21 @@ final class PushKeys {
                 Comparator.comparingLong(End::nanos).thenComparing(End::key);
     }
 
+    /** Beside its bytes: its label, its {@link End}, and its places in both trees. */
+    private static final long BYTES_PER_KEY = HeapSize.WRAPPER + 24 + 2 * HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
+
     private TreePMap<Label, Long> ends = TreePMap.empty();
 
     /** The same by time. */
     private TreePSet<End> byTime = TreePSet.empty(End.ORDER);
 
+    private long heldBytes;
+
     PushKeys copy() {
         PushKeys copy = new PushKeys();
         copy.ends = ends;
         copy.byTime = byTime;
+        copy.heldBytes = heldBytes;
         return copy;
     }
 
@@ -32,21 +39,55 @@ final class PushKeys {
         return ends.size();
     }
 
-    boolean holds(Label key) {
-        return ends.containsKey(key);
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    /** Whether the key is here and has not expired. */
+    boolean holds(Label key, long stampNanos) {
+        Long endNanos = ends.get(key);
+        return endNanos != null && endNanos > stampNanos;
+    }
+
+    /** When the first key expires, or {@link Schedule#NEVER}. */
+    long firstEndNanos() {
+        return byTime.isEmpty() ? Schedule.NEVER : byTime.first().nanos();
+    }
+
+    /** When the last key expires; 0 if there is none. */
+    long lastEndNanos() {
+        return byTime.isEmpty() ? 0 : byTime.last().nanos();
     }
 
     void forgetUntil(long stampNanos) {
-        while (!byTime.isEmpty() && byTime.first().nanos() <= stampNanos) {
-            ends = ends.minus(byTime.first().key());
-            byTime = byTime.minusFirst();
+        while (firstEndNanos() <= stampNanos) {
+            forgetFirst();
         }
     }
 
-    /** @param key not among those that are held */
+    void forgetFirst() {
+        forget(byTime.first());
+    }
+
+    private void forget(End end) {
+        ends = ends.minus(end.key());
+        byTime = byTime.minus(end);
+        heldBytes -= heldBytes(end.key());
+    }
+
+    /** Replaces the key if it is still here after it has expired. */
     void add(Label key, long endNanos) {
+        Long before = ends.get(key);
+        if (before != null) {
+            forget(new End(before, key));
+        }
         ends = ends.plus(key, endNanos);
         byTime = byTime.plus(new End(endNanos, key));
+        heldBytes += heldBytes(key);
+    }
+
+    private static long heldBytes(Label key) {
+        return BYTES_PER_KEY + HeapSize.bytes(key.utf8().length);
     }
 
     // ---- snapshots

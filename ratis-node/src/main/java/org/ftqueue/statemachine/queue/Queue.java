@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
+import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.wire.QueueCodec;
 
 /**
@@ -13,6 +14,9 @@ import org.ftqueue.wire.QueueCodec;
  * numbers, which is that of the pushes.
  */
 final class Queue extends CopyOnWriteTable.Row<Queue> {
+    /** The objects of an empty queue, and its places in the tables by id and by label. */
+    private static final long EMPTY_BYTES = 588;
+
     private final int id;
     private final Label label;
     private final Totals totals;
@@ -85,16 +89,11 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
             tracked.addUnready(new TrackedItem(number++, item, 0, false, readyAtNanos));
         }
         count(added);
-        totals.add(0, 0, added.size());
     }
 
     private void count(List<byte[]> added) {
-        long bytes = 0;
-        for (byte[] item : added) {
-            bytes += item.length;
-        }
         pushed += added.size();
-        totals.pushed(added.size(), bytes);
+        totals.pushed(added.size());
     }
 
     // ---- ready items
@@ -123,9 +122,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     byte[] pop() {
         popped++;
         if (firstIsFresh()) {
-            byte[] item = fresh.removeFirst();
-            totals.popped(item.length, 0);
-            return item;
+            totals.poppedOne();
+            return fresh.removeFirst();
         }
         return untrack(tracked.firstReady()).item();
     }
@@ -137,7 +135,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         }
         byte[] reply = fresh.removeFirstBehind(QueueCodec.BEFORE_ONE_ITEM);
         popped++;
-        totals.popped(reply.length - QueueCodec.BEFORE_ONE_ITEM, 0);
+        totals.poppedOne();
         return QueueCodec.asOneItemReply(reply);
     }
 
@@ -146,7 +144,6 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         TrackedItem first;
         if (firstIsFresh()) {
             first = new TrackedItem(fresh.first(), fresh.removeFirst(), 0, false, 0);
-            totals.add(0, 0, 1);
         } else {
             first = tracked.firstReady();
             tracked.remove(first);
@@ -210,7 +207,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     private TrackedItem untrack(TrackedItem item) {
         tracked.remove(item);
-        totals.popped(item.item().length, 1);
+        totals.poppedOne();
         return item;
     }
 
@@ -236,9 +233,20 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         return fresh.items().bytes() + tracked.bytes();
     }
 
+    /** Bytes of heap that it takes, with all that it holds. */
+    long heldBytes() {
+        Label named = options.deadLetters().orElse(null);
+        return EMPTY_BYTES
+                + HeapSize.bytes(label.utf8().length)
+                + (named == null ? 0 : 24 + 2 * HeapSize.WRAPPER + HeapSize.bytes(named.utf8().length))
+                + fresh.heldBytes()
+                + tracked.heldBytes()
+                + keys.heldBytes();
+    }
+
     /** Removes its part of the totals; nothing may be done to the queue afterwards. */
     void leaveTotals() {
-        totals.add(-itemCount(), -bytes(), -tracked.size());
+        totals.add(-itemCount());
     }
 
     /** The queue without items. */
@@ -246,7 +254,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         leaveTotals();
         FreshItems none = new FreshItems();
         none.skip(0, pushed);
-        return new Queue(id, label, options, totals, new Content(none, new TrackedItems(), keys), pushed, popped);
+        Content content = new Content(none, new TrackedItems(), keys.copy());
+        return new Queue(id, label, options, totals, content, pushed, popped);
     }
 
     /** Items ever pushed. */

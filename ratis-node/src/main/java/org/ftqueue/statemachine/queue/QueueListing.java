@@ -87,6 +87,6 @@ record QueueListing(
     long readyMillis(long sinceNanos) {
         return sinceNanos == Long.MAX_VALUE
                 ? 0
-                : TimeUnit.NANOSECONDS.toMillis(stampNanos - sinceNanos + traffic.sinceNanos(stampNanos));
+                : Math.max(0, TimeUnit.NANOSECONDS.toMillis(stampNanos - sinceNanos + traffic.sinceNanos(stampNanos)));
     }
 }

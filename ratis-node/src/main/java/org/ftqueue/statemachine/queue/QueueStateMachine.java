@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
@@ -14,7 +13,6 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Create;
 import org.ftqueue.api.QueueCommand.Destroy;
@@ -46,9 +44,7 @@ public final class QueueStateMachine implements StateMachine {
     private final Traffic traffic;
     private final QueueTable queues = new QueueTable();
     private final Deliveries deliveries;
-
-    /** Whether the cluster is above the first level, which knows no more of a queue than its items. */
-    private boolean aboveFirstLevel;
+    private final Pushes pushes;
 
     /** Replicated time of the last entry. */
     private long nowNanos;
@@ -69,31 +65,33 @@ public final class QueueStateMachine implements StateMachine {
         this.changes = changes;
         this.traffic = traffic;
         this.deliveries = new Deliveries(queues, changes);
+        this.pushes = new Pushes(queues, deliveries, changes);
     }
 
     /** To be called when the level is raised, and before {@link #restore}. */
     public void setLevel(Level level) {
-        boolean before = aboveFirstLevel;
-        aboveFirstLevel = level.isAbove(Level.FIRST);
-        if (aboveFirstLevel && !before) {
+        boolean hadAges = queues.isAt(Level.SECOND);
+        queues.setLevel(level);
+        if (queues.isAt(Level.SECOND) && !hadAges) {
             queues.noteAges(nowNanos);
         }
     }
 
-    /** Makes ready what was leased or delayed until now. */
+    /** Makes ready what was leased or delayed until now, and removes expired keys. */
     public void timePasses(long stampNanos) {
         nowNanos = stampNanos;
         deliveries.timePasses(stampNanos);
+        pushes.timePasses(stampNanos);
     }
 
     /** The time at which the next item may become ready; the largest number if none does by itself. */
     public long nextDueNanos() {
-        return deliveries.nextDueNanos();
+        return deliveries.schedule().nextNanos();
     }
 
-    /** Whether a lease or a delay is waiting for replicated time to pass. */
+    /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
     public boolean needsTime() {
-        return nextDueNanos() != Long.MAX_VALUE;
+        return nextDueNanos() != Schedule.NEVER || pushes.needsTime(nowNanos);
     }
 
     // ---- commands
@@ -126,7 +124,7 @@ public final class QueueStateMachine implements StateMachine {
 
     private Outcome apply(Position at, long stampNanos, QueueCommand command) {
         if (command instanceof Push push) {
-            return push(at, stampNanos, push);
+            return pushes.push(at, stampNanos, push);
         } else if (command instanceof Pop pop) {
             return pop(at, pop);
         } else if (command instanceof Take take) {
@@ -174,57 +172,10 @@ public final class QueueStateMachine implements StateMachine {
                     at, Reason.QUEUE_NOT_EMPTY, "queue '" + queue.label() + "' holds " + QueueTable.items(size));
         }
         queues.remove(queue);
+        deliveries.schedule().remove(queue.id());
+        pushes.keyEnds().remove(queue.id());
         changes.queueDestroyed(queue.id());
         return number(at, size);
-    }
-
-    private Outcome push(Position at, long stampNanos, Push push) {
-        Queue queue = queues.write(push.queue());
-        if (queue == null) {
-            return noSuchQueue(at, push.queue());
-        }
-        long bytes = 0;
-        for (byte[] item : push.items()) {
-            bytes += item.length;
-        }
-        Outcome refusal = queues.refusal(at, queue, push.items().size(), bytes);
-        if (refusal != null) {
-            return refusal;
-        }
-        PushOptions options = push.options();
-        if (options.key().isPresent()) {
-            queue.keys().forgetUntil(stampNanos);
-            if (queue.keys().holds(options.key().get())) {
-                return number(at, QueueCommand.STORED_BEFORE);
-            }
-            if (queue.keys().size() >= QueueCommand.MAX_PUSH_KEYS) {
-                return Outcome.rejected(
-                        at,
-                        Reason.LIMIT_EXCEEDED,
-                        "queue '" + queue.label() + "' remembers " + QueueCommand.MAX_PUSH_KEYS + " keys");
-            }
-        }
-        if (options.delayMillis() > 0) {
-            if (queue.tracked().delayedCount() + push.items().size() > QueueCommand.MAX_UNREADY) {
-                return Deliveries.tooMany(at, queue, queue.tracked().delayedCount() + " delayed");
-            }
-            queue.pushDelayed(push.items(), stampNanos + TimeUnit.MILLISECONDS.toNanos(options.delayMillis()));
-            deliveries.schedule(queue);
-        } else {
-            add(queue, stampNanos, push.items());
-        }
-        options.key()
-                .ifPresent(
-                        key -> queue.keys().add(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis())));
-        return number(at, queue.readyCount());
-    }
-
-    private void add(Queue queue, long stampNanos, List<byte[]> items) {
-        if (aboveFirstLevel) {
-            queue.notePush(stampNanos);
-        }
-        queue.push(items);
-        changes.itemsArrived(queue.id());
     }
 
     private Outcome pop(Position at, Pop pop) {
@@ -276,7 +227,7 @@ public final class QueueStateMachine implements StateMachine {
             queues.commit();
             return number(at, 0);
         }
-        Outcome outcome = push(at, stampNanos, new Push(move.to(), items));
+        Outcome outcome = pushes.push(at, stampNanos, new Push(move.to(), items));
         return end(savepoint, outcome, number(at, items.size()));
     }
 
@@ -433,9 +384,11 @@ public final class QueueStateMachine implements StateMachine {
         return queues.totals().items();
     }
 
-    /** About the memory that all items take. */
+    /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
-        return queues.totals().heldBytes();
+        return queues.heldBytes()
+                + deliveries.schedule().heldBytes()
+                + pushes.keyEnds().heldBytes();
     }
 
     /**
@@ -463,7 +416,7 @@ public final class QueueStateMachine implements StateMachine {
         return () -> new QueueCounts(listing.queues().values(), pushed, popped);
     }
 
-    private static Outcome number(Position at, long value) {
+    static Outcome number(Position at, long value) {
         return new Outcome.Applied(at, QueueCodec.number(value));
     }
 
@@ -489,7 +442,7 @@ public final class QueueStateMachine implements StateMachine {
     @Override
     public Frozen freeze() {
         return new QueueSnapshot(
-                aboveFirstLevel,
+                queues.isAt(Level.SECOND),
                 queues.limits(),
                 queues.lastId(),
                 queues.listing(nowNanos, traffic).queues().values());
@@ -498,10 +451,12 @@ public final class QueueStateMachine implements StateMachine {
     @Override
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
-        deliveries.clearSchedule();
-        QueueSnapshot.Header header = QueueSnapshot.read(in, aboveFirstLevel, queues.totals(), queue -> {
+        deliveries.schedule().clear();
+        pushes.keyEnds().clear();
+        QueueSnapshot.Header header = QueueSnapshot.read(in, queues.isAt(Level.SECOND), queues.totals(), queue -> {
             queues.restore(queue);
-            deliveries.schedule(queue);
+            deliveries.schedule().note(queue);
+            pushes.schedule(queue);
         });
         queues.restore(header.limits(), header.lastId());
     }

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueLimits;
@@ -15,13 +16,14 @@ import org.pcollections.TreePMap;
 
 /** All queues, by id and by label, and the limits on them. Can return to an earlier state. */
 final class QueueTable {
-    private final CopyOnWriteTable<Integer, Queue> queues = new CopyOnWriteTable<>();
+    private final CopyOnWriteTable<Integer, Queue> queues = new CopyOnWriteTable<>(Queue::heldBytes);
     private final Totals totals = new Totals();
 
     /** Of {@link #queues}. */
     private TreePMap<Label, Integer> ids = TreePMap.empty();
 
     private int lastId;
+    private Level level = Level.FIRST;
     private QueueLimits limits = QueueLimits.DEFAULT;
 
     /** Queues that were handed out to be changed since the last {@link #savepoint}. */
@@ -30,7 +32,8 @@ final class QueueTable {
     private boolean noteChanges;
 
     /** A state to return to. */
-    record Savepoint(TreePMap<Integer, Queue> queues, TreePMap<Label, Integer> ids, int lastId, Totals totals) {}
+    record Savepoint(
+            TreePMap<Integer, Queue> queues, TreePMap<Label, Integer> ids, int lastId, Totals totals, long heldBytes) {}
 
     // ---- lookup
 
@@ -89,7 +92,21 @@ final class QueueTable {
         return lastId;
     }
 
+    /** Whether the cluster is at this level or above. */
+    boolean isAt(Level least) {
+        return !least.isAbove(level);
+    }
+
+    /** Bytes of heap that all queues take. */
+    long heldBytes() {
+        return queues.heldBytes();
+    }
+
     // ---- changes
+
+    void setLevel(Level newLevel) {
+        level = newLevel;
+    }
 
     void setLimits(QueueLimits newLimits) {
         limits = newLimits;
@@ -152,7 +169,7 @@ final class QueueTable {
     Savepoint savepoint() {
         changed.clear();
         noteChanges = true;
-        return new Savepoint(queues.freeze(), ids, lastId, totals.copy());
+        return new Savepoint(queues.freeze(), ids, lastId, totals.copy(), queues.heldBytes());
     }
 
     /** Ends what {@link #savepoint} began, and keeps the changes. */
@@ -163,7 +180,7 @@ final class QueueTable {
     /** Ends what {@link #savepoint} began, and undoes the changes. */
     void rollBack(Savepoint savepoint) {
         noteChanges = false;
-        queues.returnTo(savepoint.queues());
+        queues.returnTo(savepoint.queues(), savepoint.heldBytes());
         ids = savepoint.ids();
         lastId = savepoint.lastId();
         totals.set(savepoint.totals());
@@ -187,7 +204,7 @@ final class QueueTable {
     void restore(Queue queue) {
         queues.put(queue.id(), queue);
         ids = ids.plus(queue.label(), queue.id());
-        totals.add(queue.itemCount(), queue.bytes(), queue.tracked().size());
+        totals.add(queue.itemCount());
     }
 
     void restore(QueueLimits restoredLimits, int restoredLastId) {

@@ -5,12 +5,16 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
 import org.ftqueue.api.Item;
+import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** The items of one queue that have a state of their own. Each change costs O(log n); a copy costs nothing. */
 final class TrackedItems {
+    /** Beside its bytes: the record, its place by number, and the header and on average half the padding of its array. */
+    private static final long BYTES_PER_ITEM = 40 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG + HeapSize.bytes(0) + 4;
+
     private TreePMap<Long, TrackedItem> ready = TreePMap.empty();
     private TreePMap<Long, TrackedItem> unready = TreePMap.empty();
 
@@ -53,6 +57,10 @@ final class TrackedItems {
         return bytes;
     }
 
+    long heldBytes() {
+        return bytes + size() * BYTES_PER_ITEM + schedule.size() * HeapSize.TREE_NODE;
+    }
+
     /** The item, or null. */
     TrackedItem get(long number) {
         TrackedItem item = unready.get(number);
@@ -67,6 +75,11 @@ final class TrackedItems {
     /** The one that becomes ready next, or null. */
     TrackedItem nextReady() {
         return schedule.isEmpty() ? null : schedule.first();
+    }
+
+    /** When {@link #nextReady} becomes ready, or {@link Schedule#NEVER}. */
+    long nextReadyNanos() {
+        return schedule.isEmpty() ? Schedule.NEVER : schedule.first().readyAtNanos();
     }
 
     void addReady(TrackedItem item) {

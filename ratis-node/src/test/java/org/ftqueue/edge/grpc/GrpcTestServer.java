@@ -57,6 +57,10 @@ final class GrpcTestServer implements AutoCloseable {
         this(new FakeNode(), new FakeNode(), salts, Optional.empty());
     }
 
+    GrpcTestServer(FakeNode node) {
+        this(node, node, Randomness.seeded(1), Optional.empty());
+    }
+
     /** @param keysOf tells who holds an access key */
     GrpcTestServer(FakeNode node, FakeNode keysOf, Tls tls) {
         this(node, keysOf, Randomness.seeded(1), Optional.of(tls));

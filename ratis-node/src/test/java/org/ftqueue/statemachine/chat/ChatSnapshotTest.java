@@ -95,16 +95,16 @@ class ChatSnapshotTest {
     void theBytesOfAllMailAreCounted() {
         LoginId alice = rig.logIn(rig.create("alice"));
         LoginId bob = rig.logIn(rig.create("bob"));
+        long none = rig.machine.mailBytes();
         rig.send(alice, "bob", "one");
         long one = rig.machine.mailBytes();
-        assertThat(one).isPositive();
+        assertThat(one).isGreaterThan(none);
         rig.send(alice, "bob", "two");
         rig.send(bob, "alice", "own");
-        rig.number(new Acknowledge(bob, 1));
-        long left = rig.machine.mailBytes();
-        assertThat(left).isBetween(one + 1, 2 * one);
+        rig.number(new Acknowledge(bob, 2));
+        assertThat(rig.machine.mailBytes()).isEqualTo(one);
         rig.restore(rig.snapshot());
-        assertThat(rig.machine.mailBytes()).isEqualTo(left);
+        assertThat(rig.machine.mailBytes()).isEqualTo(one);
         rig.number(new ChatCommand.DeleteAccount(alice, true));
         rig.number(new ChatCommand.DeleteAccount(bob, true));
         assertThat(rig.machine.mailBytes()).isZero();

@@ -52,6 +52,16 @@ public final class RandomChat {
         return new ChatCommand.Renew(login());
     }
 
+    /** An account with the longest name, and messages of the largest size. */
+    public List<ChatCommand> atLimits() {
+        UserName longest = UserName.parse("🎈".repeat(UserName.MAX_CODE_POINTS));
+        String text = "x".repeat(ChatCommand.MAX_MESSAGE_BYTES);
+        return List.of(
+                new ChatCommand.CreateAccount(longest, password()),
+                new ChatCommand.Send(login(), longest.key(), text),
+                new ChatCommand.Send(login(), key(), text));
+    }
+
     public Query query() {
         int dice = random.nextInt(4);
         if (dice == 0) {

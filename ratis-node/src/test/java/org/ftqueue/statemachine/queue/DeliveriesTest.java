@@ -27,16 +27,18 @@ class DeliveriesTest {
         Queue queue = queues.create(Label.of("jobs"), QueueOptions.DEFAULT).orElseThrow();
         Deliveries deliveries = new Deliveries(queues, Ignored.CHANGES);
         Deque<Lease> held = new ArrayDeque<>();
+        long withOneLease = 0;
         for (int now = 0; now < 1_000; now++) {
             queue.push(List.of(Item.of(now)));
             Take take = new Take(List.of(QueueRef.of(queue.id())), 1, Lease.MAX_MILLIS);
             Outcome.Applied taken = (Outcome.Applied) deliveries.take(ANYWHERE, now, take);
             held.add(WorkCodec.decodeLeasedItems(taken.reply()).get(0).lease());
+            withOneLease = now == 0 ? deliveries.schedule().heldBytes() : withOneLease;
             if (held.size() > 2) {
                 assertThat(deliveries.settle(ANYWHERE, now, new Acknowledge(held.poll())))
                         .isInstanceOf(Outcome.Applied.class);
             }
         }
-        assertThat(deliveries.scheduledCount()).isEqualTo(1);
+        assertThat(deliveries.schedule().heldBytes()).isEqualTo(withOneLease);
     }
 }

@@ -144,16 +144,20 @@ public final class QueueModel {
             if (first == null) {
                 return;
             }
-            giveBack(line, first, first.leaseHolds);
+            if (!isExhausted(line, first) || !die(line, first)) {
+                first.ready = true;
+            }
         }
     }
 
-    private void giveBack(Line queue, Entry item, boolean leaseHolds) {
-        int most = queue.options.maxDeliveries();
-        if (most == 0 || item.deliveries < most || !die(queue, item)) {
-            item.ready = true;
-            item.leaseHolds = leaseHolds;
-        }
+    private static boolean isExhausted(Line queue, Entry item) {
+        return queue.options.maxDeliveries() > 0 && item.deliveries >= queue.options.maxDeliveries();
+    }
+
+    private void release(Entry item, long delayMillis) {
+        item.ready = delayMillis == 0;
+        item.leaseHolds = false;
+        item.readyAt = now + nanos(delayMillis);
     }
 
     private boolean die(Line queue, Entry item) {
@@ -249,16 +253,14 @@ public final class QueueModel {
         if (queue == null) {
             return Expected.refusal(Reason.NO_SUCH_QUEUE);
         }
+        Optional<Label> key = push.options().key();
+        if (key.isPresent() && queue.keys.getOrDefault(key.get(), now) > now) {
+            return Expected.number(QueueCommand.STORED_BEFORE);
+        }
         if (!fits(queue, push.items())) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
-        if (push.options().key().isPresent()) {
-            Label key = push.options().key().get();
-            if (queue.keys.getOrDefault(key, now) > now) {
-                return Expected.number(QueueCommand.STORED_BEFORE);
-            }
-            queue.keys.put(key, now + nanos(push.options().keyMillis()));
-        }
+        key.ifPresent(known -> queue.keys.put(known, now + nanos(push.options().keyMillis())));
         long delay = push.options().delayMillis();
         queue.push(push.items(), delay == 0, now + nanos(delay));
         return Expected.number(queue.ready().size());
@@ -367,17 +369,13 @@ public final class QueueModel {
             item.ready = false;
             item.readyAt = now + nanos(extend.leaseMillis());
         } else if (settlement instanceof Release release) {
-            int most = queue.options.maxDeliveries();
-            if (release.delayMillis() == 0 || most > 0 && item.deliveries >= most) {
-                giveBack(queue, item, false);
-            } else {
-                item.ready = false;
-                item.leaseHolds = false;
-                item.readyAt = now + nanos(release.delayMillis());
+            if (!isExhausted(queue, item)) {
+                release(item, release.delayMillis());
+            } else if (!die(queue, item)) {
+                release(item, release.delayMillis() == 0 ? 60_000 : release.delayMillis());
             }
         } else if (!die(queue, item)) {
-            item.ready = true;
-            item.leaseHolds = false;
+            release(item, 60_000);
         }
         return Expected.NOTHING;
     }

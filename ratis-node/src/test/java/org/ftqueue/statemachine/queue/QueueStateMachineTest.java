@@ -83,6 +83,7 @@ class QueueStateMachineTest {
     @Test
     void aPopOfOneItemHasTheBytesOfAnyPop() {
         number(new Create(Label.of("jobs")));
+        long empty = machine.heldBytes();
         Random random = new Random(1);
         List<byte[]> items = IntStream.of(0, 1, 127, 128, 255, 256, 4_095, 4_096, 3, 65_536, Item.MAX_BYTES)
                 .mapToObj(byte[]::new)
@@ -96,7 +97,7 @@ class QueueStateMachineTest {
             byte[] reply = ((Outcome.Applied) apply(new Pop(JOBS, 1, false))).reply();
             assertThat(reply).as("%d bytes", item.length).isEqualTo(QueueCodec.itemsReply(List.of(item)));
         }
-        assertThat(machine.heldBytes()).isZero();
+        assertThat(machine.heldBytes()).isEqualTo(empty);
     }
 
     @Test

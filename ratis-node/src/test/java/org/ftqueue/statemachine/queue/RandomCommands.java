@@ -31,7 +31,7 @@ public final class RandomCommands {
     }
 
     /** Remembers leases to settle. */
-    void taken(List<LeasedItem> items) {
+    public void taken(List<LeasedItem> items) {
         items.forEach(item -> leases.add(item.lease()));
         while (leases.size() > LEASES_KNOWN) {
             leases.remove(0);
@@ -39,7 +39,7 @@ public final class RandomCommands {
     }
 
     /** Any command of the newest level. */
-    QueueCommand newCommand() {
+    public QueueCommand newCommand() {
         int dice = random.nextInt(100);
         if (dice < 55) {
             return command();

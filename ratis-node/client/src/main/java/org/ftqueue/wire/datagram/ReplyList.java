@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.wire.OneLine;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -40,7 +41,7 @@ public final class ReplyList {
             out.varint(applied.reply().length).raw(applied.reply());
         } else if (outcome instanceof Outcome.Rejected rejected) {
             position(out.u8(REJECTED), rejected.position().orElse(Position.NONE));
-            text(out.u16(rejected.reason().code()), rejected.hint());
+            text(out.u16(rejected.reason().code()), OneLine.of(rejected.hint()));
         } else if (outcome instanceof Outcome.Unknown unknown) {
             text(position(out.u8(UNKNOWN), Position.NONE), unknown.cause());
         }

@@ -1,0 +1,41 @@
+package org.ftqueue.edge;
+
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.WorkCodec;
+
+/**
+ * Keeps the answer to a take within one frame below level 3. Replicas at level 2 count only the bytes of the items and not those of
+ * their leases, so they could remove items whose answer no client can receive. From level 3 on, they count both.
+ */
+final class TakeLimit {
+    private TakeLimit() {}
+
+    /**
+     * Returns the envelope with a count that is safe at this level. The fingerprint stays, so a retry finds the first answer. Any
+     * thread.
+     */
+    static Envelope at(Level level, Envelope request) {
+        if (level.isAbove(Level.SECOND)
+                || request.kind() != Envelope.Kind.COMMAND
+                || request.machine() != Machine.QUEUE) {
+            return request;
+        }
+        Take take = WorkCodec.asTake(request.command()).orElse(null);
+        if (take == null || take.count() <= WorkCodec.ALWAYS_FITTING_LEASES) {
+            return request;
+        }
+        return new Envelope(
+                request.kind(),
+                request.machine(),
+                request.session(),
+                request.number(),
+                request.acknowledgedThrough(),
+                request.fingerprint(),
+                QueueCodec.encode(new Take(take.queues(), WorkCodec.ALWAYS_FITTING_LEASES, take.leaseMillis())),
+                request.caller());
+    }
+}

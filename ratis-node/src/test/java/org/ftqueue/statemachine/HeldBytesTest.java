@@ -1,0 +1,259 @@
+package org.ftqueue.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.data.Percentage;
+import org.ftqueue.Slow;
+import org.ftqueue.api.ChatCommand;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.LoginId;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PasswordRecipe;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Pop;
+import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.api.StoredPassword;
+import org.ftqueue.api.UserName;
+import org.ftqueue.wire.QueueCodec;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jol.info.GraphStats;
+
+/** The heap that the state says it holds is within 20 % of the objects that it reaches, for every kind of content. */
+@Slow
+class HeldBytesTest {
+    private static final Percentage TOLERANCE = Percentage.withPercentage(20);
+    private static final int MANY = 2_000;
+    private static final long HOUR = 3_600_000;
+    private static final QueueRef JOBS = QueueRef.of(1);
+
+    static {
+        // Lets JOL look into records and lambdas.
+        System.setProperty("jol.magicFieldOffset", "true");
+    }
+
+    private final Rig rig = new Rig();
+    private SessionId session;
+    private long number;
+
+    static Stream<Named<Consumer<HeldBytesTest>>> contents() {
+        Map<String, Consumer<HeldBytesTest>> all = new LinkedHashMap<>();
+        for (int size : new int[] {0, 1, 100, 4_095, 4_096}) {
+            all.put("ready items of " + size, test -> test.push(JOBS, size < 100 ? 10_000 : 200, size));
+            all.put("leased items of " + size, test -> test.lease(size));
+            all.put("items of " + size + " whose leases expired", test -> {
+                test.lease(size);
+                test.rig.after(Duration.ofMillis(HOUR)).deliver();
+            });
+            all.put("delayed items of " + size, test -> test.apply(new Push(JOBS, items(200, size), delayed())));
+        }
+        all.put("largest items", test -> times(3, i -> test.push(JOBS, 1, Item.MAX_BYTES)));
+        all.put("a largest item leased ahead of another", test -> {
+            times(2, i -> test.push(JOBS, 1, Item.MAX_BYTES));
+            test.apply(new Take(List.of(JOBS), 1, HOUR));
+        });
+        all.put("small items between large ones", test -> times(200, i -> test.push(JOBS, 1, i % 2 * 4_096)));
+        all.put(
+                "ready items between delayed ones",
+                test -> times(
+                        MANY, i -> test.apply(new Push(JOBS, items(1, 0), i % 2 == 0 ? PushOptions.NONE : delayed()))));
+        all.put(
+                "an item each second",
+                test -> times(MANY, i -> {
+                    test.rig.after(Duration.ofSeconds(1));
+                    test.push(JOBS, 1, 1);
+                }));
+        all.put(
+                "queues that were drained but for one item",
+                test -> times(50, i -> {
+                    QueueRef queue = test.create(name(i, 8));
+                    test.push(queue, 1_000, 100);
+                    test.apply(new Pop(queue, 999, false));
+                }));
+        for (int length : new int[] {4, Label.MAX_BYTES}) {
+            all.put(
+                    "keys of " + length,
+                    test -> times(MANY, i -> {
+                        test.apply(new Push(JOBS, items(1, 0), keyed(name(i, length))));
+                        test.apply(new Pop(JOBS, 1, false));
+                    }));
+            all.put("empty queues named by " + length, test -> times(MANY, i -> test.create(name(i, length))));
+            all.put(
+                    "queues with options named by " + length,
+                    test -> times(MANY, i -> {
+                        QueueOptions options = new QueueOptions(1, Optional.of(Label.of(name(i, length))));
+                        test.apply(new QueueCommand.SetOptions(test.create("q" + i), options));
+                    }));
+        }
+        all.put(
+                "queues with one of everything",
+                test -> times(MANY, i -> {
+                    QueueRef queue = test.create(name(i, 8));
+                    test.apply(new Push(queue, items(2, 1), keyed("k")));
+                    test.apply(new Take(List.of(queue), 1, HOUR));
+                }));
+        all.put("dead letters", test -> {
+            test.push(JOBS, MANY, 100);
+            test.apply(new Take(List.of(JOBS), MANY, HOUR));
+            times(MANY, i -> test.apply(new QueueCommand.Reject(new Lease(1, i, 1))));
+        });
+        all.put("a few items after many queues were destroyed", test -> {
+            test.push(JOBS, 200, 100);
+            times(MANY, i -> {
+                QueueRef queue = test.create("gone");
+                test.apply(new Push(queue, items(1, 1), keyed("k").delayedBy(HOUR)));
+                test.apply(new QueueCommand.Destroy(queue, false));
+            });
+        });
+        all.put("a few items after rejected transactions", test -> {
+            test.push(JOBS, 200, 100);
+            List<QueueCommand> operations =
+                    List.of(new Push(JOBS, items(100, 1_000)), new Pop(QueueRef.of(9), 1, false));
+            times(50, i -> test.ask(new QueueCommand.Transaction(operations)));
+        });
+        for (String letter : List.of("a", "ж", "🎈")) {
+            all.put(
+                    "accounts named with " + letter,
+                    test -> times(MANY, i -> test.account(letter.repeat(59) + i, false)));
+        }
+        all.put("accounts with short names", test -> times(MANY, i -> test.account("u" + i, false)));
+        all.put("accounts with passwords", test -> times(MANY, i -> test.account("u" + i, true)));
+        all.put("logins", test -> times(MANY, i -> test.logIn("u" + i)));
+        all.put("ended logins", test -> times(MANY, i -> test.apply(new ChatCommand.LogOut(test.logIn("u" + i)))));
+        for (int length : new int[] {1, 5_000}) {
+            all.put("messages of " + length, test -> {
+                LoginId anna = test.logIn("anna");
+                times(
+                        MANY,
+                        i -> test.apply(new ChatCommand.Send(
+                                anna, UserName.parse("anna").key(), "x".repeat(length))));
+            });
+        }
+        return all.entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("contents")
+    void oneKindOfContent(Consumer<HeldBytesTest> content) throws IOException {
+        rig.one(Rig.raiseLevel());
+        session = rig.open();
+        create("jobs");
+        Size empty = Size.of(rig);
+        content.accept(this);
+        // Acknowledges the last answer, which may share its bytes with an item.
+        create("jobs");
+        Size.of(rig).assertCountedSince(empty);
+        Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void allKindsMixed(long seed) {
+        Size empty = Size.of(rig);
+        int compared = 0;
+        for (var entry : new Workload(seed, Level.NEWEST, true).entries(600)) {
+            rig.deliver(entry);
+            if (entry.index() % 10 == 0 && rig.host.heldBytes() > 100_000) {
+                rig.digests.clear();
+                Size.of(rig).assertCountedSince(empty);
+                compared++;
+            }
+        }
+        assertThat(compared).isPositive();
+    }
+
+    private record Size(long counted, long real) {
+        static Size of(Rig rig) {
+            return new Size(
+                    rig.host.heldBytes(), GraphStats.parseInstance(rig.host).totalSize());
+        }
+
+        void assertCountedSince(Size before) {
+            assertThat(counted - before.counted).isCloseTo(real - before.real, TOLERANCE);
+        }
+    }
+
+    // ---- what clients do
+
+    private static void times(int count, IntConsumer step) {
+        IntStream.range(0, count).forEach(step);
+    }
+
+    private static String name(int number, int length) {
+        return String.format("%0" + length + "d", number);
+    }
+
+    private static List<byte[]> items(int count, int size) {
+        return Collections.nCopies(count, new byte[size]);
+    }
+
+    private static PushOptions delayed() {
+        return PushOptions.NONE.delayedBy(HOUR);
+    }
+
+    private static PushOptions keyed(String key) {
+        return PushOptions.NONE.onceFor(Label.of(key), HOUR);
+    }
+
+    private Outcome ask(Object command) {
+        number++;
+        return rig.one(RandomRequests.envelope(session, number, number - 1, command));
+    }
+
+    private Outcome.Applied apply(Object command) {
+        Outcome outcome = ask(command);
+        assertThat(outcome).isInstanceOf(Outcome.Applied.class);
+        return (Outcome.Applied) outcome;
+    }
+
+    private QueueRef create(String label) {
+        apply(Rig.create(label));
+        return QueueRef.of(Label.of(label));
+    }
+
+    private void push(QueueRef queue, int count, int size) {
+        apply(new Push(queue, items(count, size)));
+    }
+
+    private void lease(int size) {
+        push(JOBS, 200, size);
+        apply(new Take(List.of(JOBS), 200, HOUR));
+    }
+
+    private long account(String name, boolean withPassword) {
+        StoredPassword password =
+                new StoredPassword(new PasswordRecipe(1_000, new byte[16]), new byte[StoredPassword.HASH_BYTES]);
+        Outcome.Applied created = apply(new ChatCommand.CreateAccount(
+                UserName.parse(name), Optional.of(password).filter(any -> withPassword)));
+        return QueueCodec.decodeNumber(created.reply());
+    }
+
+    private LoginId logIn(String name) {
+        long account = account(name, false);
+        return new LoginId(
+                account,
+                apply(new ChatCommand.LogIn(account, 7, Optional.empty())).position(),
+                7);
+    }
+}

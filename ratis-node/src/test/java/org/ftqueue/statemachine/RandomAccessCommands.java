@@ -1,0 +1,38 @@
+package org.ftqueue.statemachine;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
+
+/** Seeded commands of access control, for a few clients and keys. */
+record RandomAccessCommands(Random random) {
+    static final List<String> CLIENTS = List.of("ann", "bob");
+
+    AccessCommand command(Level level) {
+        return switch (random.nextInt(7)) {
+            case 0 -> new AccessCommand.Enable();
+            case 1 -> new AccessCommand.Disable();
+            case 2 -> new AccessCommand.Revoke(client(), rights(), Optional.empty());
+            case 3 -> new AccessCommand.AddKey(key(), client(), "c5".repeat(32), 0, random.nextInt(3) * 5_000L);
+            case 4 -> new AccessCommand.RevokeKey(key());
+            default -> new AccessCommand.Grant(new AccessGrant(client(), rights(), "*"));
+        };
+    }
+
+    private String client() {
+        return CLIENTS.get(random.nextInt(CLIENTS.size()));
+    }
+
+    private Rights rights() {
+        return Rights.of(Right.values()[random.nextInt(Right.values().length)]);
+    }
+
+    private String key() {
+        return "0000000" + random.nextInt(4);
+    }
+}

@@ -1,0 +1,113 @@
+package org.ftqueue.statemachine;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.ChatCommand;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.statemachine.chat.RandomChat;
+import org.ftqueue.statemachine.queue.RandomCommands;
+import org.ftqueue.wire.WorkCodec;
+
+/**
+ * Seeded commands of every state machine. Each seed makes some kinds of command frequent and the others rare, so that two rare
+ * commands meet in some seed (swarm testing: Groce et al., ISSTA 2012).
+ */
+public final class RandomRequests {
+    /** One draw in so many starts a sequence of commands at their size limits. */
+    private static final int LIMITS_EVERY = 60;
+
+    private static final double RARE = 0.05;
+
+    private final Random random;
+    private final boolean atLimits;
+    private final RandomCommands queues;
+    private final RandomChat chat;
+    private final RandomAccessCommands access;
+    private final Map<Class<?>, Double> frequencies = new HashMap<>();
+    private final Deque<Object> planned = new ArrayDeque<>();
+
+    /** @param atLimits whether commands and their answers also reach their size limits */
+    public RandomRequests(Random random, boolean atLimits) {
+        this.random = random;
+        this.atLimits = atLimits;
+        this.queues = new RandomCommands(random);
+        this.chat = new RandomChat(random);
+        this.access = new RandomAccessCommands(random);
+    }
+
+    /** A queue, chat or access command that a cluster at this level knows. */
+    public Object command(Level level) {
+        if (planned.isEmpty() && atLimits && random.nextInt(LIMITS_EVERY) == 0) {
+            planned.addAll(
+                    random.nextInt(4) == 0
+                            ? chat.atLimits()
+                            : new CommandsAtLimits(random).sequence(level.isAbove(Level.FIRST)));
+        }
+        if (!planned.isEmpty()) {
+            return planned.remove();
+        }
+        Object command;
+        do {
+            command = any(level);
+        } while (random.nextDouble() > frequency(command));
+        return command;
+    }
+
+    private Object any(Level level) {
+        int dice = random.nextInt(100);
+        if (dice < 30) {
+            return chat.command();
+        } else if (!level.isAbove(Level.FIRST)) {
+            return queues.command();
+        }
+        return dice < 35 ? access.command(level) : queues.newCommand();
+    }
+
+    /** Without queues, accounts and logins, nothing else happens. */
+    private double frequency(Object command) {
+        boolean basic = command instanceof QueueCommand.Create
+                || command instanceof ChatCommand.CreateAccount
+                || command instanceof ChatCommand.LogIn;
+        boolean keyed = command instanceof QueueCommand.Push push
+                && push.options().key().isPresent();
+        return basic || keyed
+                ? 1
+                : frequencies.computeIfAbsent(command.getClass(), kind -> random.nextBoolean() ? 1 : RARE);
+    }
+
+    /** Lets later commands use the leases and logins of an answer. */
+    public void answered(Object command, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied applied) {
+            if (command instanceof QueueCommand.Take) {
+                queues.taken(WorkCodec.decodeLeasedItems(applied.reply()));
+            } else if (command instanceof ChatCommand.LogIn logIn) {
+                chat.loggedIn(logIn, applied.position());
+            }
+        }
+    }
+
+    QueueCommand.Query queueQuery() {
+        return queues.query();
+    }
+
+    ChatCommand.Query chatQuery() {
+        return chat.query();
+    }
+
+    public static Envelope envelope(SessionId session, long number, long acknowledged, Object command) {
+        if (command instanceof QueueCommand queue) {
+            return Rig.request(session, number, acknowledged, queue);
+        }
+        return command instanceof ChatCommand chat
+                ? Rig.request(session, number, acknowledged, chat)
+                : Rig.request(session, number, acknowledged, (AccessCommand) command);
+    }
+}
