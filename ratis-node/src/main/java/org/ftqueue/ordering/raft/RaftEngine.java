@@ -126,7 +126,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         if (tls.isPresent() && config.throughGrpc()) {
             throw new IOException("raft.throughGrpc knows no TLS: leave it out, on every node");
         }
-        RatisSettings.requireStandIns();
+        RatisVersion.require(RaftServer.class.getClassLoader());
         this.raftMember = raftMember;
         this.stateMachine = stateMachine;
         this.fatal = fatal;

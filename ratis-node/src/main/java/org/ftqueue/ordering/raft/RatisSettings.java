@@ -1,6 +1,5 @@
 package org.ftqueue.ordering.raft;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +8,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.impl.ConfigurationManager;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.ftqueue.config.NodeConfig;
@@ -26,20 +24,6 @@ final class RatisSettings {
     private static final long LARGEST_ENTRY_MEBIBYTES = 1 + LogEntryCodec.HARD_LIMIT_BYTES / DiskSpace.MEBIBYTE;
 
     private RatisSettings() {}
-
-    /**
-     * Checks that our classes are in force and not those of Ratis that they stand in front of.
-     *
-     * @throws IOException that says what to do; this node could forget who belongs to the cluster
-     */
-    static void requireStandIns() throws IOException {
-        try {
-            ConfigurationManager.requireStandIn();
-        } catch (NoSuchMethodError ratisIsFirst) {
-            throw new IOException(
-                    "on the class path, ratis-server comes before ratis-node: it has to come after it", ratisIsFirst);
-        }
-    }
 
     /** The Raft group that a node takes part in; of nobody for a node that is to be added to it. */
     static RaftGroup group(RaftMember raftMember) {
@@ -116,7 +100,7 @@ final class RatisSettings {
     }
 
     private static void threads(RaftProperties properties) {
-        // It would pass each append through two more threads to keep them in order, which AppendQueue has done.
+        // It would pass each append through two more threads to keep them in order, which Handover has done.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.ThreadPool.setClientCached(properties, false);
         RaftServerConfigKeys.ThreadPool.setClientSize(properties, 2);
