@@ -39,7 +39,7 @@ public enum Mutant {
             "a follower that is asked again while it writes acknowledges what is new in the second request, and has it not",
             // Often: the leader's next heartbeat finds the gap, unless it dies within milliseconds of its answer.
             Collections.nCopies(12, FaultKind.STALL_DISK),
-            new Patch("ordering/raft/rpc/TcpRpcType.java", "AppendQueue.before(server)", "server"),
+            new Patch("ordering/raft/rpc/TcpRpcType.java", "RatisGuard.around(server)", "server"),
             new Patch(
                     "ordering/raft/RatisSettings.java",
                     "ComposeEnabled(properties, false)",

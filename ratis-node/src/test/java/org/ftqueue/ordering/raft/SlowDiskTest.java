@@ -121,12 +121,13 @@ class SlowDiskTest {
         disk = new CompletableFuture<>();
         try (PlayedLeader before = connect(throughGrpc, LEADER);
                 PlayedLeader leader = connect(throughGrpc, NEXT_LEADER)) {
-            before.append(1, null, entries(1, 1));
+            CompletableFuture<AppendEntriesReplyProto> outdated = before.append(1, null, entries(1, 1));
             before.append(1, null, List.of()).get();
             CompletableFuture<AppendEntriesReplyProto> reply = leader.append(2, null, entries(2, 1));
             leader.append(2, null, List.of()).get();
             disk.complete(null);
 
+            assertThat(outdated.get().getResult()).isEqualTo(AppendResult.NOT_LEADER);
             assertThat(reply.get().getResult()).isEqualTo(AppendResult.SUCCESS);
             assertThat(log().getTermIndex(0)).isEqualTo(TermIndex.valueOf(2, 0));
         }

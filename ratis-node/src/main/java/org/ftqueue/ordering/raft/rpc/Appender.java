@@ -43,6 +43,7 @@ final class Appender extends LogAppenderBase {
     private final RecipientCheck self;
     private final FollowerHeartbeats heartbeats;
     private final int patienceMillis;
+    private final long term;
     private volatile Thread runner;
 
     /** Appender's thread only. */
@@ -54,6 +55,7 @@ final class Appender extends LogAppenderBase {
     Appender(RaftServer.Division leader, LeaderState state, FollowerInfo follower, RecipientCheck self) {
         super(leader, state, follower);
         this.self = self;
+        this.term = leader.getInfo().getCurrentTerm();
         this.heartbeats = new FollowerHeartbeats(this, (TcpRaftRpc) getServerRpc());
         this.patienceMillis = RaftServerConfigKeys.Rpc.requestTimeout(
                         leader.getRaftServer().getProperties())
@@ -169,7 +171,8 @@ final class Appender extends LogAppenderBase {
     private boolean send() throws IOException {
         try {
             SnapshotInfo snapshot = shouldInstallSnapshot();
-            return snapshot == null ? append() : install(snapshot);
+            // Reading and hashing a part costs much more than finding out that the follower is down.
+            return snapshot == null ? append() : heartbeats.send() && install(snapshot);
         } catch (RaftLogIOException e) {
             throw e;
         } catch (IOException silentOrUnreachable) {
@@ -263,28 +266,34 @@ final class Appender extends LogAppenderBase {
     }
 
     private boolean install(SnapshotInfo snapshot) throws IOException {
-        String id = getFollowerId() + "-" + callId.get();
-        for (InstallSnapshotRequestProto part : newInstallSnapshotRequests(id, snapshot)) {
-            getFollower().updateLastRpcSendTime(false);
-            InstallSnapshotReplyProto reply;
-            heartbeats.requestSent(TcpRaftRpc.INSTALL_MILLIS);
-            try {
-                reply = getServerRpc().installSnapshot(part);
-            } finally {
-                heartbeats.requestEnded();
-            }
-            getFollower().updateLastRpcResponseTime();
-            if (reply.getResult() == InstallSnapshotResult.NOT_LEADER) {
-                onFollowerTerm(reply.getTerm());
-            }
-            if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-                break;
-            } else if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
-                return false;
+        try (SnapshotParts parts = new SnapshotParts(getServer(), term, getFollowerId(), nextCallId(), snapshot)) {
+            while (parts.hasNext()) {
+                InstallSnapshotResult result = send(parts.next());
+                if (result == InstallSnapshotResult.ALREADY_INSTALLED) {
+                    break;
+                } else if (result != InstallSnapshotResult.SUCCESS) {
+                    return false;
+                }
             }
         }
         getFollower().setSnapshotIndex(snapshot.getTermIndex().getIndex());
         getFollower().setAttemptedToInstallSnapshot();
         return true;
+    }
+
+    private InstallSnapshotResult send(InstallSnapshotRequestProto part) throws IOException {
+        getFollower().updateLastRpcSendTime(false);
+        InstallSnapshotReplyProto reply;
+        heartbeats.requestSent(TcpRaftRpc.INSTALL_MILLIS);
+        try {
+            reply = getServerRpc().installSnapshot(part);
+        } finally {
+            heartbeats.requestEnded();
+        }
+        getFollower().updateLastRpcResponseTime();
+        if (reply.getResult() == InstallSnapshotResult.NOT_LEADER) {
+            onFollowerTerm(reply.getTerm());
+        }
+        return reply.getResult();
     }
 }

@@ -64,7 +64,8 @@ final class FollowerHeartbeats {
         return appender.getFollower().getLastRpcResponseTime().elapsedTimeMs();
     }
 
-    private void send() {
+    /** Sends one heartbeat and waits for the reply. Returns whether the follower accepts this leader. Any thread. */
+    boolean send() {
         FollowerInfo follower = appender.getFollower();
         Timestamp from = Timestamp.currentTime();
         try {
@@ -75,11 +76,13 @@ final class FollowerHeartbeats {
             follower.updateLastRpcResponseTime();
             if (reply.getResult() == AppendResult.NOT_LEADER) {
                 appender.onFollowerTerm(reply.getTerm());
-            } else {
-                follower.updateLastRespondedAppendEntriesSendTime(from);
+                return false;
             }
+            follower.updateLastRespondedAppendEntriesSendTime(from);
+            return true;
         } catch (IOException | RuntimeException silentOrDeposed) {
             // Its silence is what counts; and a leader that has just lost its term can make no heartbeat.
+            return false;
         }
     }
 }

@@ -12,6 +12,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -53,14 +54,18 @@ public final class GrpcRpc implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            services = (GrpcServicesImpl) super.newRaftServerRpc(AppendQueue.before(server));
-            return signing(services);
+            services = (GrpcServicesImpl)
+                    super.newRaftServerRpc(RaftRuleCheck.ifWanted(RatisGuard.around(server), self.events()));
+            return signing(services, server);
         }
 
         /** Votes and elections are sent through it, and nothing else. */
-        private GrpcServices signing(GrpcServices services) {
+        private GrpcServices signing(GrpcServices services, RaftServer server) {
             return (GrpcServices) Proxy.newProxyInstance(
                     Factory.class.getClassLoader(), new Class<?>[] {GrpcServices.class}, (proxy, method, arguments) -> {
+                        if (arguments != null && arguments[0] instanceof RequestVoteRequestProto request) {
+                            RaftMetadata.syncVote(server, request);
+                        }
                         try {
                             return arguments != null && arguments[0] instanceof Message request
                                     ? method.invoke(services, self.signed(request))
@@ -77,8 +82,11 @@ public final class GrpcRpc implements RpcType {
         }
 
         private final class SigningAppender extends GrpcLogAppender {
+            private final long term;
+
             SigningAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
                 super(leader, state, follower);
+                term = leader.getInfo().getCurrentTerm();
             }
 
             /** Ratis needs its own class here. */
@@ -98,7 +106,7 @@ public final class GrpcRpc implements RpcType {
             public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
                 Iterable<InstallSnapshotRequestProto> parts = super.newInstallSnapshotRequests(id, snapshot);
                 return () -> StreamSupport.stream(parts.spliterator(), false)
-                        .map(self::signed)
+                        .map(part -> self.signed(SnapshotParts.forSending(getServer(), term, part)))
                         .iterator();
             }
         }

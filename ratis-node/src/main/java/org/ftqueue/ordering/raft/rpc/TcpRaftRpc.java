@@ -31,6 +31,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
 
     private static final int NARROW_BYTES_PER_SECOND = 1 << 15;
 
+    private final RaftServer server;
     private final RpcType type;
     private final RecipientCheck self;
     private final InetSocketAddress address;
@@ -44,6 +45,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
                 id -> new PeerProxyMap<>(
                         id.toString(), peer -> new PeerClient(peer, security, electionMillis(server.getProperties()))));
         RaftProperties properties = server.getProperties();
+        this.server = server;
         this.type = type;
         this.self = self;
         this.address =
@@ -92,6 +94,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto call) throws IOException {
+        RaftMetadata.syncVote(server, call);
         return peer(call.getServerRequest())
                 .ask(Frames.VOTE, self.signed(call), RequestVoteReplyProto.parser(), voteMillis);
     }

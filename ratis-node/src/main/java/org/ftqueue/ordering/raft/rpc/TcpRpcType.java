@@ -54,7 +54,7 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-        return new TcpRaftRpc(AppendQueue.before(server), this, self, security);
+        return new TcpRaftRpc(RaftRuleCheck.ifWanted(RatisGuard.around(server), self.events()), this, self, security);
     }
 
     @Override

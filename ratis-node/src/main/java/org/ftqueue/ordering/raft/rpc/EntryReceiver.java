@@ -1,0 +1,116 @@
+package org.ftqueue.ordering.raft.rpc;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Passes a leader's entries to Ratis so that the members in force remain those of the log, and acknowledges only entries that are on
+ * disk while the leader's term lasts. Thread-safe.
+ */
+final class EntryReceiver {
+    private final RaftServer server;
+    private final Handover handover;
+
+    /** The newest term that is known to survive a power cut. Changed by one request at a time. */
+    private volatile long syncedTerm = -1;
+
+    EntryReceiver(RaftServer server, Handover handover) {
+        this.server = server;
+        this.handover = handover;
+    }
+
+    /** Appends the entries after those of earlier requests. A heartbeat passes at once: a slow disk must not silence the leader. */
+    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        if (request.getEntriesCount() == 0) {
+            return server.appendEntriesAsync(request);
+        }
+        return handover.inTurn(
+                request.getServerRequest(),
+                request.getLeaderTerm(),
+                division -> appendMissing(division.getRaftLog(), request)
+                        .thenApply(reply -> acknowledge(division, request, reply)));
+    }
+
+    /**
+     * Ratis drops all configurations from a request's first index on, adds those of the request, and then appends. That goes wrong if
+     * the log has these entries already and keeps later ones, and if the append truncates the log, which drops the added ones again.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> appendMissing(RaftLog log, AppendEntriesRequestProto request)
+            throws IOException {
+        AppendEntriesRequestProto missing = withoutStoredEntries(log, request);
+        boolean truncates =
+                missing.getEntriesCount() > 0 && missing.getEntries(0).getIndex() < log.getNextIndex();
+        if (!truncates || missing.getEntriesList().stream().noneMatch(LogEntryProto::hasConfigurationEntry)) {
+            return server.appendEntriesAsync(missing);
+        }
+        // The second pass finds every entry in the log and only adds the configurations. Ratis would reject it after a
+        // commit.
+        AppendEntriesRequestProto uncommitted =
+                missing.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
+        return server.appendEntriesAsync(uncommitted)
+                .thenCombine(server.appendEntriesAsync(uncommitted), (first, second) -> first);
+    }
+
+    private static AppendEntriesRequestProto withoutStoredEntries(RaftLog log, AppendEntriesRequestProto request) {
+        List<LogEntryProto> entries = request.getEntriesList();
+        int stored = 0;
+        while (stored < entries.size() && log.contains(TermIndex.valueOf(entries.get(stored)))) {
+            stored++;
+        }
+        if (stored == 0) {
+            return request;
+        }
+        return request.toBuilder()
+                .setPreviousLog(TermIndex.valueOf(entries.get(stored - 1)).toProto())
+                .clearEntries()
+                .addAllEntries(entries.subList(stored, entries.size()))
+                .build();
+    }
+
+    /** Turns Ratis' reply into the reply to the original request. The leader counts a success towards its majority. */
+    private AppendEntriesReplyProto acknowledge(
+            RaftServer.Division division, AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+        AppendEntriesReplyProto.Builder answer = reply.toBuilder().setIsHearbeat(false);
+        if (reply.getResult() != AppendResult.SUCCESS) {
+            return answer.build();
+        }
+        TermIndex last = TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
+        requireOnDisk(division, request.getLeaderTerm(), last);
+        long term = division.getInfo().getCurrentTerm();
+        if (term != request.getLeaderTerm()) {
+            answer.getServerReplyBuilder().setSuccess(false);
+            return answer.setResult(AppendResult.NOT_LEADER)
+                    .setTerm(term)
+                    .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+                    .build();
+        }
+        return answer.setMatchIndex(last.getIndex())
+                .setNextIndex(last.getIndex() + 1)
+                .build();
+    }
+
+    /** A leader that was replaced while its disk was slow has entries in memory only. If they are refused, they come again. */
+    private void requireOnDisk(RaftServer.Division division, long term, TermIndex last) {
+        RaftLog log = division.getRaftLog();
+        try {
+            if (!log.contains(last) || last.getIndex() > log.getFlushIndex()) {
+                throw new IOException("entry " + last + " is not on the disk of " + server.getId() + " yet");
+            }
+            if (term > syncedTerm) {
+                RaftMetadata.sync(division);
+                syncedTerm = term;
+            }
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+}

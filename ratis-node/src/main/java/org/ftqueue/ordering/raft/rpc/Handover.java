@@ -1,0 +1,81 @@
+package org.ftqueue.ordering.raft.rpc;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/**
+ * Runs the requests that change a follower's log: one at a time, and each as one step under the division's monitor. Thread-safe.
+ *
+ * <p>One at a time, because Ratis takes a request for a duplicate if another one with the same first index is being written.
+ *
+ * <p>As one step, because Ratis checks the leader's term under the monitor and changes log and members after it has released the
+ * monitor. A vote in that gap would be decided on a log without the entries.
+ */
+final class Handover {
+    private final RaftServer server;
+
+    /** Completed when the newest request is answered. */
+    private final AtomicReference<CompletableFuture<Void>> last =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+    /** Passes one request to Ratis. */
+    @FunctionalInterface
+    interface Step<A> {
+        /** Runs under the division's monitor, so it must not wait for another thread of Ratis. Returns the reply. */
+        CompletableFuture<A> run(RaftServer.Division division) throws IOException;
+    }
+
+    Handover(RaftServer server) {
+        this.server = server;
+    }
+
+    /**
+     * Runs the step when all earlier ones are answered: on this thread, or on the thread that answers the previous one. During the
+     * step this node is a follower, unless {@code leaderTerm} is older than its own.
+     */
+    <A> CompletableFuture<A> inTurn(RaftRpcRequestProto header, long leaderTerm, Step<A> step) {
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        return last.getAndSet(answered)
+                .thenCompose(previous -> asFollower(header, leaderTerm, step))
+                .whenComplete((reply, failure) -> answered.complete(null));
+    }
+
+    private <A> CompletableFuture<A> asFollower(RaftRpcRequestProto header, long leaderTerm, Step<A> step) {
+        try {
+            RaftServer.Division division = PeerCalls.division(server, header);
+            if (mustStepDown(division, leaderTerm)) {
+                // Stepping down waits for threads that need the monitor, so a heartbeat causes it beforehand.
+                CompletableFuture<?> unused =
+                        server.appendEntriesAsync(request(header, leaderTerm).build());
+            }
+            synchronized (division) {
+                if (mustStepDown(division, leaderTerm)) {
+                    throw new IOException(server.getId() + " is not a follower yet");
+                }
+                return step.run(division);
+            }
+        } catch (IOException | RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static boolean mustStepDown(RaftServer.Division division, long leaderTerm) {
+        DivisionInfo info = division.getInfo();
+        return !info.isFollower() && leaderTerm >= info.getCurrentTerm();
+    }
+
+    /** Begins a request in a leader's name that commits nothing, and does not end the initialization of a joining node. */
+    static AppendEntriesRequestProto.Builder request(RaftRpcRequestProto header, long leaderTerm) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header)
+                .setLeaderTerm(leaderTerm)
+                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                .setInitializing(true);
+    }
+}

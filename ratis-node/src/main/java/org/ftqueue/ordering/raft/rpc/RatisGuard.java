@@ -1,0 +1,58 @@
+package org.ftqueue.ordering.raft.rpc;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/** Sits between both transports and Ratis, and keeps the rules of Raft that Ratis 3.3.0 breaks. Thread-safe. */
+final class RatisGuard implements PeerCalls {
+    private final RaftServer server;
+    private final EntryReceiver entries;
+    private final SnapshotReceiver snapshots;
+
+    private RatisGuard(RaftServer server) {
+        Handover handover = new Handover(server);
+        this.server = server;
+        this.entries = new EntryReceiver(server, handover);
+        this.snapshots = new SnapshotReceiver(server, handover);
+    }
+
+    /** Returns the server as its transport must see it. Call it once for each server. */
+    static RaftServer around(RaftServer server) {
+        return new RatisGuard(server).before(server);
+    }
+
+    @Override
+    public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        return entries.append(request);
+    }
+
+    @Override
+    public InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+        return snapshots.install(request);
+    }
+
+    @Override
+    public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        RequestVoteReplyProto reply = server.requestVote(request);
+        if (!reply.getServerReply().getSuccess()) {
+            return reply;
+        }
+        // Ratis purges the log for a received snapshot at once, and counts the snapshot only when the apply thread
+        // loads it.
+        if (snapshots.isAheadOf(TermIndex.valueOf(request.getCandidateLastEntry()))) {
+            RequestVoteReplyProto.Builder denied = reply.toBuilder();
+            denied.getServerReplyBuilder().setSuccess(false);
+            return denied.build();
+        }
+        RaftMetadata.syncVote(server, request);
+        return reply;
+    }
+}
