@@ -25,7 +25,7 @@ final class Frames {
     static final int INSTALL = 3;
     static final int ELECT = 4;
 
-    /** Asks for the end of the log. */
+    /** Asks for the end of the log, of a node that has lost its leader; any other node refuses. */
     static final int LAST = 5;
 
     /** Its content is the reason, in UTF-8. */

@@ -14,8 +14,8 @@ import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Notices that the leader is dead before it has been silent for an election timeout: its connection ends, and nobody is at
- * its address any more. The followers then stand for election in turn, those with the longest logs first, since two that do
- * so at once split the votes. Machines that vanish close no connection; for those there is the timeout.
+ * its address any more. If a majority has lost the leader, the followers stand for election in turn, those with the longest logs
+ * first, since two that do so at once split the votes. Machines that vanish close no connection; for those there is the timeout.
  */
 final class LeaderFailureDetector {
     /** Longer than it takes to be elected, also for a node that never was and has that code to load; two at once split the votes. */
@@ -29,7 +29,7 @@ final class LeaderFailureDetector {
 
     /** The other nodes of a group. */
     interface Others {
-        /** The end of a node's log. */
+        /** Returns the end of a node's log; throws if that node cannot be reached or still has its leader. */
         TermIndex lastEntry(RaftPeerId peer, RaftRpcRequestProto group, int patienceMillis) throws IOException;
     }
 
@@ -80,7 +80,7 @@ final class LeaderFailureDetector {
     /**
      * How many others come before this node.
      *
-     * @throws IOException if too few can be reached for anybody to be elected. Whoever stands in vain raises the term each time,
+     * @throws IOException if too few have lost the leader for anybody to be elected. Whoever stands in vain raises the term each time,
      *                     and would unseat the leader of the others when it meets them again
      */
     private int before(RaftServer.Division division, RaftPeerId leader, TermIndex last, RaftRpcRequestProto call)
@@ -98,7 +98,7 @@ final class LeaderFailureDetector {
                     reached++;
                     before += longer > 0 || longer == 0 && id.toString().compareTo(self.toString()) < 0 ? 1 : 0;
                 } catch (IOException gone) {
-                    // It will not vote either.
+                    // It is down, or content with its leader.
                 }
             }
         }

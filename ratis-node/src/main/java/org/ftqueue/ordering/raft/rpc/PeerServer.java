@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,9 +19,9 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import org.apache.ratis.util.ProtoUtils;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.IoTimeout;
 
@@ -50,6 +51,9 @@ final class PeerServer {
     private final PeerSecurity security;
     private final PendingAppends pendingAppends;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+
+    /** The open connections on which a leader has sent entries or heartbeats. */
+    private final Map<Socket, RaftPeerId> leaders = new ConcurrentHashMap<>();
 
     /** Callers who have to prove yet who they are, in the order of their calls. Guarded by itself. */
     private final Set<Socket> newcomers = new LinkedHashSet<>();
@@ -159,6 +163,9 @@ final class PeerServer {
                 if (frame.kind() == Frames.APPEND) {
                     AppendEntriesRequestProto call = AppendEntriesRequestProto.parseFrom(frame.content());
                     if (leader == null) {
+                        leaders.put(
+                                connection,
+                                RaftPeerId.valueOf(call.getServerRequest().getRequestorId()));
                         pendingAppends.begin();
                     }
                     leader = call.getServerRequest();
@@ -178,6 +185,7 @@ final class PeerServer {
             timeout.end();
             connections.remove(connection);
             if (leader != null) {
+                leaders.remove(connection);
                 pendingAppends.end();
             }
         }
@@ -237,11 +245,14 @@ final class PeerServer {
         };
     }
 
+    /** The caller counts an answer as support for an early election, so a node that still has its leader refuses. */
     private MessageLite lastEntry(RaftRpcRequestProto call) throws IOException {
         pendingAppends.awaitNone();
-        return server.getDivision(ProtoUtils.toRaftGroupId(call.getRaftGroupId()))
-                .getRaftLog()
-                .getLastEntryTermIndex()
-                .toProto();
+        RaftServer.Division division = PeerCalls.division(server, call);
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        if (leader != null && (leader.equals(division.getId()) || leaders.containsValue(leader))) {
+            throw new IOException(division.getId() + " still has the leader " + leader);
+        }
+        return division.getRaftLog().getLastEntryTermIndex().toProto();
     }
 }
