@@ -61,7 +61,7 @@
     <palantir-format.version>2.103.0</palantir-format.version>
 
     <!-- Options of the JVM that runs the tests: small, one collector thread, quick to start and to hash passwords. -->
-    <test.jvm.options>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000</test.jvm.options>
+    <test.jvm.options>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
     <test.jvm.number>-Dftq.jvm=${surefire.forkNumber}</test.jvm.number>
     <!-- How many JVMs run unit tests at the same time: many wait, for elections and leases. -->

@@ -48,7 +48,11 @@ public final class ClassArchive {
         }
         of(distribution);
         String options = String.join(" ", SHORT_LIVED);
-        return Map.of("FTQ_CLI_OPTS", options + " " + ONE_COMPILER, "FTQ_NODE_OPTS", options);
+        return Map.of(
+                "FTQ_CLI_OPTS",
+                options + " " + ONE_COMPILER,
+                "FTQ_NODE_OPTS",
+                options + " " + Distribution.ruleCheckOption());
     }
 
     /** Options for a node that is started without the shell script. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.ordering.raft.rpc.RaftRuleCheck;
 
 /**
  * An unpacked distribution: what users run is what is tested.
@@ -71,10 +72,16 @@ public record Distribution(Path home, Optional<Path> before) {
         command.add(javaExecutable().toString());
         command.addAll(nodeJvmOptions());
         ClassArchive.nodeOptions(this).forEach(command::add);
+        command.add(ruleCheckOption());
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", classPath(), "org.ftqueue.shell.Ftq", kind, "start"));
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /** The JVM option with which a node checks the rules of Raft if this JVM does: in tests and fault runs, not in benchmarks. */
+    static String ruleCheckOption() {
+        return "-D" + RaftRuleCheck.PROPERTY + "=" + Boolean.getBoolean(RaftRuleCheck.PROPERTY);
     }
 
     /** In the order of {@code bin/ftq}, for which an archive of classes is made. */
