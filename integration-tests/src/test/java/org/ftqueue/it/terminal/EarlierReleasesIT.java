@@ -12,28 +12,34 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Digest;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.NodeStatus;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.CausalConfigFile;
-import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.DataCentreConfig;
-import org.ftqueue.config.NodeConfig;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.release.Releases;
+import org.ftqueue.it.upgrade.StoredTransaction;
 import org.ftqueue.lab.causal.node.DataCentreNode;
+import org.ftqueue.shell.environment.ClusterChoice;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -53,6 +59,17 @@ class EarlierReleasesIT {
 
     static Stream<Path> releases() {
         return Releases.files("left.zip").stream().map(Path::getParent);
+    }
+
+    static Stream<Path> releasesWithWorkQueues() {
+        return Releases.files("secured.txt").stream().map(Path::getParent);
+    }
+
+    /** Each release with the directory of each cluster that it left; a transcript has the same name. */
+    static Stream<Arguments> clusters() {
+        return Stream.of("stopped", "killed", "secured")
+                .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
+                        .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }
 
     @BeforeEach
@@ -99,7 +116,29 @@ class EarlierReleasesIT {
     }
 
     private void repeat(Path release, String transcript, String directory) throws IOException {
+        if (transcript.equals("secured")) {
+            assertSameTransactions(release, directory);
+        }
         Transcript.read(release.resolve(transcript + ".txt"), files).repeat(line -> run(directory, line));
+    }
+
+    private NodeAddress node(String directory) {
+        return ClusterChoice.choose(Optional.empty(), Optional.of(files.resolve(directory)), ftq.environment())
+                .nodes()
+                .get(0);
+    }
+
+    private NodeStatus status(String directory) {
+        return NodeProbe.status(node(directory), PATIENCE).join();
+    }
+
+    private void assertSameTransactions(Path release, String directory) throws IOException {
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node(directory))))) {
+            assertThat(Files.readAllLines(release.resolve("transactions.txt")))
+                    .hasSize(2)
+                    .allSatisfy(then ->
+                            assertThat(StoredTransaction.askAgain(client, then)).isEqualTo(then));
+        }
     }
 
     /** A node computes again the digests that it was asked for, when it reads its log. */
@@ -108,38 +147,25 @@ class EarlierReleasesIT {
                 Json.object(Files.readString(release.resolve("digests.json"))).get(directory);
         Map<?, ?> then = (Map<?, ?>) ((List<?>) verified.get("nodes")).get(0);
         long index = Long.parseLong(((String) verified.get("position")).split("-")[0]);
-        NodeConfig node = ClusterConfigFile.read(files.resolve(directory).resolve("cluster.yaml"))
-                .nodes()
-                .get(0);
+        NodeAddress node = node(directory);
         Digest now = Awaitility.await("digests at entry " + index)
                 .atMost(PATIENCE)
                 .ignoreExceptions()
-                .until(
-                        () -> NodeProbe.digest(new NodeAddress(node.host(), node.binaryPort()), index, ANSWER_TIME)
-                                .join(),
-                        digest -> true);
+                .until(() -> NodeProbe.digest(node, index, ANSWER_TIME).join(), digest -> true);
         assertThat(now.chainHex()).isEqualTo(then.get("chain"));
         assertThat(now.contentHex()).isEqualTo(then.get("content"));
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
-    void aClusterThatWasStoppedGoesOn(Path release) throws IOException {
+    @MethodSource("clusters")
+    void aClusterGoesOnAtItsLevel(Path release, String cluster) throws IOException {
         unpack(release);
-        startCluster("stopped");
-        assertSameDigests(release, "stopped");
-        repeat(release, "stopped", "stopped");
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    void aClusterThatWasKilledUnderWorkGoesOn(Path release) throws IOException {
-        unpack(release);
-        startCluster("killed");
-        assertSameDigests(release, "killed");
-        repeat(release, "killed", "killed");
+        startCluster(cluster);
+        assertSameDigests(release, cluster);
+        repeat(release, cluster, cluster);
+        assertThat(level(cluster)).isLessThan(Level.NEWEST.number());
         // Those of later releases begin at a level that has 'queue move'.
-        if (release.endsWith("0.1.0")) {
+        if (release.endsWith("0.1.0") && cluster.equals("killed")) {
             assertRaised("killed");
         }
     }
@@ -155,6 +181,47 @@ class EarlierReleasesIT {
         succeed(directory, "local restart n1");
         FtqCommand.Ended moved = run(directory, "queue move work moved");
         assertThat(Json.object(moved.out()).get("moved")).isEqualTo("2");
+    }
+
+    /** The first restart replays the raise from the log; the second loads a snapshot in the newest format. */
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void aClusterIsRaisedToTheNewestLevelAndRestarts(Path release, String cluster) throws IOException {
+        unpack(release);
+        startCluster(cluster);
+        succeed(cluster, "cluster upgrade");
+        long raisedIndex = status(cluster).appliedIndex();
+        assertThat(status(cluster).snapshotIndex()).isLessThan(raisedIndex);
+
+        Path config = files.resolve(cluster).resolve("cluster.yaml");
+        Files.writeString(
+                config,
+                Files.readString(config).replaceFirst("snapshotEveryEntries: \\d+", "snapshotEveryEntries: 10"));
+        succeed(cluster, "local restart n1");
+        Awaitility.await("a snapshot at the newest level").atMost(PATIENCE).until(() -> {
+            // Each read is a log entry.
+            succeed(cluster, "queue limits");
+            return status(cluster).snapshotIndex() >= raisedIndex;
+        });
+        succeed(cluster, "local restart n1");
+
+        repeat(release, cluster, cluster);
+        assertThat(level(cluster)).isEqualTo(Level.NEWEST.number());
+    }
+
+    private int level(String directory) {
+        return Integer.parseInt(String.valueOf(
+                Json.object(run(directory, "cluster status").out()).get("level")));
+    }
+
+    /** The backup has the rights and keys, and no certificates. */
+    @ParameterizedTest
+    @MethodSource("releasesWithWorkQueues")
+    void aBackupWithAccessControlIsRestored(Path release) throws IOException {
+        unpack(release);
+        FileTree.copy(files.resolve("secured/certs"), Files.createDirectories(files.resolve("restored/certs")));
+        start("restored", "local", "--nodes 1 --tls --from " + quoted("secured.ftqb"));
+        repeat(release, "secured", "restored");
     }
 
     /** The backup was made when the first cluster was stopped. */
