@@ -3,6 +3,7 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.ftqueue.it.check.Verdict;
+import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.it.upgrade.Upgrade;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class RollingUpgradeIT {
 
     @Test
     void clientsAreToldTheTruthThroughAnUpgradeAndBack() throws Exception {
-        assertThat(Upgrade.run(Long.getLong("ftq.it.seed", System.nanoTime()), System.out::println))
+        assertThat(Upgrade.run(Release.PREVIOUS, Long.getLong("ftq.it.seed", System.nanoTime()), System.out::println))
                 .allSatisfy(judgement ->
                         assertThat(judgement.verdict()).as(judgement.claim()).isEqualTo(new Verdict.Passed()));
     }

@@ -19,6 +19,10 @@ import org.ftqueue.it.check.HistoryText;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatChecks;
+import org.ftqueue.it.check.work.WorkChecks;
+import org.ftqueue.it.check.work.WorkEvent;
+import org.ftqueue.it.check.work.WorkHistoryText;
+import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.fault.OutliveLog;
 import org.ftqueue.it.load.Drain;
@@ -28,6 +32,9 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatRecorder;
+import org.ftqueue.it.load.work.WorkDrain;
+import org.ftqueue.it.load.work.WorkLoad;
+import org.ftqueue.it.load.work.WorkRecorder;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Operator;
@@ -48,6 +55,7 @@ final class RollingUpgrade implements AutoCloseable {
 
     private static final int ANSWERS_BETWEEN_STEPS = 200;
     private static final int USERS = 4;
+    private static final int WORKERS = 4;
 
     /** Labels of queues whose items are in no history. */
     private static final int APPLICATION = 7;
@@ -57,12 +65,14 @@ final class RollingUpgrade implements AutoCloseable {
     /** What its directory says tells a node that it is too old, or, if it was stopped before that was written, its log. */
     private static final Set<Integer> REFUSED = Set.of(7, 74);
 
+    private final Release from;
     private final Distribution release;
     private final Distribution current;
     private final long seed;
     private final Consumer<String> progress;
     private final Recorder recorder = new Recorder();
     private final ChatRecorder chatRecorder = new ChatRecorder(recorder::now);
+    private final WorkRecorder workRecorder = new WorkRecorder(recorder::now);
     private final Steps steps;
     private final List<Verdict> replicas = new ArrayList<>();
     private final TestCluster cluster;
@@ -73,9 +83,11 @@ final class RollingUpgrade implements AutoCloseable {
     /**
      * Starts the nodes of the release. Does not wait for them.
      *
+     * @param release  the distribution of {@code from}
      * @param progress told in a line what is being done
      */
-    RollingUpgrade(Distribution release, Distribution current, long seed, Consumer<String> progress) {
+    RollingUpgrade(Release from, Distribution release, Distribution current, long seed, Consumer<String> progress) {
+        this.from = from;
         this.release = release;
         this.current = current;
         this.seed = seed;
@@ -98,7 +110,10 @@ final class RollingUpgrade implements AutoCloseable {
         createQueues();
         SplittableRandom random = new SplittableRandom(seed);
         try (Load load = Load.start(workload(random.nextLong()), options, recorder);
-                ChatCrowd crowd = ChatCrowd.of(USERS, cluster.addresses(), options, chatRecorder, random.split())) {
+                ChatCrowd crowd = ChatCrowd.of(USERS, cluster.addresses(), options, chatRecorder, random.split());
+                WorkLoad work = from.hasWorkQueues()
+                        ? WorkLoad.start(WORKERS, options, workRecorder, recorder, random.nextLong())
+                        : null) {
             commands.run(current);
             besideAnApplication(this::replaceOneByOne);
             commands.run(release);
@@ -108,6 +123,9 @@ final class RollingUpgrade implements AutoCloseable {
                 raiseLevel();
             });
             progress.accept("letting the clients finish");
+            if (work != null) {
+                work.finish();
+            }
             load.finish();
             crowd.finish();
         }
@@ -136,8 +154,33 @@ final class RollingUpgrade implements AutoCloseable {
         mixed(nodes.get(0));
         replace(nodes.get(1), nodes.subList(1, 3));
         mixed(nodes.get(2));
+        if (from.hasWorkQueues()) {
+            requireWorkOfEveryKind();
+        }
         replace(nodes.get(2), nodes.subList(2, 3));
         compareReplicas();
+    }
+
+    /** Equal replicas say nothing about leases, keys and dead letters unless there were some. */
+    private void requireWorkOfEveryKind() {
+        List<WorkEvent> applied = workRecorder.history().events().stream()
+                .filter(WorkEvent::isApplied)
+                .toList();
+        long leases = applied.stream()
+                .filter(event -> event.operation() instanceof WorkOperation.Take)
+                .count();
+        long keys = applied.stream()
+                .filter(event -> event.operation() instanceof WorkOperation.Push push
+                        && push.key().isPresent())
+                .count();
+        long deadLetters = applied.stream()
+                .filter(event -> event.operation() instanceof WorkOperation.Reject)
+                .count();
+        String counts = leases + " takes, " + keys + " pushes with a key and " + deadLetters + " rejected items";
+        if (leases == 0 || keys == 0 || deadLetters == 0) {
+            throw new IllegalStateException("the workers did too little before the last node was replaced: " + counts);
+        }
+        progress.accept("replicas of both versions were compared after " + counts);
     }
 
     /** As an operator does it. @param old all nodes of the release that are left */
@@ -217,13 +260,19 @@ final class RollingUpgrade implements AutoCloseable {
         }
     }
 
-    private List<Judgement> judge() {
+    private List<Judgement> judge() throws InterruptedException {
         cluster.heal();
+        List<Judgement> judgements = new ArrayList<>();
+        if (from.hasWorkQueues()) {
+            WorkDrain.all(options, workRecorder);
+            WorkChecks.verdicts(workRecorder.history())
+                    .forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
+        }
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             Drain.all(client, recorder);
         }
         compareReplicas();
-        return List.of(
+        judgements.addAll(List.of(
                 new Judgement(
                         "Queues are linearizable, each request was executed once, nothing acknowledged is lost",
                         Checks.verdict(recorder.history())),
@@ -232,7 +281,8 @@ final class RollingUpgrade implements AutoCloseable {
                         ChatChecks.verdict(chatRecorder.history())),
                 new Judgement(
                         "Nodes of both versions had the same state at the same position, " + replicas.size() + " times",
-                        Verdict.worst(replicas)));
+                        Verdict.worst(replicas))));
+        return judgements;
     }
 
     /** What was done, and for how long a client had no answer meanwhile, in lines. */
@@ -245,6 +295,7 @@ final class RollingUpgrade implements AutoCloseable {
         cluster.killAll();
         cluster.keepEvidence(directory.resolve("cluster"));
         Files.writeString(directory.resolve("history.txt"), HistoryText.write(recorder.history()));
+        Files.writeString(directory.resolve("work.txt"), WorkHistoryText.write(workRecorder.history()));
     }
 
     /** Kills all nodes and deletes what they left. */

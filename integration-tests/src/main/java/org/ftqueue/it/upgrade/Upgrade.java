@@ -23,19 +23,22 @@ import picocli.CommandLine.Option;
             "Exit code 0 if every guarantee held, 1 if one was broken, 2 for a wrong command, 3 if it could not be decided."
         })
 public final class Upgrade implements Callable<Integer> {
-    /** 0.1.0. */
-    private static final String RELEASE = "51de93657890deb06c3fef23f4ed66c9c7a2032f";
-
     private static final int BROKEN = 1;
     private static final int UNDECIDED = 3;
 
     @Option(names = "--seed", description = "Of what the clients do; chosen without it.")
     private Long seed;
 
+    @Option(
+            names = "--from",
+            paramLabel = "VERSION",
+            description = "Release to start from (default: the one before this version).")
+    private Release from = Release.PREVIOUS;
+
     private Upgrade() {}
 
     public static void main(String... arguments) {
-        CommandLine command = new CommandLine(new Upgrade());
+        CommandLine command = new CommandLine(new Upgrade()).registerConverter(Release.class, Release::of);
         command.setExecutionExceptionHandler((e, line, result) -> {
             line.getErr().println("upgrade: " + (e instanceof IllegalStateException ? e.getMessage() : e));
             return UNDECIDED;
@@ -45,7 +48,7 @@ public final class Upgrade implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Judgement> judgements = run(seed == null ? System.nanoTime() : seed, System.err::println);
+        List<Judgement> judgements = run(from, seed == null ? System.nanoTime() : seed, System.err::println);
         int code = 0;
         for (Judgement judgement : judgements) {
             Verdict verdict = judgement.verdict();
@@ -64,12 +67,14 @@ public final class Upgrade implements Callable<Integer> {
      *
      * @param progress told in lines what is being done, and what clients noticed of it
      */
-    public static List<Judgement> run(long seed, Consumer<String> progress) throws IOException, InterruptedException {
+    public static List<Judgement> run(Release from, long seed, Consumer<String> progress)
+            throws IOException, InterruptedException {
         Path repository = Path.of(System.getProperty("ftq.repository"));
-        Distribution release = ReleaseBuilds.inUserCache(repository, progress).distribution(RELEASE);
-        progress.accept("seed " + seed);
+        Distribution release = ReleaseBuilds.inUserCache(repository, progress).distribution(from.commit());
+        progress.accept("from " + from + ", seed " + seed);
         boolean held = false;
-        try (RollingUpgrade upgrade = new RollingUpgrade(release, Distribution.ofSystemProperty(), seed, progress)) {
+        try (RollingUpgrade upgrade =
+                new RollingUpgrade(from, release, Distribution.ofSystemProperty(), seed, progress)) {
             try {
                 List<Judgement> judgements = upgrade.run();
                 upgrade.silences().forEach(progress);

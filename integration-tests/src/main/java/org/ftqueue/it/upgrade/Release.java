@@ -1,0 +1,51 @@
+package org.ftqueue.it.upgrade;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import org.ftqueue.api.Level;
+
+/** A released version from which a cluster can be upgraded. */
+public enum Release {
+    V0_1_0(Level.FIRST, "51de93657890deb06c3fef23f4ed66c9c7a2032f"),
+    V0_2_0(Level.SECOND, "362a69b1206754f21e33c694769ee92c866ee503");
+
+    /** The release before this version. */
+    public static final Release PREVIOUS = V0_2_0;
+
+    private final Level level;
+    private final String commit;
+
+    Release(Level level, String commit) {
+        this.level = level;
+        this.commit = commit;
+    }
+
+    /**
+     * Finds the release with a version such as {@code 0.1.0}.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    static Release of(String version) {
+        return Arrays.stream(values())
+                .filter(release -> release.toString().equals(version))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no release " + version + "; choose one of "
+                        + Arrays.stream(values()).map(Release::toString).collect(Collectors.joining(", "))));
+    }
+
+    /** Returns the full hash of the commit that was released. */
+    String commit() {
+        return commit;
+    }
+
+    /** Tells whether its nodes know leases, push keys and dead letters. */
+    boolean hasWorkQueues() {
+        return level.isAbove(Level.FIRST);
+    }
+
+    /** Returns its version. */
+    @Override
+    public String toString() {
+        return level.since();
+    }
+}
