@@ -130,10 +130,11 @@ class BackupIT {
         TestCluster cluster = SCENARIO.cluster();
         Recorder recorder = SCENARIO.recorder();
         Load load = SCENARIO.load();
-        NodeId survivor = cluster.followers().get(0);
+        Roles roles = Roles.of(cluster);
+        NodeId survivor = roles.followers().get(0);
         recorder.awaitFurtherAnswers(SOME_ANSWERS);
         // From here on the two others must both have what is acknowledged.
-        cluster.kill(cluster.followers().get(1));
+        cluster.kill(roles.followers().get(1));
         recorder.awaitFurtherAnswers(SOME_ANSWERS);
         cluster.killAll();
 

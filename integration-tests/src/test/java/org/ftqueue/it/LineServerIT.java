@@ -54,8 +54,9 @@ class LineServerIT {
 
     @Test
     void whatWasNotAcknowledgedWhenTheNodeDiedComesAgainUnderTheSameIds() throws IOException {
-        NodeId leader = cluster.awaitLeader();
-        List<NodeId> others = cluster.followers();
+        Roles roles = Roles.of(cluster);
+        NodeId leader = roles.leader();
+        List<NodeId> others = roles.followers();
         NodeId dies = others.get(0);
         try (LineTalk annsTalk = at(leader, ann, 0);
                 LineTalk bobsTalk = at(dies, bob, 0)) {
@@ -92,8 +93,9 @@ class LineServerIT {
     /** What a line asks for is done once, although the leader dies under it. */
     @Test
     void aUserOnAFollowerGoesOnWhenTheLeaderDies() throws IOException {
-        NodeId leader = cluster.awaitLeader();
-        NodeId follower = cluster.followers().get(0);
+        Roles roles = Roles.of(cluster);
+        NodeId leader = roles.leader();
+        NodeId follower = roles.followers().get(0);
         try (LineTalk talk = at(follower, ann, 0)) {
             cluster.kill(leader);
             for (int id = 1; id <= MESSAGES; id++) {
@@ -112,8 +114,9 @@ class LineServerIT {
     /** A node that dies takes its logins with it, when their leases end. */
     @Test
     void aUserWhoseNodeDiedIsLoggedOutWhenTheLeaseEnds() throws IOException {
-        NodeId dies = cluster.followers().get(0);
-        try (LineTalk watcher = at(cluster.awaitLeader());
+        Roles roles = Roles.of(cluster);
+        NodeId dies = roles.followers().get(0);
+        try (LineTalk watcher = at(roles.leader());
                 LineTalk bobsTalk = at(dies, bob, 0)) {
             cluster.kill(dies);
             awaitEnd(bobsTalk);

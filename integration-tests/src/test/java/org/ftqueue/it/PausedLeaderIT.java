@@ -47,9 +47,10 @@ class PausedLeaderIT {
     }
 
     private void pauseTheLeader(TestCluster cluster, Duration pause) {
-        NodeId paused = cluster.awaitLeader();
+        Roles roles = Roles.of(cluster);
+        NodeId paused = roles.leader();
         RecordingClient writer =
-                staying(cluster.followers().stream().map(cluster::address).toArray(NodeAddress[]::new));
+                staying(roles.followers().stream().map(cluster::address).toArray(NodeAddress[]::new));
         List<RecordingClient> readers = IntStream.range(0, READERS)
                 .mapToObj(i -> staying(cluster.address(paused)))
                 .toList();

@@ -21,6 +21,14 @@ class WatchedNodesIT {
     private static final int PUSHES = 50;
     private static final String PUSHED = "ftqueue_requests_total{operation=\"push\",outcome=\"applied\"}";
     private static final Watcher.Answer OK = new Watcher.Answer(200, "ok\n");
+    private static final List<String> GROWING = List.of(
+            "ftqueue_raft_applied_index",
+            "ftqueue_raft_committed_index",
+            "ftqueue_raft_entry_requests_sum",
+            "ftqueue_raft_entry_requests_count",
+            "ftqueue_raft_entry_bytes_sum",
+            "ftqueue_raft_log_syncs_total",
+            "process_cpu_time_ns_total");
 
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onThreeNodes();
@@ -29,8 +37,9 @@ class WatchedNodesIT {
     void aNodeWithoutAMajorityIsAliveAndNotReadyUntilOneIsBack() {
         TestCluster cluster = SCENARIO.cluster();
         Watcher watcher = Watcher.of(cluster);
-        NodeId survivor = cluster.awaitLeader();
-        List<NodeId> others = cluster.followers();
+        Roles roles = Roles.of(cluster);
+        NodeId survivor = roles.leader();
+        List<NodeId> others = roles.followers();
         cluster.nodes().forEach(node -> watcher.awaitReady(node, 200));
         assertThat(watcher.ask(survivor, "/readyz?verbose").body())
                 .isEqualTo("[+]raft ok\n[+]started ok\n[+]leader ok\n[+]applied ok\n[+]room ok\nreadyz check passed\n");
@@ -54,8 +63,9 @@ class WatchedNodesIT {
     void aPausedLeaderComesBackAsAReadyFollower() {
         TestCluster cluster = SCENARIO.cluster();
         Watcher watcher = Watcher.of(cluster);
-        NodeId paused = cluster.awaitLeader();
-        List<NodeId> others = cluster.followers();
+        Roles roles = Roles.of(cluster);
+        NodeId paused = roles.leader();
+        List<NodeId> others = roles.followers();
         Map<NodeId, Double> before =
                 each(others, watcher, metrics -> metrics.value("ftqueue_raft_leader_changes_total"));
 
@@ -82,8 +92,9 @@ class WatchedNodesIT {
         RecordingClient client = SCENARIO.recordingClient();
         client.perform(new Operation.Create("watched")).join();
         double before = sum(watcher, PUSHED);
-        NodeId leader = cluster.awaitLeader();
-        MetricsText leaderBefore = watcher.metrics(leader);
+        // Some figures grow only on the node that leads, which may change.
+        Map<String, Double> sumsBefore = new TreeMap<>();
+        GROWING.forEach(figure -> sumsBefore.put(figure, sum(watcher, figure)));
 
         for (int i = 0; i < PUSHES; i++) {
             Ending ending = client.perform(new Operation.Push(QUEUE, List.of(client.nextValue())))
@@ -92,24 +103,17 @@ class WatchedNodesIT {
         }
 
         assertThat(sum(watcher, PUSHED)).isGreaterThanOrEqualTo(before + PUSHES);
-        MetricsText leaderAfter = watcher.metrics(leader);
-        for (String grows : List.of(
-                "ftqueue_raft_applied_index",
-                "ftqueue_raft_committed_index",
-                "ftqueue_raft_entry_requests_sum",
-                "ftqueue_raft_entry_requests_count",
-                "ftqueue_raft_entry_bytes_sum",
-                "ftqueue_raft_log_syncs_total",
-                "process_cpu_time_ns_total")) {
-            assertThat(leaderAfter.value(grows)).as(grows).isGreaterThan(leaderBefore.value(grows));
-        }
+        sumsBefore.forEach(
+                (figure, then) -> assertThat(sum(watcher, figure)).as(figure).isGreaterThan(then));
+        MetricsText leaderAfter = watcher.metrics(cluster.awaitLeader());
         assertThat(leaderAfter.value("ftqueue_queues")).isEqualTo(1);
         assertThat(leaderAfter.value("ftqueue_raft_log_sync_seconds{quantile=\"1\"}"))
                 .isPositive();
-        for (NodeId follower : cluster.followers()) {
-            Awaitility.await(follower + " has everything")
-                    .until(() -> lag(watcher.metrics(cluster.awaitLeader()), follower) == 0);
-        }
+        Awaitility.await("every follower has everything").until(() -> {
+            Roles roles = Roles.of(cluster);
+            MetricsText leader = watcher.metrics(roles.leader());
+            return roles.followers().stream().allMatch(follower -> lag(leader, follower) == 0);
+        });
         SCENARIO.conclude();
     }
 

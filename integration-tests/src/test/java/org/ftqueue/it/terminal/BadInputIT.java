@@ -260,10 +260,10 @@ class BadInputIT {
     void aStateDirectoryThatCannotBeWrittenIsNoFailureOfTheShell() {
         TerminalSession shell =
                 DESK.terminal(80, 24, Desk.XTERM, DESK.environment().with("XDG_STATE_HOME", "/proc"));
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("qId 12345\r");
         shell.await("the answer", screen -> screen.lines().contains("-1"));
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("quit\r");
         assertThat(shell.awaitEnd()).isZero();
     }

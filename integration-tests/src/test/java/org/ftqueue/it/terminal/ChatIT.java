@@ -134,10 +134,10 @@ class ChatIT {
         shell.type(PASSWORD + "\r");
         shell.awaitCursorAfter("kate> ");
         shell.type("/quit\r");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("chat open kate " + PASSWORD + "\r");
         shell.awaitScreen("ftq: a password is no word of the command line");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("quit\r");
         assertThat(shell.awaitEnd()).isZero();
 

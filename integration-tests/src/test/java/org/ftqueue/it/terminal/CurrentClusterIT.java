@@ -21,8 +21,7 @@ class CurrentClusterIT {
         Path two = DESK.home().resolve("two");
         other.run("use", DESK.cluster().directory().toString());
         TerminalSession shell = DESK.terminal(120, 24, Desk.XTERM, user);
-        String prompt = DESK.prompt();
-        shell.awaitCursorAfter(prompt);
+        DESK.awaitPrompt(shell);
 
         Ended started = other.run("local", "start", "--nodes", "1", "--dir", two.toString());
         try {
@@ -32,11 +31,11 @@ class CurrentClusterIT {
             shell.type("queue create of-one; queue list\r");
             Screen first = shell.awaitScreen("| of-one", "bytes");
             assertThat(first.shows("of-two")).isFalse();
-            shell.awaitCursorAfter(prompt);
+            DESK.awaitPrompt(shell);
 
             shell.type("use two; queue list\r");
             shell.awaitScreen("commands now go to two", "| of-two");
-            shell.awaitCursorAfter("ftq:two n1* t1> ");
+            DESK.awaitPrompt(shell, "two");
         } finally {
             Ended stopped = other.run("local", "stop", "--dir", two.toString());
             assertThat(stopped.err()).startsWith("commands now go to it (");
@@ -44,7 +43,7 @@ class CurrentClusterIT {
         assertThat(other.run("queue", "id", "of-one").code()).isZero();
         shell.awaitCursorAfter("ftq:two (unreachable)> ");
         shell.type("use it\r");
-        shell.awaitCursorAfter(prompt);
+        DESK.awaitPrompt(shell);
     }
 
     @Test

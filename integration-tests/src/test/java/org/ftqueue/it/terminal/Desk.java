@@ -1,5 +1,7 @@
 package org.ftqueue.it.terminal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,14 +88,30 @@ final class Desk implements BeforeAllCallback, BeforeEachCallback, AfterEachCall
         return session;
     }
 
-    /** The prompt as it must be while this node leads. */
-    String prompt(NodeId leader) {
-        return "ftq:it " + leader + "* t" + status(leader).term() + "> ";
+    /** Waits for the prompt of this cluster, whichever node leads: a busy machine can cause an election at any moment. */
+    void awaitPrompt(TerminalSession shell) {
+        awaitPrompt(shell, "it");
     }
 
-    /** The prompt with which the shell begins. */
-    String prompt() {
-        return prompt(cluster.awaitLeader());
+    /** The same for the cluster with this name. */
+    void awaitPrompt(TerminalSession shell, String name) {
+        // A dumb terminal keeps a prompt that was printed during an election.
+        shell.await(
+                "the prompt of " + name,
+                screen -> screen.beforeCursor().matches(".*ftq:" + name + " (n\\d\\* t\\d+|\\(no leader\\))> "));
+    }
+
+    /** Waits until the prompt names the leader and term of this moment, and is followed by the typed text. */
+    void awaitCurrentPrompt(TerminalSession shell, String typed) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> {
+                    NodeId leader = cluster.awaitLeader();
+                    assertThat(shell.screen().beforeCursor())
+                            .endsWith(
+                                    "ftq:it " + leader + "* t" + status(leader).term() + "> " + typed);
+                });
     }
 
     NodeStatus status(NodeId node) {

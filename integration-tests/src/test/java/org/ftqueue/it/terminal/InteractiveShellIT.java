@@ -28,13 +28,13 @@ class InteractiveShellIT {
     @Test
     void thePromptTellsClusterLeaderAndTermAfterEveryCommand() {
         TerminalSession shell = DESK.shell();
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitCurrentPrompt(shell, "");
         shell.type("version\r");
         shell.awaitScreen("0.3.0");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitCurrentPrompt(shell, "");
         shell.type("statsu\r");
         shell.awaitScreen("ftq: 'ftq' has no command 'statsu'; did you mean 'status'?");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitCurrentPrompt(shell, "");
     }
 
     @Test
@@ -71,7 +71,7 @@ class InteractiveShellIT {
         DESK.awaitMoreSessionsThan(sessions);
         shell.type(CONTROL_C);
         shell.awaitScreen("ftq: interrupted");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("queue size empty\r");
         shell.await("the size", screen -> screen.lines().contains("0"));
     }
@@ -92,7 +92,7 @@ class InteractiveShellIT {
         shell.awaitCursorAfter("(no quorum)> ");
 
         DESK.cluster().heal();
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitCurrentPrompt(shell, "");
         String again = end.lines().stream()
                 .filter(line -> line.contains("asking again is safe: ftq "))
                 .map(line -> line.substring(line.indexOf("ftq --request-id")))
@@ -105,13 +105,12 @@ class InteractiveShellIT {
     @Test
     void thePromptFollowsAFailoverByItself() {
         TerminalSession shell = DESK.shell();
-        NodeId leader = DESK.cluster().awaitLeader();
-        shell.awaitCursorAfter(DESK.prompt(leader));
+        DESK.awaitCurrentPrompt(shell, "");
         shell.type("queue half-ty");
+        NodeId leader = DESK.cluster().awaitLeader();
         DESK.cluster().kill(leader);
-        NodeId next = DESK.cluster().awaitLeader();
-        shell.awaitCursorAfter(DESK.prompt(next) + "queue half-ty");
-        assertThat(next).isNotEqualTo(leader);
+        DESK.awaitCurrentPrompt(shell, "queue half-ty");
+        assertThat(shell.screen().beforeCursor()).doesNotContain(leader + "*");
     }
 
     @Test
@@ -169,7 +168,7 @@ class InteractiveShellIT {
         assertThat(full.rows()).hasSize(24);
         shell.type("q");
         shell.awaitScreen("> qId 12345", "> top");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
     }
 
     @ParameterizedTest
@@ -218,12 +217,12 @@ class InteractiveShellIT {
     @Test
     void aTerminalMayChangeItsSizeAtAnyMoment() {
         TerminalSession shell = DESK.shell();
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         for (int i = 0; i < 30; i++) {
             shell.resize(40 + i % 2, 12);
             shell.type("qId 7\r");
             shell.await("the answer", screen -> screen.lines().contains("-1"));
-            shell.awaitCursorAfter(DESK.prompt());
+            DESK.awaitPrompt(shell);
             shell.type("\f");
             shell.await("an empty screen", screen -> !screen.lines().contains("-1"));
         }
@@ -232,10 +231,10 @@ class InteractiveShellIT {
     @Test
     void aDumbTerminalGetsNoEscapeSequences() {
         TerminalSession shell = DESK.terminal(80, 24, "dumb", DESK.environment());
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("cluster status\r");
         shell.awaitScreen("follower");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("quit\r");
         assertThat(shell.awaitEnd()).isZero();
         assertThat(shell.transcript()).doesNotContain("\u001b");

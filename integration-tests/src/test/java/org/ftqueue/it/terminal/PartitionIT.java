@@ -49,7 +49,7 @@ class PartitionIT {
         done("queue push jobs first second");
         String former = leader();
 
-        done("local isolate leader");
+        done("local isolate " + former);
         // It leads on for a moment, and what it takes then may or may not become true.
         Ended early = run("queue push jobs early --only " + former + "");
         done("queue push jobs third");
@@ -59,8 +59,8 @@ class PartitionIT {
         assertThat(early.code()).isIn(4, 6);
         assertThat(late.code()).isEqualTo(4);
         assertThat(late.err())
-                .isEqualTo("ftq: " + former + " knows no leader: it does not hear " + leader()
-                        + ", which leads the others\n");
+                .matches("ftq: " + former + " knows no leader: it does not hear (?!" + former
+                        + ")n\\d, which leads the others\n");
         assertThat(leader()).isNotEqualTo(former);
 
         done("local heal");

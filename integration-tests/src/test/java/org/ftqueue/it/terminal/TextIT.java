@@ -42,9 +42,9 @@ class TextIT {
         assertThat(popped()).isEqualTo(stored);
 
         TerminalSession shell = DESK.shell();
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("queue push jobs @@x\r");
-        shell.awaitCursorAfter(DESK.prompt());
+        DESK.awaitPrompt(shell);
         shell.type("quit\r");
         assertThat(shell.awaitEnd()).isZero();
         assertThat(popped()).isEqualTo("@@x\n");
