@@ -125,6 +125,10 @@ public final class RequestRouter {
         return timer;
     }
 
+    Clock clock() {
+        return clock;
+    }
+
     /** Orders an envelope of a client that no certificate names. */
     public void route(Envelope envelope, Consumer<Outcome> answer) {
         route(envelope, Origin.UNKNOWN, answer);

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
@@ -30,6 +32,13 @@ public final class GuardedNode extends FakeNode {
     private static final int QUEUES = 9;
 
     public boolean takesPlainConnections;
+
+    /** Answers in place of the log, as a leader does that lacks free space; empty to order the request. */
+    public Function<Envelope, Optional<Outcome>> beforeTheLog = envelope -> Optional.empty();
+
+    /** Changes what a client hears of a request that was ordered. */
+    public BiFunction<Envelope, Outcome, Outcome> afterTheLog = (envelope, outcome) -> outcome;
+
     private final ReplicaRig state = new ReplicaRig();
     private final StateCopies copies;
     private final byte[] beginning;
@@ -92,7 +101,10 @@ public final class GuardedNode extends FakeNode {
 
     @Override
     public synchronized void submit(Envelope envelope, Consumer<Outcome> client) {
-        client.accept(state.deliver(envelope).get(0));
+        client.accept(beforeTheLog
+                .apply(envelope)
+                .orElseGet(() ->
+                        afterTheLog.apply(envelope, state.deliver(envelope).get(0))));
     }
 
     @Override

@@ -19,6 +19,8 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
+import org.ftqueue.edge.NodeSession;
+import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
@@ -61,7 +63,7 @@ public final class ChatConnection {
         this.shared = shared;
         this.thread = thread;
         this.visitor = visitor;
-        this.session = new NodeSession(shared.router(), thread, shared.clock());
+        this.session = new NodeSession(shared.router(), Origin.UNKNOWN, thread);
         this.reads = new LinearizableReads(shared.router(), thread);
     }
 

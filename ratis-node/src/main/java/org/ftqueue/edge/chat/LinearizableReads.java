@@ -5,6 +5,7 @@ import org.ftqueue.api.ChatCommand.Query;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.edge.NodeSession;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ChatCodec;

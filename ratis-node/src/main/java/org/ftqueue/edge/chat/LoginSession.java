@@ -9,6 +9,7 @@ import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.NodeSession;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.QueueCodec;
 

@@ -18,6 +18,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.NodeSession;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.EventThread;
@@ -73,13 +74,11 @@ final class ItemPages {
                         outcome -> answer.accept(page(outcome, ItemPages::shown)));
             case MOVE_ALL -> {
                 QueueCommand move = new QueueCommand.Move(queue, queue(request, "to"), QueueCommand.MAX_BATCH);
-                ConsoleSession session = new ConsoleSession(router, origin, thread);
-                session.open(
-                        () -> session.submit(move, outcome -> {
-                            session.close();
-                            answer.accept(page(outcome, reply -> Long.toString(QueueCodec.decodeNumber(reply))));
-                        }),
-                        failure -> answer.accept(page(failure, reply -> "")));
+                NodeSession session = new NodeSession(router, origin, thread);
+                session.submit(move, outcome -> {
+                    session.close();
+                    answer.accept(page(outcome, reply -> Long.toString(QueueCodec.decodeNumber(reply))));
+                });
             }
             default -> {
                 boolean deleted = request.path().equals(DELETE);
@@ -87,7 +86,7 @@ final class ItemPages {
                         queue,
                         request.parameter("item"),
                         deleted ? null : queue(request, "to"),
-                        new ConsoleSession(router, origin, thread),
+                        new NodeSession(router, origin, thread),
                         answer);
                 settling.begin();
             }
@@ -103,14 +102,14 @@ final class ItemPages {
         private final QueueRef queue;
         private final String seen;
         private final QueueRef to;
-        private final ConsoleSession session;
+        private final NodeSession session;
         private final Consumer<Page> answer;
 
         /**
          * @param seen digest of the item
          * @param to   null to delete it
          */
-        Settling(QueueRef queue, String seen, QueueRef to, ConsoleSession session, Consumer<Page> answer) {
+        Settling(QueueRef queue, String seen, QueueRef to, NodeSession session, Consumer<Page> answer) {
             this.queue = queue;
             this.seen = seen;
             this.to = to;
@@ -120,7 +119,7 @@ final class ItemPages {
 
         void begin() {
             QueueCommand take = new QueueCommand.Take(List.of(queue), 1, LEASE_MILLIS);
-            session.open(() -> session.submit(take, this::taken), this::end);
+            session.submit(take, this::taken);
         }
 
         private void taken(Outcome outcome) {

@@ -8,6 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.edge.FakeConnection;
@@ -18,6 +24,7 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Caller;
+import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +37,7 @@ class ConsoleAccessTest {
     private static final String OWN = "ftqueue-console: yes\r\n";
     private static final String DIGEST = "6b86b273ff34fce19d6b804eff5a3f5747ada4eaa22f1d49c01e52ddb7875b4b";
     private static final String OTHER_DIGEST = "0" + DIGEST.substring(1);
+    private static final Outcome NO_SPACE = Outcome.rejected(Reason.NO_SPACE, "the disk is full");
 
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
@@ -92,6 +100,40 @@ class ConsoleAccessTest {
             }
             node.beginAgain();
         }
+    }
+
+    private static boolean isTransaction(Envelope envelope) {
+        return envelope.kind() == Envelope.Kind.COMMAND
+                && QueueCodec.decodeCommand(envelope.command()) instanceof QueueCommand.Transaction;
+    }
+
+    @Test
+    void anItemThatFindsNoSpaceIsReleased() {
+        node.beforeTheLog = envelope -> Optional.of(NO_SPACE).filter(refusal -> isTransaction(envelope));
+
+        assertThat(askWith(Rights.ALL, "POST", "/move-item?queue=jobs&to=q2&item=" + DIGEST))
+                .isEqualTo(Page.plain(409, "the disk is full"));
+
+        assertThat(first("jobs")).isEqualTo(DIGEST + " 1 text\n1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRefusalAfterALostAnswerIsNotDefinite(boolean sessionExpires) {
+        Outcome refusal =
+                sessionExpires ? Outcome.rejected(new Position(99, 0), Reason.SESSION_EXPIRED, "closed") : NO_SPACE;
+        node.afterTheLog = (envelope, outcome) -> {
+            if (!isTransaction(envelope)) {
+                return outcome;
+            }
+            node.beforeTheLog = again -> Optional.of(refusal).filter(any -> isTransaction(again));
+            return new Outcome.Unknown("the leader is gone");
+        };
+
+        Page answer = askWith(Rights.ALL, "POST", "/move-item?queue=jobs&to=q2&item=" + DIGEST);
+
+        assertThat(first("q2")).as("it was moved").isEqualTo(DIGEST + " 1 text\n1");
+        assertThat(answer.text()).startsWith("It may have happened or not");
     }
 
     @Test

@@ -68,7 +68,7 @@ final class CodeTable {
                         NODE + "edge/chat/ChatConnections.java",
                         NODE + "edge/chat/DeliveryCursor.java",
                         NODE + "edge/chat/LoginSession.java",
-                        NODE + "edge/chat/NodeSession.java",
+                        NODE + "edge/NodeSession.java",
                         NODE + "edge/chat/LinearizableReads.java"));
         PARTS.put(
                 "a client of queues, binary (`FrameClient`), on the frames and commands above",

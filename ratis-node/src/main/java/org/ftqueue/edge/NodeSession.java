@@ -1,4 +1,4 @@
-package org.ftqueue.edge.chat;
+package org.ftqueue.edge;
 
 import java.util.ArrayDeque;
 import java.util.List;
@@ -9,28 +9,32 @@ import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.QueueCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A session that the node keeps for somebody whose protocol knows no request ids. Opened when it is first needed. Its
+ * A session that the node keeps for a caller whose protocol has no request ids: a chat connection, or a click in the console.
+ * Opened when it is first needed. Its
  * commands go out one after the other; each is executed at most once, because whatever was turned away for the moment or
  * got no answer is sent again under its number. Confined to its thread; answers come on it.
  *
  * <p>Invariant: only the oldest command was ever sent, and its number is {@code next}.
  */
-final class NodeSession {
+public final class NodeSession {
     /** Whoever asks hears something after this long. */
-    static final long PATIENCE_MILLIS = 10_000;
+    public static final long PATIENCE_MILLIS = 10_000;
 
     private static final long RETRY_MILLIS = 100;
 
     private final RequestRouter router;
+    private final Origin origin;
     private final EventThread thread;
     private final Clock clock;
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
@@ -44,6 +48,7 @@ final class NodeSession {
     private boolean abandoned;
 
     private static final class Request {
+        private final Machine machine;
         private final byte[] command;
         private final long deadlineNanos;
         private final Consumer<Outcome> answer;
@@ -52,7 +57,8 @@ final class NodeSession {
         private Outcome refusal = Outcome.rejected(
                 Reason.BUSY, "earlier requests of this connection wait for the cluster; this one was not sent");
 
-        private Request(byte[] command, long deadlineNanos, Consumer<Outcome> answer) {
+        private Request(Machine machine, byte[] command, long deadlineNanos, Consumer<Outcome> answer) {
+            this.machine = machine;
             this.command = command;
             this.deadlineNanos = deadlineNanos;
             this.answer = answer;
@@ -66,29 +72,38 @@ final class NodeSession {
         }
     }
 
-    NodeSession(RequestRouter router, EventThread thread, Clock clock) {
+    /** Creates one without sending anything; its commands have the rights of {@code origin}. */
+    public NodeSession(RequestRouter router, Origin origin, EventThread thread) {
         this.router = router;
+        this.origin = origin;
         this.thread = thread;
-        this.clock = clock;
+        this.clock = router.clock();
     }
 
     /** Nothing is on the way or waits. */
-    boolean idle() {
+    public boolean idle() {
         return requests.isEmpty();
     }
 
-    /** @param answer called once, after {@link #PATIENCE_MILLIS} at the latest */
-    void submit(ChatCommand command, Consumer<Outcome> answer) {
+    /** Executes a chat command at most once; {@code answer} is called once, after {@link #PATIENCE_MILLIS} at the latest. */
+    public void submit(ChatCommand command, Consumer<Outcome> answer) {
+        submit(Machine.CHAT, ChatCodec.encode(command), answer);
+    }
+
+    /** Does the same for a queue command. */
+    public void submit(QueueCommand command, Consumer<Outcome> answer) {
+        submit(Machine.QUEUE, QueueCodec.encode(command), answer);
+    }
+
+    private void submit(Machine machine, byte[] command, Consumer<Outcome> answer) {
         requests.add(new Request(
-                ChatCodec.encode(command),
-                clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS),
-                answer));
+                machine, command, clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS), answer));
         checkLater();
         sendOldest();
     }
 
     /** Closes the session once everything that was submitted is answered. Further commands still count as before. */
-    void close() {
+    public void close() {
         closing = true;
         if (!requests.isEmpty()) {
             // What was answered as unknown is asked for still; not for ever, when nobody wants to know.
@@ -105,18 +120,18 @@ final class NodeSession {
         }
         if (requests.isEmpty()) {
             if (closing && !id.equals(SessionId.NONE)) {
-                router.route(Envelope.close(id), outcome -> {});
+                router.route(Envelope.close(id), origin, outcome -> {});
                 id = SessionId.NONE;
             }
             return;
         }
         underWay = true;
         if (id.equals(SessionId.NONE)) {
-            router.route(Envelope.open(), outcome -> thread.execute(() -> opened(outcome)));
+            router.route(Envelope.open(), origin, outcome -> thread.execute(() -> opened(outcome)));
         } else {
-            Request oldest = requests.peek();
-            Envelope envelope = Envelope.command(Machine.CHAT, new RequestId(id, next), next - 1, oldest.command);
-            router.route(envelope, outcome -> thread.execute(() -> answered(oldest, outcome)));
+            Request oldest = requests.element();
+            Envelope envelope = Envelope.command(oldest.machine, new RequestId(id, next), next - 1, oldest.command);
+            router.route(envelope, origin, outcome -> thread.execute(() -> answered(oldest, outcome)));
         }
     }
 
@@ -153,11 +168,11 @@ final class NodeSession {
 
     private static boolean executed(Outcome outcome) {
         return !(outcome instanceof Outcome.Rejected rejected)
-                || rejected.position().isPresent()
+                || (rejected.position().isPresent()
                         && switch (rejected.reason()) {
                             case WINDOW_FULL, SESSION_EXPIRED, OUT_OF_ORDER, REQUEST_ID_REUSED -> false;
                             default -> true;
-                        };
+                        });
     }
 
     /** The number was not used by this answer, though an earlier attempt may have used it. */
@@ -176,7 +191,7 @@ final class NodeSession {
         }
     }
 
-    private void settled(Request request, Outcome outcome) {
+    private void settled(@Nullable Request request, Outcome outcome) {
         if (request != null) {
             request.answer(outcome);
         }
@@ -185,7 +200,7 @@ final class NodeSession {
 
     private void retryLater(Outcome refusal) {
         if (!requests.isEmpty() && refusal instanceof Outcome.Rejected) {
-            requests.peek().refusal = refusal;
+            requests.element().refusal = refusal;
         }
         retryComing = true;
         thread.schedule(RETRY_MILLIS, () -> {
@@ -214,7 +229,7 @@ final class NodeSession {
     private void expire() {
         Request oldest = requests.peek();
         boolean oldestMayHaveHappened =
-                oldest != null && (oldest.mayHaveHappened || underWay && !id.equals(SessionId.NONE));
+                oldest != null && (oldest.mayHaveHappened || (underWay && !id.equals(SessionId.NONE)));
         List<Request> expired = requests.stream()
                 .filter(request -> !request.answered && clock.monotonicNanos() - request.deadlineNanos >= 0)
                 .toList();

@@ -1,4 +1,4 @@
-package org.ftqueue.edge.chat;
+package org.ftqueue.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,6 @@ import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
-import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,7 @@ class NodeSessionTest {
     private final VirtualThread thread = new VirtualThread(clock);
     private final List<Outcome> answers = new ArrayList<>();
 
-    private final NodeSession session = new NodeSession(engine.router(clock, thread), thread, clock);
+    private final NodeSession session = new NodeSession(engine.router(clock, thread), Origin.UNKNOWN, thread);
 
     private static Outcome applied(long index) {
         return new Outcome.Applied(new Position(index, 0), NOTHING);
