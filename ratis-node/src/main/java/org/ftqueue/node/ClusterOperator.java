@@ -83,7 +83,9 @@ final class ClusterOperator implements ClusterChanges {
 
     private CompletableFuture<Boolean> answers(Member member) {
         return NodeProbe.introduction(
-                        sockets, NodeAddress.parse(member.endpoints().binary()), ANSWER_TIME)
+                        sockets,
+                        NodeAddress.parse(member.endpoints().binary()).inCluster(view.clusterId()),
+                        ANSWER_TIME)
                 .handle((who, silent) -> silent == null && who.node().equals(member.id()));
     }
 

@@ -67,7 +67,9 @@ final class LevelChange {
 
     private CompletableFuture<Newest> ask(Member member) {
         return NodeProbe.introduction(
-                        sockets, NodeAddress.parse(member.endpoints().binary()), ANSWER_TIME)
+                        sockets,
+                        NodeAddress.parse(member.endpoints().binary()).inCluster(view.clusterId()),
+                        ANSWER_TIME)
                 .handle((who, silent) -> silent == null ? newest(member, who) : new Newest(member, null, "is silent"));
     }
 

@@ -37,7 +37,7 @@ final class ChangeRequest implements NodeLink.Listener {
 
     @Override
     public void frame(NodeFrame frame) {
-        if (frame instanceof NodeFrame.Welcome) {
+        if (frame instanceof NodeFrame.Welcome welcome && link.requireCluster(welcome)) {
             sent = true;
             link.send(new ClientFrame.Change(CORRELATION, change));
         } else if (frame instanceof NodeFrame.Answer answer) {

@@ -3,15 +3,18 @@ package org.ftqueue.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ClusterChange;
+import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
@@ -36,10 +39,15 @@ public final class ClusterAdmin {
 
     private final Clock clock = Clock.system();
     private final long deadlineNanos;
+    private final ClusterProbe probe;
     private final Set<NodeAddress> known;
+
+    /** Where each node answered last; through a tunnel that is not the address that the cluster has for it. */
+    private final Map<NodeId, NodeAddress> answeredAt = new HashMap<>();
 
     /** @param deadline for everything that this object is asked */
     public ClusterAdmin(List<NodeAddress> nodes, Duration deadline) {
+        this.probe = new ClusterProbe(nodes, PROBE_TIMEOUT);
         this.known = new LinkedHashSet<>(nodes);
         this.deadlineNanos = clock.monotonicNanos() + deadline.toNanos();
     }
@@ -165,8 +173,12 @@ public final class ClusterAdmin {
     public void drain(Member node, boolean drained) throws InterruptedException {
         ClusterChange change = new ClusterChange.Drain(node.id(), drained);
         while (true) {
-            Outcome outcome = ChangeRequest.send(address(node.endpoints().binary()), change, left())
-                    .join();
+            if (!answeredAt.containsKey(node.id())) {
+                leaderStatus(false);
+            }
+            Outcome outcome = address(node.id(), node.endpoints())
+                    .map(address -> ChangeRequest.send(address, change, left()).join())
+                    .orElse(Outcome.rejected(Reason.NO_LEADER, "no node of the cluster answers"));
             if (outcome instanceof Outcome.Applied) {
                 return;
             }
@@ -194,22 +206,24 @@ public final class ClusterAdmin {
         return leaderStatus(false)
                 .flatMap(status -> status.peers().stream()
                         .filter(peer -> status.leader().equals(Optional.of(peer.id())))
-                        .map(peer -> address(peer.endpoints().binary()))
+                        .flatMap(peer -> address(peer.id(), peer.endpoints()).stream())
                         .findFirst());
     }
 
     /** What the node of the latest term says that knows a leader; from all nodes that were heard of so far. */
     private Optional<NodeStatus> leaderStatus(boolean patiently) throws InterruptedException {
         while (true) {
-            List<CompletableFuture<NodeStatus>> asked = known.stream()
-                    .map(node -> NodeProbe.status(node, PROBE_TIMEOUT))
-                    .toList();
-            List<NodeStatus> answers =
-                    asked.stream().flatMap(status -> answer(status).stream()).toList();
-            for (NodeStatus status : answers) {
-                status.peers()
-                        .forEach(peer -> known.add(address(peer.endpoints().binary())));
-            }
+            List<NodeStatus> answers = new ArrayList<>();
+            answeredAt.clear();
+            probe.ask(known)
+                    .forEach((address, answer) -> answer.filter(status -> probe.mayBeOurs(status.clusterId()))
+                            .ifPresent(status -> {
+                                answers.add(status);
+                                answeredAt.putIfAbsent(status.id(), address);
+                                status.peers()
+                                        .forEach(peer -> known.add(
+                                                probe.reported(peer.endpoints().binary())));
+                            }));
             Optional<NodeStatus> best = answers.stream()
                     .filter(status -> status.leader().isPresent())
                     .max(Comparator.comparingLong(NodeStatus::term));
@@ -228,9 +242,10 @@ public final class ClusterAdmin {
         }
     }
 
-    /** Reached as the nodes that were named are. */
-    private NodeAddress address(String hostAndPort) {
-        return known.iterator().next().another(hostAndPort);
+    /** Where only a node of this cluster takes a request; empty while the cluster's id is not known. */
+    private Optional<NodeAddress> address(NodeId node, Endpoints endpoints) {
+        return probe.clusterId()
+                .map(id -> probe.pinned(answeredAt.getOrDefault(node, probe.reported(endpoints.binary()))));
     }
 
     // ---- time

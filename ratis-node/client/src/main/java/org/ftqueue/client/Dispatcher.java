@@ -396,8 +396,8 @@ final class Dispatcher {
         }
 
         @Override
-        public void denied(String why) {
-            whyUnsent = Outcome.rejected(Reason.ACCESS_DENIED, why);
+        public void denied(Reason reason, String why) {
+            whyUnsent = Outcome.rejected(reason, why);
             for (Operation operation : List.copyOf(unnumbered)) {
                 if (operation.isRead() || operation.request() == null && !operation.mayHaveHappened()) {
                     unnumbered.remove(operation);

@@ -2,9 +2,12 @@ package org.ftqueue.client;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.ClientFrame;
@@ -13,7 +16,8 @@ import org.ftqueue.wire.StatusCodec;
 
 /**
  * Keeps a connection to the node that leads, or to one that forwards to it: tries the known nodes in turn, learns from
- * each who belongs to the cluster and who leads, and moves there once nothing is on the way. Confined to one thread.
+ * each who belongs to the cluster and who leads, and moves there once nothing is on the way. {@link ClusterCheck} says which
+ * nodes may be used. Confined to one thread.
  */
 final class LeaderRoute implements Route, NodeLink.Listener {
     private static final long FIRST_PAUSE_MILLIS = 10;
@@ -27,9 +31,13 @@ final class LeaderRoute implements Route, NodeLink.Listener {
     /** Operations count from 1. */
     private static final long OWN_QUESTION = 0;
 
+    /** Between two questions to a node that leads or follows in a cluster that is not founded yet. */
+    private static final long FOUNDING_MILLIS = 100;
+
     private final ClientOptions options;
     private final EventThread thread;
     private final Listener listener;
+    private final ClusterCheck cluster;
 
     /** Nodes to try, those that belong to the cluster by the latest news first. */
     private List<NodeAddress> nodes;
@@ -42,7 +50,10 @@ final class LeaderRoute implements Route, NodeLink.Listener {
     private NodeFrame.Leader leader;
 
     /** Could not be reached from here; tried again when another term begins. */
-    private NodeAddress unreachable;
+    private final Set<NodeAddress> unreachable = new HashSet<>();
+
+    /** The open question on this link asks for the cluster's id, not for its members. */
+    private boolean askingForId;
 
     /** Its connection broke a moment ago. Others take a dead node for the leader for as long as it takes to elect another. */
     private NodeAddress lost;
@@ -59,6 +70,7 @@ final class LeaderRoute implements Route, NodeLink.Listener {
         this.thread = thread;
         this.listener = listener;
         this.nodes = options.nodes();
+        this.cluster = new ClusterCheck(nodes);
     }
 
     @Override
@@ -152,7 +164,11 @@ final class LeaderRoute implements Route, NodeLink.Listener {
     @Override
     public void frame(NodeFrame frame) {
         if (frame instanceof NodeFrame.Answer answer && answer.correlation() == OWN_QUESTION) {
-            learn(answer.outcome());
+            if (askingForId) {
+                learnId(answer.outcome());
+            } else {
+                learn(answer.outcome());
+            }
         } else if (frame instanceof NodeFrame.Answer answer) {
             listener.answered(answer.correlation(), answer.outcome());
         } else if (frame instanceof NodeFrame.Ready item) {
@@ -161,11 +177,8 @@ final class LeaderRoute implements Route, NodeLink.Listener {
             listener.pushed(frame);
         } else if (frame instanceof NodeFrame.Leader leader) {
             leader(leader);
-        } else if (frame instanceof NodeFrame.Welcome welcome
-                && welcome.clusterId().isEmpty()
-                && link.address().clusterId().isPresent()) {
-            // It refuses no client yet, and may be about to found another cluster than ours.
-            link.drop(link.address() + " does not know yet which cluster it belongs to");
+        } else if (frame instanceof NodeFrame.Welcome welcome) {
+            welcomed(welcome);
         }
     }
 
@@ -174,22 +187,62 @@ final class LeaderRoute implements Route, NodeLink.Listener {
         ready = true;
         denying.clear();
         failures = 0;
-        boolean newTerm = leader == null || now.term() != leader.term();
-        unreachable = newTerm || link.address().equals(unreachable) ? null : unreachable;
-        leader = now;
-        follow();
-        if (!options.onlyThese()) {
-            // It comes whenever the members change, too; in the end none may be left of those that the client was told.
-            link.send(new ClientFrame.AskMembers(OWN_QUESTION));
+        if (leader == null || now.term() != leader.term()) {
+            unreachable.clear();
         }
+        unreachable.remove(link.address());
+        leader = now;
+        explore();
         listener.ready();
+    }
+
+    /** Uses the addresses that the node reports; before that, asks for the id by which their cluster is recognised. */
+    private void explore() {
+        if (cluster.id().isPresent()) {
+            follow();
+            if (!options.onlyThese()) {
+                // It comes whenever the members change, too; in the end none may be left of those that the client was
+                // told.
+                link.send(new ClientFrame.AskMembers(OWN_QUESTION));
+            }
+        } else if (!askingForId && leader.leader().isPresent()) {
+            askingForId = true;
+            link.send(new ClientFrame.AskStatus(OWN_QUESTION));
+        }
+    }
+
+    private void learnId(Outcome outcome) {
+        if (outcome instanceof Outcome.Applied applied) {
+            cluster.learn(StatusCodec.decodeStatus(applied.reply()).clusterId());
+        }
+        NodeLink asked = link;
+        thread.schedule(cluster.id().isPresent() ? 0 : FOUNDING_MILLIS, () -> {
+            if (link == asked) {
+                askingForId = false;
+                explore();
+                link.flush();
+                moveIfQuiet();
+            }
+        });
+    }
+
+    private void welcomed(NodeFrame.Welcome welcome) {
+        Optional<UUID> before = cluster.id();
+        cluster.refusal(link.address(), welcome, nodes).ifPresent(link::drop);
+        if (!cluster.id().equals(before)) {
+            // Members and terms of one cluster mean nothing in another.
+            nodes = options.nodes();
+            leader = null;
+        }
     }
 
     /** A leader that cannot be reached from here is reached through the node that forwards. */
     private void follow() {
-        if (options.followLeader() && !leader.address().isEmpty()) {
+        if (options.followLeader()
+                && cluster.id().isPresent()
+                && !leader.address().isEmpty()) {
             NodeAddress address = link.address().another(leader.address());
-            boolean away = !address.equals(link.address()) && !address.equals(unreachable) && !address.equals(lost);
+            boolean away = !address.equals(link.address()) && !unreachable.contains(address) && !address.equals(lost);
             moveTo = away ? address : null;
         }
     }
@@ -237,17 +290,25 @@ final class LeaderRoute implements Route, NodeLink.Listener {
     @Override
     public void down(String why) {
         if (!ready) {
-            unreachable = link.address();
-            listener.unreachable("no node serves; " + why);
+            unreachable.add(link.address());
+            cluster.failed(link.address());
+            listener.unreachable(
+                    "no node serves; " + cluster.foreignConfigured().orElse(why));
             if (link.denied() && denying.add(link.address()) && denying.containsAll(nodes)) {
                 denying.clear();
-                listener.denied(why);
+                listener.denied(Reason.ACCESS_DENIED, why);
+            } else if (cluster.isOutOfReach(nodes)) {
+                listener.denied(
+                        Reason.WRONG_CLUSTER,
+                        cluster.foreignConfigured().orElseThrow()
+                                + "; check the address, or start the client again to use that cluster");
             }
         } else if (moveTo == null && !closed) {
             lose(link.address());
         }
         link = null;
         ready = false;
+        askingForId = false;
         listener.lost();
         if (!closed) {
             long pause = Math.min(FIRST_PAUSE_MILLIS << Math.min(failures, 6), LONGEST_PAUSE_MILLIS);

@@ -123,6 +123,12 @@ final class NodeLink implements Connection.Handler {
         out.release();
     }
 
+    /** Whether the node belongs to the cluster that its address names; closes the link if that is not certain. */
+    boolean requireCluster(NodeFrame.Welcome welcome) {
+        ClusterCheck.mismatch(address, welcome, address.clusterId()).ifPresent(this::drop);
+        return !down;
+    }
+
     /** Closes it; {@link Listener#down} follows at once. */
     void drop(String why) {
         again = false;

@@ -1,6 +1,8 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.ftqueue.api.Digest;
@@ -38,6 +40,16 @@ public final class NodeProbe {
                 timeout,
                 new ClientFrame.AskStatus(CORRELATION),
                 (welcome, reply) -> StatusCodec.decodeStatus(reply));
+    }
+
+    /** @param clusterId from the welcome, which has it also while a restarted node has not applied its log */
+    record Report(Optional<UUID> clusterId, NodeStatus status) {}
+
+    static CompletableFuture<Report> report(NodeAddress node, Duration timeout) {
+        return ask(ClientThreads.SOCKETS, node, timeout, new ClientFrame.AskStatus(CORRELATION), (welcome, reply) -> {
+            NodeStatus status = StatusCodec.decodeStatus(reply);
+            return new Report(welcome.clusterId().or(status::clusterId), status);
+        });
     }
 
     /** Who belongs to the cluster, as the node has it; {@link UnavailableException} if it does not say so in time. */

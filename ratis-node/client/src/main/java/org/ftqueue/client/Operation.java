@@ -170,7 +170,8 @@ final class Operation {
             // A request that is asked for by its name has had attempts of which nothing is known here.
             case NO_SPACE -> false;
             case OUT_OF_ORDER, SESSION_EXPIRED -> !mayHaveHappened;
-            default -> true;
+            // One that was not ordered has not looked at the session.
+            default -> refusal.position().isPresent() || !mayHaveHappened;
         };
     }
 

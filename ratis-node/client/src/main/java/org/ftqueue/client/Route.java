@@ -3,6 +3,7 @@ package org.ftqueue.client;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
@@ -38,8 +39,8 @@ interface Route {
         /** Whatever lacks an answer will get none at all, and no session is known any more. */
         void restarted(String why);
 
-        /** Every node refuses this client, and says so in one line. */
-        void denied(String why);
+        /** Every node refuses this client, or is refused by it; why, in one line. */
+        void denied(Reason reason, String why);
 
         /** Why nothing can be sent at the moment, in one line. */
         void unreachable(String why);

@@ -85,7 +85,7 @@ public final class StateReader implements AutoCloseable {
     private final class Events implements NodeLink.Listener {
         @Override
         public void frame(NodeFrame frame) {
-            if (frame instanceof NodeFrame.Welcome) {
+            if (frame instanceof NodeFrame.Welcome welcome && link.requireCluster(welcome)) {
                 welcomed = true;
                 asked.values().forEach(question -> link.send(question.frame()));
             } else if (frame instanceof NodeFrame.Answer answer) {

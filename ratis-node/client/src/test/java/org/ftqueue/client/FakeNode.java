@@ -3,15 +3,24 @@ package org.ftqueue.client;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.ftqueue.FreePorts;
+import org.ftqueue.api.ClusterChange;
+import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.Member;
+import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
+import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -21,13 +30,19 @@ import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
+import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
 /** Speaks the binary protocol like a node and answers as a test says. Sessions open at 5-0. */
 final class FakeNode implements AutoCloseable {
     static final Position SESSION = new Position(5, 0);
+    static final String CLUSTER = "fake";
+    static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(7, 7));
+    private static final NodeId LEADER = new NodeId("n1");
+    private static final NodeLevels LEVELS = new NodeLevels(Level.NEWEST, Level.NEWEST);
 
     /** Answers the n-th numbered request that arrives, counted from 1; empty for silence. */
     interface Script extends BiFunction<Integer, Envelope, Optional<Outcome>> {}
@@ -40,6 +55,12 @@ final class FakeNode implements AutoCloseable {
     private final Script script;
     private volatile Client latest;
     private volatile String denial;
+    private final List<ClusterChange> changes = new CopyOnWriteArrayList<>();
+    private final AtomicInteger greeted = new AtomicInteger();
+    private volatile NodeId id = LEADER;
+    private volatile String cluster = CLUSTER;
+    private volatile Optional<UUID> clusterId = CLUSTER_ID;
+    private volatile List<Member> members = List.of();
 
     /** @param leader whom it calls the leader; empty for itself */
     FakeNode(Optional<NodeAddress> leader, Script script) throws IOException {
@@ -66,6 +87,69 @@ final class FakeNode implements AutoCloseable {
 
     NodeAddress address() {
         return address;
+    }
+
+    /** From now on it says that it belongs to this cluster; without an id, to one that is not founded yet. */
+    void belongTo(String name, Optional<UUID> newId) {
+        cluster = name;
+        clusterId = newId;
+    }
+
+    /** From now on it has this id; n1 leads. */
+    void beNode(NodeId newId) {
+        id = newId;
+    }
+
+    /** From now on it says that n1, n2 and so on are at these addresses. */
+    void report(NodeAddress... addresses) {
+        members = IntStream.range(0, addresses.length)
+                .mapToObj(i -> new Member(
+                        new NodeId("n" + (i + 1)),
+                        1,
+                        new Endpoints(
+                                "127.0.0.1:1",
+                                addresses[i].toString(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty())))
+                .toList();
+    }
+
+    /** How many connections it has welcomed. */
+    int greeted() {
+        return greeted.get();
+    }
+
+    /** CHANGE frames in the order in which they arrived. */
+    List<ClusterChange> changes() {
+        return changes;
+    }
+
+    private NodeStatus status() {
+        List<NodeStatus.Peer> peers = members.stream()
+                .map(member -> new NodeStatus.Peer(member.id(), member.endpoints(), 0))
+                .toList();
+        String role = id.equals(LEADER) ? "leader" : "follower";
+        return new NodeStatus(
+                cluster,
+                clusterId,
+                id,
+                1,
+                "0",
+                "running",
+                role,
+                1,
+                Optional.of(LEADER),
+                0,
+                0,
+                -1,
+                0,
+                0,
+                0,
+                0,
+                0,
+                peers,
+                LEVELS);
     }
 
     /** Numbered requests in the order in which they arrived. */
@@ -130,19 +214,28 @@ final class FakeNode implements AutoCloseable {
             if (denial != null) {
                 refused(connection, denial);
             } else if (frame instanceof ClientFrame.Hello) {
-                send(new NodeFrame.Welcome(
-                        FrameCodec.VERSION,
-                        new NodeId("n1"),
-                        Optional.empty(),
-                        "fake",
-                        new NodeLevels(Level.NEWEST, Level.NEWEST)));
+                send(new NodeFrame.Welcome(FrameCodec.VERSION, id, clusterId, cluster, LEVELS));
                 send(new NodeFrame.Leader(1, Optional.of(new NodeId("n1")), leaderAddress));
+                greeted.incrementAndGet();
+            } else if (frame instanceof ClientFrame.AskStatus ask) {
+                reply(ask.correlation(), StatusCodec.encode(status(), FrameCodec.VERSION));
+            } else if (frame instanceof ClientFrame.AskMembers ask && !members.isEmpty()) {
+                reply(
+                        ask.correlation(),
+                        StatusCodec.encode(new Membership(new UUID(0, 1), 0, false, members, Set.of())));
+            } else if (frame instanceof ClientFrame.Change change) {
+                changes.add(change.change());
+                reply(change.correlation(), LevelCodec.encode(Level.NEWEST));
             } else if (frame instanceof ClientFrame.Submit submit) {
                 answer(submit.envelope())
                         .ifPresent(outcome -> send(new NodeFrame.Answer(submit.correlation(), outcome)));
             } else if (frame instanceof ClientFrame.Watch || frame instanceof ClientFrame.CancelWatch) {
                 watches.add(frame);
             }
+        }
+
+        private void reply(long correlation, byte[] reply) {
+            send(new NodeFrame.Answer(correlation, new Outcome.Applied(Position.NONE, reply)));
         }
 
         private Optional<Outcome> answer(Envelope envelope) {

@@ -191,6 +191,7 @@ class FtqClientTest extends ClientFixture {
     @Test
     void aClientOfOneClusterSendsNothingToANodeThatHasNoneYet() throws Exception {
         FakeNode unfounded = node(APPLIES);
+        unfounded.belongTo(FakeNode.CLUSTER, Optional.empty());
         NodeAddress address = unfounded.address().inCluster(Optional.of(new UUID(1, 2)));
 
         Outcome.Rejected refusal = assertRejected(push(connect(options(List.of(address))), 1));
@@ -241,6 +242,19 @@ class FtqClientTest extends ClientFixture {
     @Test
     void noRoomForASecondAttemptSaysNothingOfTheFirst() throws Exception {
         FtqClient client = client(node((count, request) -> Optional.of(NO_SPACE)));
+        RequestId asked = new RequestId(new SessionId(FakeNode.SESSION), 7);
+
+        Answer again = assertUnknown(client.ask(asked, new QueueCommand.Push(QUEUE, List.of(Item.of(1)))));
+
+        assertThat(again.request()).contains(asked);
+    }
+
+    @Test
+    void aRefusalBeforeTheLogSaysNothingOfALostAttempt() throws Exception {
+        FtqClient client = client(node((count, request) -> Optional.of(
+                count == 1
+                        ? new Outcome.Unknown("the leader is gone")
+                        : Outcome.rejected(Reason.ACCESS_DENIED, "the key was revoked"))));
         RequestId asked = new RequestId(new SessionId(FakeNode.SESSION), 7);
 
         Answer again = assertUnknown(client.ask(asked, new QueueCommand.Push(QUEUE, List.of(Item.of(1)))));

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,13 +14,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
+import org.ftqueue.client.ClusterProbe;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
 
 /**
  * The nodes of a cluster as they answered, one by one, at about one moment. Not a consistent cut.
@@ -70,16 +69,16 @@ public record ClusterView(List<Member> members) {
 
     /** Asks all nodes at the same time; those that the choice does not name are learned from those that it does. */
     public static ClusterView of(ClusterChoice choice, Duration timeout) {
-        NodeAddress contact = choice.nodes().get(0);
+        ClusterProbe probe = new ClusterProbe(choice.nodes(), timeout);
         Map<NodeAddress, Optional<NodeStatus>> answers = new LinkedHashMap<>();
         Map<NodeAddress, NodeStatus.Peer> known = new HashMap<>();
-        Set<NodeAddress> next = new HashSet<>(choice.nodes());
+        Set<NodeAddress> next = new LinkedHashSet<>(choice.nodes());
         while (!next.isEmpty()) {
-            answers.putAll(ask(next, timeout));
+            answers.putAll(probe.ask(next));
             next.clear();
             for (Optional<NodeStatus> answer : answers.values()) {
                 for (NodeStatus.Peer peer : answer.map(NodeStatus::peers).orElse(List.of())) {
-                    known.put(contact.another(peer.endpoints().binary()), peer);
+                    known.put(probe.reported(peer.endpoints().binary()), peer);
                 }
             }
             next.addAll(known.keySet());
@@ -91,7 +90,7 @@ public record ClusterView(List<Member> members) {
             known.clear();
             informed.get()
                     .peers()
-                    .forEach(peer -> known.put(contact.another(peer.endpoints().binary()), peer));
+                    .forEach(peer -> known.put(probe.reported(peer.endpoints().binary()), peer));
             Set<NodeId> members =
                     known.values().stream().map(NodeStatus.Peer::id).collect(Collectors.toSet());
             answers.values()
@@ -101,10 +100,10 @@ public record ClusterView(List<Member> members) {
             choice.config()
                     .ifPresent(config -> config.nodes()
                             .forEach(node -> known.putIfAbsent(
-                                    contact.another(node.binaryAddress()),
+                                    probe.reported(node.binaryAddress()),
                                     new NodeStatus.Peer(node.id(), node.endpoints(), -1))));
         }
-        return new ClusterView(members(answers, known));
+        return new ClusterView(members(answers, known, probe));
     }
 
     /** Whose word counts on who belongs to the cluster. */
@@ -117,18 +116,10 @@ public record ClusterView(List<Member> members) {
                         .thenComparing(NodeStatus::appliedIndex));
     }
 
-    private static Map<NodeAddress, Optional<NodeStatus>> ask(Set<NodeAddress> nodes, Duration timeout) {
-        Map<NodeAddress, CompletableFuture<Optional<NodeStatus>>> asked = new LinkedHashMap<>();
-        for (NodeAddress node : nodes) {
-            asked.put(node, NodeProbe.status(node, timeout).handle((status, silence) -> Optional.ofNullable(status)));
-        }
-        Map<NodeAddress, Optional<NodeStatus>> answers = new LinkedHashMap<>();
-        asked.forEach((node, answer) -> answers.put(node, answer.join()));
-        return answers;
-    }
-
     private static List<Member> members(
-            Map<NodeAddress, Optional<NodeStatus>> answers, Map<NodeAddress, NodeStatus.Peer> known) {
+            Map<NodeAddress, Optional<NodeStatus>> answers,
+            Map<NodeAddress, NodeStatus.Peer> known,
+            ClusterProbe probe) {
         Map<NodeId, Member> byId = new HashMap<>();
         List<Member> nameless = new ArrayList<>();
         answers.forEach((address, status) -> {
@@ -138,7 +129,10 @@ public record ClusterView(List<Member> members) {
                     .filter(candidate -> candidate.id().equals(name))
                     .map(NodeStatus.Peer::endpoints)
                     .findFirst());
-            Member member = new Member(id, endpoints, address, status);
+            NodeAddress pinned = status.flatMap(NodeStatus::clusterId)
+                    .map(cluster -> address.inCluster(Optional.of(cluster)))
+                    .orElseGet(() -> probe.pinned(address));
+            Member member = new Member(id, endpoints, pinned, status);
             if (id.isEmpty()) {
                 nameless.add(member);
             } else {

@@ -34,8 +34,11 @@ final class CatchingUp implements AutoCloseable {
     private static void show(Member member, Invocation shell) {
         ClusterView view = shell.view();
         long goal = view.leader().map(NodeStatus::committedIndex).orElse(0L);
-        NodeAddress address =
-                shell.cluster().nodes().get(0).another(member.endpoints().binary());
+        NodeAddress address = shell.cluster()
+                .nodes()
+                .get(0)
+                .another(member.endpoints().binary())
+                .inCluster(view.clusterId());
         try (Progress progress = Progress.bar(
                 member.id() + " catches up", goal, shell.environment().err())) {
             while (true) {

@@ -65,7 +65,10 @@ final class Sampler implements AutoCloseable {
             // Nobody tells who the members are any more, but they are known.
             return before.get().view().silent();
         }
-        view.members().forEach(member -> known.add(member.address()));
+        view.members().stream()
+                .filter(member -> member.status().isPresent())
+                .map(member -> member.address().inCluster(choice.nodes().get(0).clusterId()))
+                .forEach(known::add);
         return view;
     }
 
