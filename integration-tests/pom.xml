@@ -152,6 +152,7 @@
             <configuration>
               <!-- Each waits about a third of its time. -->
               <forkCount>3</forkCount>
+              <groups>${test.user}</groups>
               <excludedGroups>alone,${ftq.it.without}</excludedGroups>
             </configuration>
           </execution>
@@ -162,7 +163,7 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>alone &amp; ${test.user}</groups>
               <excludedGroups>${ftq.it.without}</excludedGroups>
             </configuration>
           </execution>

@@ -3,6 +3,10 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.it.Scenario.sized;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 
@@ -20,5 +24,23 @@ class FaultsIT {
                         }));
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
+    }
+
+    /** An ordinary user cannot inject these, and the run above then leaves them out. */
+    @Test
+    @NeedsRoot
+    void everyGuaranteeHoldsThroughEveryFaultOfDisks() throws Exception {
+        List<String> kinds = Arrays.stream(FaultKind.values())
+                .filter(FaultKind::needsDisks)
+                .map(FaultKind::toString)
+                .toList();
+        List<String> arguments = new ArrayList<>(List.of("run", "--kinds", String.join(",", kinds)));
+        arguments.addAll(
+                sized(List.of("--users", "6", "--brief"), List.of("--faults", Integer.toString(3 * kinds.size()))));
+        FaultsLauncher.Ended ended = new FaultsLauncher("disk-faults-" + System.nanoTime())
+                .with(sized(10, 40), arguments.toArray(String[]::new));
+        System.out.println(ended.output());
+        assertThat(ended.code()).as(ended.output()).isZero();
+        assertThat(ended.output()).doesNotContain("left out");
     }
 }

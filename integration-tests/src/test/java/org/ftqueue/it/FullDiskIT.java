@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes, each with a disk of its own that can be filled. */
+@NeedsRoot
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 48;
     private static final QueueRef QUEUE = QueueRef.of(Label.of("big"));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.SharedCluster;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package does what the page about installing says, by the very commands that stand there. */
+@NeedsRoot
 class InstalledPackageIT {
     private static final Path SCRIPTS =
             Path.of("src/test/resources/org/ftqueue/it/install").toAbsolutePath();
@@ -62,7 +64,6 @@ class InstalledPackageIT {
     /** On this machine as it is, with a stand-in for systemd that goes by the installed unit. */
     @Test
     void everyCommandOfThePageWorks() throws Exception {
-        assumeTrue(isPossible("unshare", "--mount", "--net", "true"), "only the superuser can make a root of its own");
         assumeTrue(isPossible("dpkg", "--version"), "this is no Debian");
 
         assertThatThePageIsRight(run(

@@ -2,18 +2,41 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.ftqueue.NeedsRoot;
+import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.mutant.Mutant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is wrong is found: servers with one known bug each. */
 @Alone
 @Tag("full")
 class MutantsIT {
 
+    static Stream<Mutant> withoutDisks() {
+        return Arrays.stream(Mutant.values()).filter(mutant -> !needsDisks(mutant));
+    }
+
+    static Stream<Mutant> withDisks() {
+        return Arrays.stream(Mutant.values()).filter(MutantsIT::needsDisks);
+    }
+
+    private static boolean needsDisks(Mutant mutant) {
+        return mutant.kinds().stream().anyMatch(FaultKind::needsDisks);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("withDisks")
+    @NeedsRoot
+    void isCaughtByFaultsOfDisks(Mutant mutant) throws Exception {
+        isCaught(mutant);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withoutDisks")
     void isCaught(Mutant mutant) throws Exception {
         FaultsLauncher.Ended ended = new FaultsLauncher("mutant-" + mutant + "-" + System.nanoTime())
                 .with(5, "run", "--mutant", mutant.toString());

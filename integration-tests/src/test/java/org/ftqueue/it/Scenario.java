@@ -1,7 +1,6 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -32,6 +32,7 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.Translation;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.ClusterSpec.Own;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Replicas;
 import org.ftqueue.it.process.SharedCluster;
@@ -91,8 +92,12 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     @Override
     public void beforeEach(ExtensionContext context) {
         if (cluster == null) {
-            // Skipped with the reason rather than failed; the build that decides allows no skipped test.
-            assumeThat(spec.impossible())
+            if (spec.own().contains(Own.DISK) || spec.own().contains(Own.HOST) || spec.diskMebibytes() > 0) {
+                assertThat(context.getTags())
+                        .as("a test with disks or hosts of its own is marked @NeedsRoot")
+                        .contains(NeedsRoot.TAG);
+            }
+            assertThat(spec.impossible())
                     .as("this machine does not let us make")
                     .isEmpty();
             recorder = shared ? new Recorder(new Translation(SharedCluster.destroyQueues())) : new Recorder();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.it.check.Operation;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node that was killed between writing an entry and forcing it to the disk counts it only when it is there. */
+@NeedsRoot
 class UnforcedLogIT {
     private static final NodeId NODE = new NodeId("n1");
 

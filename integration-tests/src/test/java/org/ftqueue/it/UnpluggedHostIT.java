@@ -4,6 +4,7 @@ import static org.ftqueue.it.Scenario.sized;
 
 import java.time.Duration;
 import java.util.List;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.Load;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Packets of the leader vanish, to its clients and to the other nodes. No connection breaks, so everybody finds out by
  * silence, and afterwards TCP waits longer and longer before it tries again.
  */
+@NeedsRoot
 class UnpluggedHostIT {
     private static final List<Duration> ABSENCES = sized(
             List.of(Duration.ofSeconds(10)),

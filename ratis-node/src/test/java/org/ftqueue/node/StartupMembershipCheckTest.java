@@ -144,7 +144,7 @@ class StartupMembershipCheckTest {
     void strangersAreNamed() throws Exception {
         try (ThreeNodes cluster = new ThreeNodes(data, 1000).startAll()) {
             ClusterConfig ours = cluster.config();
-            NodeConfig stranger = new NodeConfig(N1, "127.0.0.1", 1, 2);
+            NodeConfig stranger = new NodeConfig(N1, "127.0.0.1", FreePorts.take(), FreePorts.take());
             ClusterConfig other = new ClusterConfig(
                     "other",
                     data.resolve("other"),

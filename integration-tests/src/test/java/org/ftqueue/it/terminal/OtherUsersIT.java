@@ -1,12 +1,12 @@
 package org.ftqueue.it.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A cluster whose processes belong to somebody else. Only the superuser can become another user to try it. */
+@NeedsRoot
 class OtherUsersIT {
     private static final String AS_NOBODY = "setpriv --reuid=65534 --regid=65534 --clear-groups ";
 
@@ -43,7 +44,9 @@ class OtherUsersIT {
     @Test
     void theirNodesAreNotStoppedAndThatIsSaid() {
         FtqCommand ftq = FtqCommand.in(UserEnvironment.at(directory.resolve("home")));
-        assumeTrue(ftq.shell(AS_NOBODY + "'" + ftq.program() + "' version").code() == 0, "cannot become another user");
+        assertThat(ftq.shell(AS_NOBODY + "'" + ftq.program() + "' version").code())
+                .as("another user can run the distribution")
+                .isZero();
         for (String command : new String[] {"stop", "pause n1"}) {
             Ended ended =
                     ftq.shell(AS_NOBODY + "'" + ftq.program() + "' local " + command + " --dir '" + directory + "'");

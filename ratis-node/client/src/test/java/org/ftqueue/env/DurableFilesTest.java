@@ -9,6 +9,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.ftqueue.NeedsRoot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,14 +33,9 @@ class DurableFilesTest {
                 directory.resolve("file.new"), file, out -> out.write("new".getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Does nothing unless the superuser runs this; then what is written must be given away as well. */
     private static void giveAway(Path path) throws IOException {
-        try {
-            Files.setAttribute(path, "unix:uid", SOMEBODY);
-            Files.setAttribute(path, "unix:gid", SOMEBODY);
-        } catch (FileSystemException notAllowed) {
-            // It stays the owner's who runs this.
-        }
+        Files.setAttribute(path, "unix:uid", SOMEBODY);
+        Files.setAttribute(path, "unix:gid", SOMEBODY);
     }
 
     private static String access(Path path) throws IOException {
@@ -48,10 +44,23 @@ class DurableFilesTest {
     }
 
     @Test
+    @NeedsRoot
+    void aFileOfAnotherUserStaysTheirs() throws IOException {
+        giveAway(Files.createFile(file));
+        aFileIsReplacedByOneForTheSamePeople();
+    }
+
+    @Test
+    @NeedsRoot
+    void aNewFileInTheDirectoryOfAnotherUserIsTheirs() throws IOException {
+        giveAway(directory);
+        aNewFileIsForTheOwnerOfItsDirectory();
+    }
+
+    @Test
     void aFileIsReplacedByOneForTheSamePeople() throws IOException {
         Files.writeString(file, "old");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        giveAway(file);
         String before = access(file);
         replace();
         assertThat(file).hasContent("new");
@@ -60,7 +69,6 @@ class DurableFilesTest {
 
     @Test
     void aNewFileIsForTheOwnerOfItsDirectory() throws IOException {
-        giveAway(directory);
         replace();
         assertThat(access(file)).isEqualTo("rw------- " + access(directory).substring("rwxrwxrwx ".length()));
     }
