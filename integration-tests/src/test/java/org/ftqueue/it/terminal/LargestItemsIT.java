@@ -1,0 +1,36 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ftqueue.api.Item;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node on a machine of its own runs G1, which rounds large arrays up to whole regions. The other tests run the serial collector. */
+class LargestItemsIT {
+    private static final int HEAP_MEBIBYTES = 512;
+
+    @Test
+    void pushesAreRefusedBeforeTheHeapIsFull(@TempDir Path directory) throws IOException {
+        Path item = Files.writeString(directory.resolve("item"), "x".repeat(Item.MAX_BYTES));
+        String cluster = directory.resolve("cluster").toString();
+        FtqCommand ftq = FtqCommand.in(UserEnvironment.at(directory.resolve("home")))
+                .with("FTQ_NODE_OPTS", "-XX:-UseSerialGC -XX:+UseG1GC -Xmx" + HEAP_MEBIBYTES + "m");
+        try {
+            assertThat(ftq.run("local", "start", "--nodes", "1", "--dir", cluster)
+                            .code())
+                    .isZero();
+            FtqCommand.Ended filled = ftq.reading(
+                            "queue create big\n" + ("queue push big --file '" + item + "'\n").repeat(HEAP_MEBIBYTES))
+                    .run();
+            assertThat(filled.err()).contains("(NO_SPACE)");
+            assertThat(Integer.parseInt(ftq.run("queue", "size", "big").out().strip()))
+                    .isGreaterThan(HEAP_MEBIBYTES * 40 / 100);
+        } finally {
+            ftq.run("local", "stop", "--dir", cluster);
+        }
+    }
+}
