@@ -8,24 +8,45 @@ import ftqueue_pb2_grpc as ftq_grpc
 import work_pb2_grpc as work_grpc
 
 
+class OutcomeUnknown(Exception):
+    """The command may have been executed, and the cluster cannot tell any more."""
+
+
 class Session:
-    """One thread, one command at a time. Every command is executed once."""
+    """One thread, one command at a time. Every command is executed at most once."""
 
     def __init__(self, nodes):
         channels = [grpc.insecure_channel(node) for node in nodes]
         self.queues = [ftq_grpc.QueuesStub(channel) for channel in channels]
         self.work = [work_grpc.WorkStub(channel) for channel in channels]
-        opened = until_known(self.queues, lambda node: node.OpenSession(ftq.OpenSessionRequest(), timeout=5))
+        self.open()
+
+    def open(self):
+        opened, _ = until_answered(self.queues, lambda node: node.OpenSession(ftq.OpenSessionRequest(), timeout=5))
+        if not opened.HasField("applied"):
+            raise RuntimeError(opened.rejected.hint)
         self.id = opened.applied.session
         self.number = 0
 
-    def command(self):
-        self.number += 1
-        return ftq.Command(session=self.id, number=self.number, acknowledged_through=self.number - 1)
+    def execute(self, nodes, call):
+        """Returns the response to call(node, command), in a new session if the cluster has closed this one."""
+        while True:
+            command = ftq.Command(session=self.id, number=self.number + 1, acknowledged_through=self.number)
+            response, unanswered = until_answered(nodes, lambda node: call(node, command))
+            expired = response.rejected.reason == ftq.Rejected.SESSION_EXPIRED
+            if response.HasField("applied") or response.rejected.HasField("position") and not expired:
+                self.number += 1
+                return response
+            if not (expired or unanswered):
+                return response  # it was never ordered, so its number is still free
+            self.open()
+            if unanswered:
+                raise OutcomeUnknown(response.rejected.hint)
 
 
-def until_known(nodes, call):
-    """The same request to one node after the other, until one says what became of it."""
+def until_answered(nodes, call):
+    """Sends the same request to one node after the other. Returns the final response, and whether an attempt got none."""
+    unanswered = False
     while True:
         for node in nodes:
             try:
@@ -33,7 +54,10 @@ def until_known(nodes, call):
             except grpc.RpcError as error:
                 if error.code() == grpc.StatusCode.INVALID_ARGUMENT:
                     raise
+                unanswered = True
                 continue
-            if response.WhichOneof("outcome") != "unknown" and not response.rejected.passing:
-                return response
+            if response.WhichOneof("outcome") == "unknown":
+                unanswered = True
+            elif not response.rejected.passing:
+                return response, unanswered
         time.sleep(0.1)

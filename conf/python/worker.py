@@ -1,11 +1,12 @@
 """Takes jobs from the queue 'jobs' and pushes one result for each to 'results'. Arguments: HOST:PORT of each node."""
 
 import sys
+import time
 
 import grpc
 import ftqueue_pb2 as ftq
 import work_pb2 as work
-from session import Session, until_known
+from session import OutcomeUnknown, Session
 
 session = Session(sys.argv[1:])
 jobs, results = ftq.Queue(label="jobs"), ftq.Queue(label="results")
@@ -15,10 +16,13 @@ Operation = work.TransactRequest.Operation
 def take():
     """One item, as soon as there is one."""
     while True:
-        request = work.TakeRequest(command=session.command(), queues=[jobs], lease_millis=60_000)
-        taken = until_known(session.work, lambda node: node.Take(request, timeout=5))
+        taken = session.execute(session.work, lambda node, command: node.Take(
+            work.TakeRequest(command=command, queues=[jobs], lease_millis=60_000), timeout=5))
         if taken.HasField("applied"):
             return taken.applied.items[0]
+        if taken.rejected.reason == ftq.Rejected.NO_SPACE:
+            time.sleep(1)
+            continue
         if taken.rejected.reason != ftq.Rejected.QUEUE_EMPTY:
             sys.exit(taken.rejected.hint)
         request = ftq.AwaitItemRequest(queue=jobs, after_index=taken.rejected.position.index)
@@ -30,11 +34,18 @@ def take():
         waiting.cancel()
 
 
-while True:
+def work_once():
     job = take()
     result = job.item.upper()
     push = work.TransactRequest.Push(queue=results, items=[result])
-    request = work.TransactRequest(
-        command=session.command(), operations=[Operation(ack=job.lease), Operation(push=push)])
-    done = until_known(session.work, lambda node: node.Transact(request, timeout=5))
+    operations = [Operation(ack=job.lease), Operation(push=push)]
+    done = session.execute(session.work, lambda node, command: node.Transact(
+        work.TransactRequest(command=command, operations=operations), timeout=5))
     print(result.decode() if done.HasField("applied") else done.rejected.hint, flush=True)
+
+
+while True:
+    try:
+        work_once()
+    except OutcomeUnknown as unknown:
+        print(unknown, file=sys.stderr)  # a job that was not acknowledged is redelivered when its lease expires

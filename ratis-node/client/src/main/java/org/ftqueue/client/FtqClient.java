@@ -39,6 +39,7 @@ import org.ftqueue.wire.WorkCodec;
  * {@link ClientOptions#maxOutstanding} of them are on the way at once. It follows the leader, reconnects, and sends an
  * operation again under the same request id until the cluster answers or the deadline passes; each takes effect at most
  * once, whatever happens in between. After an unknown outcome it goes on in a new session, so that the old one can be asked.
+ * It also does when the cluster has closed its session: only a request that may have been executed then ends as unknown.
  * Safe for use by many threads. Futures complete on the client's one thread: what
  * hangs on them must not block, or nothing else is answered.
  *

@@ -121,6 +121,11 @@ final class Operation {
         return settled || mayHaveHappened || inFlight();
     }
 
+    /** Whether an attempt before the current one ended without an answer. */
+    boolean mayHaveHappenedBefore() {
+        return mayHaveHappened;
+    }
+
     ClientFrame attempt(long newCorrelation, long nowNanos) {
         correlation = newCorrelation;
         attemptNanos = nowNanos;

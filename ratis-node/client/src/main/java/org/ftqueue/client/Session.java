@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -15,7 +16,8 @@ import org.ftqueue.api.SessionId;
  *
  * <p>A number whose outcome was told as unknown is neither acknowledged nor given again, so that its caller can ask for it
  * as long as the cluster keeps the session. What follows goes on in a new session, once all that was sent in the old one
- * has ended: so it keeps its place behind that.
+ * has ended: so it keeps its place behind that. When the cluster has ended the session, requests that were certainly not
+ * executed go on in a new one, and the outcome of the others is unknown.
  *
  * <p>Invariant: {@code outstanding} holds exactly the numbers {@code acknowledgedThrough + 1 … next - 1}, unless the session
  * is being left.
@@ -30,6 +32,9 @@ final class Session {
 
     /** No further number is given in this session. */
     private boolean leaving;
+
+    /** The cluster has said that this session does not exist, so it executes nothing more in it. */
+    private boolean gone;
 
     /** Some operation was turned away for good, and its number is not free yet. */
     private boolean withdrawing;
@@ -107,8 +112,14 @@ final class Session {
 
     /** The cluster has answered. */
     void answered(Operation operation, Outcome outcome) {
-        operation.answered(outcome);
         boolean expired = outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.SESSION_EXPIRED;
+        if (expired && !operation.mayHaveHappenedBefore()) {
+            // Its only attempts were refused, so the next session can execute it.
+            operation.refused(outcome);
+        } else {
+            operation.answered(outcome);
+        }
+        gone |= expired;
         leaving |= expired || operation.toldUnknown();
         while (!outstanding.isEmpty()
                 && outstanding.peek().settled()
@@ -132,6 +143,17 @@ final class Session {
         while (!outstanding.isEmpty() && !outstanding.peekLast().mayHaveHappened()) {
             takeBackLast();
         }
+        if (gone && outstanding.stream().noneMatch(each -> each.awaited() && each.mayHaveHappened())) {
+            // In a session that exists, a request in front of one that may have happened has to keep its number.
+            Iterator<Operation> newestFirst = outstanding.descendingIterator();
+            while (newestFirst.hasNext()) {
+                Operation operation = newestFirst.next();
+                if (operation.awaited()) {
+                    newestFirst.remove();
+                    takeBack(operation);
+                }
+            }
+        }
         if (outstanding.stream().noneMatch(Operation::awaited)) {
             outstanding.forEach(Operation::giveUp);
             reset();
@@ -144,18 +166,22 @@ final class Session {
         next = 1;
         acknowledgedThrough = 0;
         leaving = false;
+        gone = false;
         withdrawing = false;
     }
 
     /** Frees the last number, which was certainly not used. Its operation ends if it was turned away, or gets another one. */
     private void takeBackLast() {
-        Operation last = outstanding.pollLast();
-        last.releaseId();
         next--;
-        if (last.isTurnedAway()) {
-            last.expiredUnsent(null);
-        } else if (last.awaited()) {
-            unsent.addFirst(last);
+        takeBack(outstanding.pollLast());
+    }
+
+    private void takeBack(Operation operation) {
+        operation.releaseId();
+        if (operation.isTurnedAway()) {
+            operation.expiredUnsent(null);
+        } else if (operation.awaited()) {
+            unsent.addFirst(operation);
         }
     }
 

@@ -21,6 +21,7 @@ class SessionTest {
     private static final SessionId OTHER = new SessionId(new Position(7, 0));
     private static final Outcome APPLIED = new Outcome.Applied(new Position(6, 0), new byte[0]);
     private static final Outcome BUSY = Outcome.rejected(Reason.BUSY, "busy");
+    private static final Outcome EXPIRED = Outcome.rejected(new Position(9, 0), Reason.SESSION_EXPIRED, "closed");
     private static final Outcome NEVER_SENT = Outcome.rejected(Reason.NO_LEADER, "never sent");
 
     private final Session session = new Session(4);
@@ -97,14 +98,40 @@ class SessionTest {
     }
 
     @Test
-    void anExpiredSessionIsToldOnceAndThenLeft() {
+    void whatAnExpiredSessionNeverExecutedGoesOnInANewOneInItsOrder() {
         Operation first = sent();
-        Outcome expired = Outcome.rejected(new Position(9, 0), Reason.SESSION_EXPIRED, "closed");
+        Operation second = sent();
 
-        session.answered(first, expired);
+        session.answered(first, EXPIRED);
+        assertThat(session.id()).as("the second is still in flight").isPresent();
+        session.answered(second, EXPIRED);
 
-        assertThat(answer(first).outcome()).isEqualTo(expired);
-        assertLeft();
+        assertResent(first, second);
+    }
+
+    @Test
+    void onlyWhatAnExpiredSessionMayHaveExecutedIsUnknownAndIsNotSentAgain() {
+        Operation first = sent();
+        Operation lost = sent();
+        Operation third = sent();
+        session.answered(first, EXPIRED);
+        lost.lost();
+        lost.attempt(++correlation, NOW);
+        session.answered(lost, EXPIRED);
+        session.answered(third, EXPIRED);
+
+        assertThat(answer(lost).outcome()).isInstanceOf(Outcome.Unknown.class);
+        assertResent(first, third);
+    }
+
+    private void assertResent(Operation... operations) {
+        assertThat(session.id()).isEmpty();
+        session.opened(OTHER);
+        for (int i = 0; i < operations.length; i++) {
+            assertThat(session.takeUnsent(bytes -> Optional.empty())).containsSame(operations[i]);
+            assertThat(operations[i].request()).isEqualTo(new RequestId(OTHER, i + 1));
+        }
+        assertThat(session.hasUnsent()).isFalse();
     }
 
     @Test
@@ -113,7 +140,7 @@ class SessionTest {
         first.lost();
         first.attempt(++correlation, NOW);
 
-        session.answered(first, Outcome.rejected(new Position(9, 0), Reason.SESSION_EXPIRED, "closed"));
+        session.answered(first, EXPIRED);
 
         assertThat(answer(first).outcome()).isInstanceOf(Outcome.Unknown.class);
     }

@@ -3,8 +3,10 @@ package org.ftqueue.client.group;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -41,6 +43,9 @@ public final class FrameSender {
     private final ArrayDeque<Request> waiting = new ArrayDeque<>();
     private final List<SenderAction> actions = new ArrayList<>();
     private FrameWindow window;
+
+    /** Correlations of unanswered requests that were sent under an earlier name, and may have been executed under it. */
+    private final Set<Long> sentBefore = new HashSet<>();
 
     /** Every member refused a frame not long ago; sending more before this moment would only make it worse. */
     private long restUntilNanos;
@@ -212,7 +217,7 @@ public final class FrameSender {
         }
         List<Outcome> outcomes = outcomes(reply, frame.requests().size());
         for (int i = 0; i < outcomes.size(); i++) {
-            actions.add(new SenderAction.Answer(frame.requests().get(i).correlation(), outcomes.get(i)));
+            answer(frame.requests().get(i), outcomes.get(i));
         }
         settled(frame, nowNanos);
     }
@@ -269,7 +274,17 @@ public final class FrameSender {
     }
 
     private void answerAll(OutstandingFrame frame, Outcome outcome) {
-        frame.requests().forEach(request -> actions.add(new SenderAction.Answer(request.correlation(), outcome)));
+        frame.requests().forEach(request -> answer(request, outcome));
+    }
+
+    /** A refusal that is not the remembered answer says nothing of what happened under an earlier name. */
+    private void answer(Request request, Outcome outcome) {
+        boolean unknown = !sentBefore.isEmpty()
+                && sentBefore.remove(request.correlation())
+                && outcome instanceof Outcome.Rejected refusal
+                && (refusal.position().isEmpty() || refusal.reason() == Reason.SESSION_EXPIRED);
+        actions.add(new SenderAction.Answer(
+                request.correlation(), unknown ? new Outcome.Unknown("sent again, and refused: " + outcome) : outcome));
     }
 
     /** The group has forgotten this client: what was not answered is asked under another name. */
@@ -279,6 +294,7 @@ public final class FrameSender {
             List<Request> requests = unanswered.get(i).requests();
             for (int j = requests.size() - 1; j >= 0; j--) {
                 waiting.addFirst(requests.get(j));
+                sentBefore.add(requests.get(j).correlation());
             }
         }
         window = new FrameWindow(newClient());

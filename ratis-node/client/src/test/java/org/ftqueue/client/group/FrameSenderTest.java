@@ -254,6 +254,17 @@ class FrameSenderTest {
     }
 
     @Test
+    void anExpiredSessionSaysNothingOfWhatWasSentUnderAnotherName() {
+        Packet.Data anew = only(frames(refuse(0, only(send(1)), RefusalReason.UNKNOWN_CLIENT)));
+        Outcome expired = Outcome.rejected(new Position(9, 0), Reason.SESSION_EXPIRED, "closed");
+
+        List<SenderAction> actions =
+                sender.onReply(1, new Packet.Reply(anew.id(), 1, 0, 1, ReplyList.encode(List.of(expired))), now);
+
+        assertThat(outcome(actions, 1)).isInstanceOf(Outcome.Unknown.class);
+    }
+
+    @Test
     void whereTheReplyIsGoneTheRequestsAreToBeAskedAgain() {
         Packet.Data frame = only(send(1));
 
