@@ -115,11 +115,15 @@ final class BinaryMessages {
                 new AccessCommand.Grant(grant),
                 new AccessCommand.Revoke("nobody", Rights.ALL, Optional.of("no*")),
                 new AccessCommand.AddKey("00000000", "nobody", "00".repeat(32), 0, 1),
-                new AccessCommand.RevokeKey("00000000"));
+                new AccessCommand.RevokeKey("00000000"),
+                new AccessCommand.CloseSessions(List.of(SessionId.parse("987654321-0")), Long.MAX_VALUE));
     }
 
     static List<AccessCommand.Query> accessQueries() {
-        return List.of(new AccessCommand.Query.Show(), new AccessCommand.Query.Keys());
+        return List.of(
+                new AccessCommand.Query.Show(),
+                new AccessCommand.Query.Keys(),
+                new AccessCommand.Query.Sessions(SessionId.NONE, 1));
     }
 
     static List<ClientFrame> frames() {

@@ -17,6 +17,7 @@ import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.WireException;
 
 /**
@@ -44,8 +45,8 @@ final class RequestText {
     private static String what(Envelope envelope, boolean payload) {
         try {
             return switch (envelope.kind()) {
-                case OPEN -> "open session";
-                case CLOSE -> "close session";
+                case OPEN -> SessionCodec.isMarked(envelope) ? "open session in place of an idle one" : "open session";
+                case CLOSE -> SessionCodec.isMarked(envelope) ? "close session if idle" : "close session";
                 case KEEP_ALIVE -> "keep session";
                 case DIGEST -> "digest";
                 case FOUND ->

@@ -14,7 +14,7 @@ import org.ftqueue.api.Outcome;
  * the difference. An exception from {@code deliver} means that the state is no longer what the order says: the engine
  * stops the node.
  */
-public interface ReplicatedStateMachine {
+public interface ReplicatedStateMachine extends StateMemory {
 
     /** Applies the next entry. Must not block; takes no time, randomness or setting from outside the entry. */
     void deliver(OrderedEntry entry, Answers answers);
@@ -31,7 +31,7 @@ public interface ReplicatedStateMachine {
     /** Replicated time at which the state changes by itself next; the largest number if it does not. */
     long nextDueNanos();
 
-    /** Bytes of what clients have put into the state and nobody has taken yet; most of the memory that it needs. */
+    /** Returns an estimate of the bytes of heap that the state takes. */
     long heldBytes();
 
     /** The state as it is now, in constant time. It can be written by another thread while entries go on. */

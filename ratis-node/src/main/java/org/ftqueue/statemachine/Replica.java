@@ -3,6 +3,7 @@ package org.ftqueue.statemachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,17 +12,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.Digest;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
@@ -127,6 +132,31 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     @Override
     public synchronized long heldBytes() {
         return host.heldBytes();
+    }
+
+    @Override
+    public synchronized Usage usage() {
+        return host.usage();
+    }
+
+    @Override
+    public synchronized boolean wasExecuted(Envelope command) {
+        return host.wasExecuted(command);
+    }
+
+    @Override
+    public synchronized long acknowledgedBytes(Envelope command) {
+        return host.acknowledgedBytes(command);
+    }
+
+    @Override
+    public synchronized boolean needsNoNewRecords(QueueCommand.Take take) {
+        return host.needsNoNewRecords(take);
+    }
+
+    @Override
+    public synchronized Supplier<List<SessionId>> idleSessions(long keepBytes, int most) {
+        return host.idleSessions(keepBytes, most);
     }
 
     @Override
@@ -308,6 +338,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             overview = queues.overview(most);
         }
         return overview.get();
+    }
+
+    /** Returns what the metrics show of memory and sessions. Takes a moment for each identity that has a session. */
+    public synchronized MemoryFigures memoryFigures() {
+        return host.memoryFigures();
     }
 
     /** Figures of this copy at one moment. */

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
@@ -15,6 +16,9 @@ final class Session extends CopyOnWriteTable.Row<Session> {
 
     /** No further request is executed while this many bytes of answers are remembered. */
     static final long MAX_ANSWER_BYTES = 4 << 20;
+
+    /** This object, its id, its node in the table and its two entries in the {@link SessionIndex}. */
+    private static final int RECORD_HEAP_BYTES = 248;
 
     private final SessionId id;
 
@@ -56,6 +60,16 @@ final class Session extends CopyOnWriteTable.Row<Session> {
 
     void use(long minute) {
         usedMinute = minute;
+    }
+
+    /** Returns for how many milliseconds it was certainly not used: the real time is up to a minute longer. */
+    long idleMillis(long stampNanos) {
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(stampNanos) - TimeUnit.MINUTES.toMillis(usedMinute + 1));
+    }
+
+    /** Returns the bytes of heap that it takes with its answers, without its owner. */
+    long heapBytes() {
+        return RECORD_HEAP_BYTES + answers.heapBytes();
     }
 
     boolean windowFull() {

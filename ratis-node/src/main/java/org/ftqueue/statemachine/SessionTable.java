@@ -1,69 +1,184 @@
 package org.ftqueue.statemachine;
 
+import static org.ftqueue.api.SessionInfo.MAX_PER_IDENTITY;
+import static org.ftqueue.api.SessionInfo.MAX_SESSIONS;
+
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SessionInfo;
+import org.ftqueue.statemachine.SessionIndex.Use;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 
 /**
  * All open sessions: executes each numbered request once and forgets sessions that were not used for a day of
- * replicated time. Part of the replicated state.
+ * replicated time. From level 3 on, a new session replaces an idle one where a limit is reached. Part of the replicated state.
  */
 final class SessionTable {
-    /** Most sessions open at once; nobody is evicted for a newcomer. */
-    static final int MAX_SESSIONS = 100_000;
+    /** An identity with fewer sessions loses none of them to a new one. An admin gets so many even in a full table. */
+    static final int RESERVE = 100;
 
     /** A session is forgotten when it was not used for this long, and at most a minute later. */
     static final long EXPIRY_MINUTES = TimeUnit.HOURS.toMinutes(24);
 
+    /** A leader whose heap is short expires no session that was used this recently: twice a client's default deadline. */
+    static final long LEAST_IDLE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
     private final CopyOnWriteTable<SessionId, Session> sessions = new CopyOnWriteTable<>();
+    private final SessionIndex index = new SessionIndex();
 
-    /** Derived: sessions by last use, so that finding the expired ones costs nothing while there are none. */
-    private final TreeSet<Use> uses = new TreeSet<>();
+    /** Derived: the sum of {@link Session#heapBytes}. */
+    private long sessionBytes;
 
-    /** Derived: what the answers of all sessions hold. */
-    private long answerBytes;
-
-    private record Use(long minute, SessionId session) implements Comparable<Use> {
-        @Override
-        public int compareTo(Use other) {
-            int byMinute = Long.compare(minute, other.minute);
-            return byMinute != 0 ? byMinute : session.compareTo(other.session);
-        }
-    }
+    /** No part of the state: sessions that this process has seen end early, for a newcomer or for heap. */
+    private long evicted;
 
     int size() {
         return sessions.size();
     }
 
-    long answerBytes() {
-        return answerBytes;
+    /** Returns the bytes of heap that sessions, their answers and their owners take. */
+    long heldBytes() {
+        return sessionBytes + index.ownerBytes();
     }
 
-    /** @param caller who may use it; empty for everybody */
-    Outcome open(Position at, long stampNanos, Optional<Identity> caller) {
-        if (sessions.size() >= MAX_SESSIONS) {
-            return Outcome.rejected(
-                    at, Reason.LIMIT_EXCEEDED, MAX_SESSIONS + " sessions are open, which is the limit; close some");
+    int mostOfOneIdentity() {
+        return index.mostOfOneIdentity();
+    }
+
+    long evicted() {
+        return evicted;
+    }
+
+    /**
+     * Opens a session by the rules of levels 1 and 2, which evict nobody.
+     *
+     * @param owner who may use it; empty for everybody
+     */
+    Outcome open(Position at, long stampNanos, Optional<Identity> owner) {
+        return sessions.size() >= MAX_SESSIONS ? full(at, "close some") : add(at, stampNanos, owner);
+    }
+
+    /**
+     * Opens a session by the rules from level 3 on. It evicts at most one, and never one that belongs to another identity while
+     * access control is on.
+     *
+     * @param owner     empty while access control is off
+     * @param heapShort the leader has no heap for more sessions
+     */
+    Outcome openOrReplace(Position at, long stampNanos, Optional<Identity> owner, boolean admin, boolean heapShort) {
+        int own = index.countOf(owner);
+        boolean full = sessions.size() >= MAX_SESSIONS;
+        Optional<Use> replaced = Optional.empty();
+        if (owner.isPresent() && own >= MAX_PER_IDENTITY) {
+            replaced = index.longestIdleOf(owner);
+        } else if (own >= RESERVE && (full || heapShort)) {
+            replaced = owner.isEmpty() ? index.longestIdle() : longestIdleOfOwnerOrNobody(owner);
+        } else if (full && !admin) {
+            replaced = index.longestIdleOf(Optional.empty());
+            if (replaced.isEmpty()) {
+                return full(at, "an admin can close some with 'ftq session close'");
+            }
         }
-        long minute = minute(stampNanos);
-        SessionId id = new SessionId(at);
-        sessions.put(id, new Session(id, caller.map(Identity::withoutKey), new ReplyWindow(0), minute));
-        uses.add(new Use(minute, id));
+        if (replaced.isPresent()) {
+            forget(sessions.read(replaced.get().session()));
+            evicted++;
+        }
+        return add(at, stampNanos, owner);
+    }
+
+    private Optional<Use> longestIdleOfOwnerOrNobody(Optional<Identity> owner) {
+        return Stream.of(index.longestIdleOf(owner), index.longestIdleOf(Optional.empty()))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static Outcome full(Position at, String remedy) {
+        return Outcome.rejected(
+                at, Reason.LIMIT_EXCEEDED, MAX_SESSIONS + " sessions are open, which is the limit; " + remedy);
+    }
+
+    private Outcome add(Position at, long stampNanos, Optional<Identity> owner) {
+        put(new Session(new SessionId(at), index.shared(owner), new ReplyWindow(0), minute(stampNanos)));
         return new Outcome.Applied(at, StateMachineHost.NOTHING);
+    }
+
+    private void put(Session session) {
+        sessions.put(session.id(), session);
+        index.add(session);
+        sessionBytes += session.heapBytes();
+    }
+
+    /** Closes a session of any owner if it exists and was idle for so long; returns whether it did. */
+    boolean closeIfIdle(SessionId id, long stampNanos, long idleMillis) {
+        Session session = sessions.read(id);
+        boolean idle = session != null && session.idleMillis(stampNanos) >= idleMillis;
+        if (idle) {
+            forget(session);
+        }
+        return idle;
+    }
+
+    /**
+     * Executes the CLOSE of a leader whose heap is short. The session may have been used since the leader chose it.
+     *
+     * @param admin whether the caller may close sessions of others
+     */
+    Outcome evict(Position at, long stampNanos, Envelope request, boolean admin) {
+        if (!admin) {
+            return close(at, request);
+        }
+        if (closeIfIdle(request.session(), stampNanos, LEAST_IDLE_MILLIS)) {
+            evicted++;
+        }
+        return new Outcome.Applied(at, StateMachineHost.NOTHING);
+    }
+
+    SessionInfo.Page page(SessionId after, int rows, long stampNanos) {
+        Iterator<Session> rest =
+                sessions.freeze().tailMap(after, false).values().iterator();
+        List<SessionInfo> page = new ArrayList<>();
+        while (page.size() < rows && rest.hasNext()) {
+            Session session = rest.next();
+            ReplyWindow answers = session.answers();
+            page.add(new SessionInfo(
+                    session.id(), session.owner(), session.idleMillis(stampNanos), answers.size(), answers.bytes()));
+        }
+        return new SessionInfo.Page(page, rest.hasNext());
+    }
+
+    /** See {@link org.ftqueue.ordering.StateMemory#idleSessions}. */
+    Supplier<List<SessionId>> idle(long stampNanos, long keepBytes, int most) {
+        Collection<Session> frozen = sessions.freeze().values();
+        return () -> IdleSessions.choose(frozen, stampNanos, keepBytes, most);
+    }
+
+    boolean wasExecuted(Envelope request) {
+        Session session = sessions.read(request.session());
+        return session != null && request.number() < session.answers().next();
+    }
+
+    long acknowledgedBytes(Envelope request) {
+        Session session = sessions.read(request.session());
+        return session == null ? 0 : session.answers().bytesThrough(request.acknowledgedThrough());
     }
 
     Outcome close(Position at, Envelope request) {
@@ -99,7 +214,9 @@ final class SessionTable {
             return expired(at, request.session());
         }
         ReplyWindow answers = session.answers();
-        answerBytes -= answers.forget(request.acknowledgedThrough());
+        sessionBytes -= answers.heapBytes();
+        answers.forget(request.acknowledgedThrough());
+        sessionBytes += answers.heapBytes();
         if (request.number() == answers.next()) {
             if (session.windowFull()) {
                 return Outcome.rejected(
@@ -110,7 +227,9 @@ final class SessionTable {
                                 + " again");
             }
             Outcome outcome = execution.apply(at, request);
-            answerBytes += answers.remember(request.fingerprint(), outcome);
+            sessionBytes -= answers.heapBytes();
+            answers.remember(request.fingerprint(), outcome);
+            sessionBytes += answers.heapBytes();
             return outcome;
         }
         if (!answers.holds(request.number())) {
@@ -160,9 +279,9 @@ final class SessionTable {
         Session session = sessions.write(id);
         long minute = minute(stampNanos);
         if (session != null && session.usedMinute() != minute) {
-            uses.remove(new Use(session.usedMinute(), id));
-            uses.add(new Use(minute, id));
+            index.remove(session);
             session.use(minute);
+            index.add(session);
         }
         return session;
     }
@@ -171,15 +290,16 @@ final class SessionTable {
     void expire(long stampNanos) {
         long now = minute(stampNanos);
         // Both minutes are rounded down, so a difference of more than the limit means at least the limit.
-        while (!uses.isEmpty() && now - uses.first().minute() > EXPIRY_MINUTES) {
-            forget(sessions.read(uses.first().session()));
+        Optional<Use> oldest;
+        while ((oldest = index.longestIdle()).isPresent() && now - oldest.get().minute() > EXPIRY_MINUTES) {
+            forget(sessions.read(oldest.get().session()));
         }
     }
 
     private void forget(Session session) {
-        uses.remove(new Use(session.usedMinute(), session.id()));
+        index.remove(session);
         sessions.remove(session.id());
-        answerBytes -= session.answers().bytes();
+        sessionBytes -= session.heapBytes();
     }
 
     private static long minute(long stampNanos) {
@@ -216,21 +336,20 @@ final class SessionTable {
 
     void restore(DataInputStream in, boolean owners) throws IOException {
         sessions.clear();
-        uses.clear();
-        answerBytes = 0;
-        int count = SnapshotFormat.readCount(in, "sessions", MAX_SESSIONS);
+        index.clear();
+        sessionBytes = 0;
+        // Each admin may have its reserve beyond the limit.
+        int count = SnapshotFormat.readCount(in, "sessions", owners ? Integer.MAX_VALUE : MAX_SESSIONS);
         for (int i = 0; i < count; i++) {
             SessionId id = new SessionId(SnapshotFormat.readPosition(in));
             long next = in.readLong();
             ReplyWindow answers = new ReplyWindow(in.readLong());
             long usedMinute = in.readLong();
             while (answers.next() < next) {
-                answerBytes += answers.remember(in.readLong(), SnapshotFormat.readOutcome(in));
+                answers.remember(in.readLong(), SnapshotFormat.readOutcome(in));
             }
             Optional<Identity> owner = owners ? SnapshotFormat.readIdentity(in) : Optional.empty();
-            Session session = new Session(id, owner, answers, usedMinute);
-            sessions.put(id, session);
-            uses.add(new Use(session.usedMinute(), id));
+            put(new Session(id, index.shared(owner), answers, usedMinute));
         }
     }
 }

@@ -19,12 +19,16 @@ import java.util.zip.CheckedOutputStream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -34,10 +38,12 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.CommandLevels;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.WireException;
 
 /**
@@ -81,6 +87,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     private long stampNanos;
     private DigestChain chain = DigestChain.start();
 
+    /** No part of the state: every item came in a command that was no longer than this. */
+    private int longestCommandBytes;
+
     /** @param digests gets each digest that an entry asked for, to be computed on another thread */
     public StateMachineHost(QueueStateMachine queues, ChatStateMachine chat, Consumer<Supplier<Digest>> digests) {
         this.queues = queues;
@@ -95,6 +104,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         }
         index = entry.index();
         stampNanos = Math.max(stampNanos, entry.stampNanos());
+        if (queues.itemCount() == 0) {
+            longestCommandBytes = 0;
+        }
         sessions.expire(stampNanos);
         queues.timePasses(stampNanos);
         chat.timePasses(stampNanos);
@@ -128,14 +140,36 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         }
         return switch (envelope.kind()) {
             case COMMAND -> sessions.execute(at, stampNanos, envelope, execution, refusal);
-            case OPEN -> sessions.open(at, stampNanos, access.isEnabled() ? envelope.caller() : Optional.empty());
-            case CLOSE -> sessions.close(at, envelope);
+            case OPEN -> open(at, envelope);
+            case CLOSE ->
+                evictsSessions() && SessionCodec.isMarked(envelope)
+                        ? sessions.evict(at, stampNanos, envelope, isAdmin(envelope))
+                        : sessions.close(at, envelope);
             case KEEP_ALIVE -> sessions.keepAlive(at, stampNanos, envelope);
             case FOUND -> found(at, envelope.command());
             case DIGEST -> digest(at, envelope);
             case RAISE_LEVEL -> raise(at, envelope.command());
             case READ -> throw new IllegalStateException("reads are answered apart");
         };
+    }
+
+    private Outcome open(Position at, Envelope request) {
+        Optional<Identity> owner = access.isEnabled() ? request.caller().map(Identity::withoutKey) : Optional.empty();
+        return evictsSessions()
+                ? sessions.openOrReplace(at, stampNanos, owner, isAdmin(request), SessionCodec.isMarked(request))
+                : sessions.open(at, stampNanos, owner);
+    }
+
+    private boolean evictsSessions() {
+        return level.isAbove(Level.SECOND);
+    }
+
+    private boolean isAdmin(Envelope request) {
+        return access.permissions(request.caller()).isAdmin();
+    }
+
+    private SessionAdmin sessionAdmin(Position at, Optional<Identity> caller) {
+        return new SessionAdmin(sessions, evictsSessions(), at, stampNanos, access.permissions(caller));
     }
 
     /** Whether it was on its way while access control was enabled, so that nobody knows any more who sent it. */
@@ -162,7 +196,13 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         return switch (machine) {
             case QUEUE -> queues.read(at, query, access.permissions(caller));
             case CHAT -> chat.read(at, query);
-            case ACCESS -> new StateMachine.Reading.Now(access.read(at, stampNanos, caller, query));
+            case ACCESS -> {
+                Envelope request = Envelope.read(machine, query);
+                yield new StateMachine.Reading.Now(
+                        AccessCodec.isAboutSessions(request)
+                                ? sessionAdmin(at, caller).list(request)
+                                : access.read(at, stampNanos, caller, query));
+            }
         };
     }
 
@@ -176,10 +216,14 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             return badKey;
         }
         byte[] command = request.command();
+        longestCommandBytes = Math.max(longestCommandBytes, command.length);
         return switch (request.machine()) {
             case QUEUE -> queues.apply(at, stampNanos, command, access.permissions(request.caller()));
             case CHAT -> chat.apply(at, stampNanos, command);
-            case ACCESS -> access.apply(at, stampNanos, request.caller(), command);
+            case ACCESS ->
+                AccessCodec.isAboutSessions(request)
+                        ? sessionAdmin(at, request.caller()).close(request)
+                        : access.apply(at, stampNanos, request.caller(), command);
         };
     }
 
@@ -203,6 +247,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             return null;
         }
         if (level.isAbove(Level.FIRST)) {
+            if (AccessCodec.isAboutSessions(request)) {
+                // A leader of the second release orders every request for access control; SessionAdmin answers as it
+                // does.
+                return null;
+            }
             throw new NewerVersionException("entry " + at.index() + " has a request that is not known at level "
                     + level.number() + ": " + CommandLevels.unknown(request));
         }
@@ -310,7 +359,36 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public long heldBytes() {
-        return queues.heldBytes() + chat.mailBytes() + sessions.answerBytes();
+        return queues.heldBytes() + chat.mailBytes() + sessions.heldBytes() + access.heldBytes();
+    }
+
+    @Override
+    public Usage usage() {
+        return new Usage(heldBytes(), sessions.heldBytes(), sessions.size(), longestCommandBytes, evictsSessions());
+    }
+
+    @Override
+    public boolean wasExecuted(Envelope command) {
+        return sessions.wasExecuted(command);
+    }
+
+    @Override
+    public long acknowledgedBytes(Envelope command) {
+        return sessions.acknowledgedBytes(command);
+    }
+
+    @Override
+    public boolean needsNoNewRecords(QueueCommand.Take take) {
+        return queues.needsNoNewRecords(take);
+    }
+
+    @Override
+    public Supplier<List<SessionId>> idleSessions(long keepBytes, int most) {
+        return sessions.idle(stampNanos, keepBytes, most);
+    }
+
+    MemoryFigures memoryFigures() {
+        return new MemoryFigures(heldBytes(), sessions.heldBytes(), sessions.mostOfOneIdentity(), sessions.evicted());
     }
 
     // ---- snapshots
@@ -440,6 +518,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         boolean first = !level.isAbove(Level.FIRST);
         sessions.restore(in, !first);
         queues.restore(in);
+        longestCommandBytes = Item.MAX_BYTES;
         chat.restore(in);
         if (first) {
             access.clear();

@@ -3,17 +3,24 @@ package org.ftqueue.statemachine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.api.SessionId;
 
 /** Seeded commands of access control, for a few clients and keys. */
 record RandomAccessCommands(Random random) {
     static final List<String> CLIENTS = List.of("ann", "bob");
 
     AccessCommand command(Level level) {
+        if (level.isAbove(Level.SECOND) && random.nextInt(8) == 0) {
+            return new AccessCommand.CloseSessions(
+                    Stream.generate(this::session).limit(50).toList(), random.nextInt(2) * 60_000L);
+        }
         return switch (random.nextInt(7)) {
             case 0 -> new AccessCommand.Enable();
             case 1 -> new AccessCommand.Disable();
@@ -22,6 +29,11 @@ record RandomAccessCommands(Random random) {
             case 4 -> new AccessCommand.RevokeKey(key());
             default -> new AccessCommand.Grant(new AccessGrant(client(), rights(), "*"));
         };
+    }
+
+    /** Any position early in a log; a few of them are sessions. */
+    private SessionId session() {
+        return new SessionId(new Position(1 + random.nextInt(600), random.nextInt(4)));
     }
 
     private String client() {

@@ -141,11 +141,11 @@ class SessionRulesTest {
         rig.command(session, 1, 0, create("jobs"));
         rig.command(session, 2, 1, push("x".repeat(1_000)));
         rig.command(session, 3, 2, POP);
-        assertThat(rig.host.heldBytes()).isBetween(1_000L, 1_100L);
-        rig.command(session, 4, 3, POP);
-        assertThat(rig.host.heldBytes()).isLessThan(100);
+        long withItem = rig.host.heldBytes();
+        rig.command(session, 4, 3, create("jobs"));
+        assertThat(withItem - rig.host.heldBytes()).isBetween(1_000L, 1_100L);
         rig.one(Envelope.close(session));
-        assertThat(rig.host.heldBytes()).isZero();
+        assertThat(rig.host.usage().sessionBytes()).isZero();
     }
 
     @Test

@@ -65,10 +65,10 @@ public enum Mutant {
     FORGETS_SESSIONS(
             "the session table is not in the snapshot",
             List.of(FaultKind.KILL_FOLLOWER, FaultKind.KILL_ALL),
-            new Patch("statemachine/SessionTable.java", """
-                                sessions.put(id, session);
-                                uses.add(new Use(session.usedMinute(), id));
-                    """, "")),
+            new Patch(
+                    "statemachine/SessionTable.java",
+                    "put(new Session(id, index.shared(owner), answers, usedMinute));",
+                    "")),
 
     EXECUTES_AGAIN(
             "a request that comes again is executed again",

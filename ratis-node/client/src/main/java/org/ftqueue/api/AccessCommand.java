@@ -1,11 +1,12 @@
 package org.ftqueue.api;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What changes access control. From level 2 on; while it is on, for those with {@link Right#ADMIN}. As text, each is a line
+ * What changes access control, or closes sessions of others. From level 2 on; while it is on, for those with {@link Right#ADMIN}. As text, each is a line
  * for the log.
  */
 public sealed interface AccessCommand {
@@ -105,6 +106,33 @@ public sealed interface AccessCommand {
         }
     }
 
+    /**
+     * Closes sessions of any owner, except the one that sends this command. Answer: how many were closed; an id that names no
+     * session is skipped. From level 3 on.
+     *
+     * @param sessions   1 to {@link SessionInfo#MAX_PAGE} ids
+     * @param idleMillis a session stays open if its {@link SessionInfo#idleMillis} is less than this
+     */
+    record CloseSessions(List<SessionId> sessions, long idleMillis) implements AccessCommand {
+        public CloseSessions {
+            sessions = List.copyOf(sessions);
+            if (sessions.isEmpty() || sessions.size() > SessionInfo.MAX_PAGE) {
+                throw new IllegalArgumentException(
+                        "one command closes 1 to " + SessionInfo.MAX_PAGE + " sessions, not " + sessions.size());
+            }
+            if (idleMillis < 0) {
+                throw new IllegalArgumentException("an idle time cannot be negative");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return "close session " + sessions.get(0)
+                    + (sessions.size() > 1 ? " and " + (sessions.size() - 1) + " more" : "")
+                    + (idleMillis > 0 ? " if idle for " + idleMillis + " ms" : "");
+        }
+    }
+
     private static void requireId(String id) {
         if (!Identity.isKeyId(id)) {
             throw new IllegalArgumentException(
@@ -119,5 +147,21 @@ public sealed interface AccessCommand {
 
         /** Answer: a {@link KeyInfo} for each access key. */
         record Keys() implements Query {}
+
+        /**
+         * Lists open sessions in order of their ids. Answer: a {@link SessionInfo.Page}. From level 3 on.
+         *
+         * @param after list ids above this one; {@link SessionId#NONE} for the first page
+         * @param rows  most sessions of the page
+         */
+        record Sessions(SessionId after, int rows) implements Query {
+            public Sessions {
+                Objects.requireNonNull(after, "after");
+                if (rows < 1 || rows > SessionInfo.MAX_PAGE) {
+                    throw new IllegalArgumentException(
+                            "a page has 1 to " + SessionInfo.MAX_PAGE + " rows, not " + rows);
+                }
+            }
+        }
     }
 }

@@ -12,6 +12,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.Sent;
+import org.ftqueue.api.SessionInfo;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
@@ -48,6 +49,11 @@ public final class Replies {
     /** Of the query for access keys. */
     public static List<KeyInfo> accessKeys(Applied applied) {
         return AccessCodec.decodeKeys(applied.reply());
+    }
+
+    /** Decodes the answer to the query for sessions. */
+    public static SessionInfo.Page sessions(Applied applied) {
+        return AccessCodec.decodeSessions(applied.reply());
     }
 
     /** Of a take. */

@@ -8,9 +8,12 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Rights;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SessionInfo;
 
 /** Commands, queries and replies of access control as bytes. Opcodes stand in logs and never change meaning. */
 public final class AccessCodec {
@@ -20,8 +23,10 @@ public final class AccessCodec {
     private static final int REVOKE = 4;
     private static final int ADD_KEY = 5;
     private static final int REVOKE_KEY = 6;
+    private static final int CLOSE_SESSIONS = 7;
     private static final int SHOW = 0x41;
     private static final int KEYS = 0x42;
+    private static final int SESSIONS = 0x43;
     private static final int HASH_BYTES = 32;
 
     /** In place of the time that is left of a key without an end. */
@@ -51,11 +56,19 @@ public final class AccessCodec {
                     .u64(add.lifetimeMillis());
         } else if (command instanceof AccessCommand.RevokeKey revoke) {
             out.u8(REVOKE_KEY).text8(revoke.id());
+        } else if (command instanceof AccessCommand.CloseSessions close) {
+            out.u8(CLOSE_SESSIONS).u64(close.idleMillis()).u16(close.sessions().size());
+            close.sessions().forEach(id -> sessionId(out, id));
         }
         return out.toByteArray();
     }
 
     public static byte[] encode(AccessCommand.Query query) {
+        if (query instanceof AccessCommand.Query.Sessions list) {
+            return sessionId(new WireWriter(16).u8(SESSIONS), list.after())
+                    .u16(list.rows())
+                    .toByteArray();
+        }
         return new WireWriter(1)
                 .u8(query instanceof AccessCommand.Query.Keys ? KEYS : SHOW)
                 .toByteArray();
@@ -84,6 +97,10 @@ public final class AccessCodec {
                         in.count64("made"),
                         in.count64("lifetime"));
             case REVOKE_KEY -> new AccessCommand.RevokeKey(in.text8("id"));
+            case CLOSE_SESSIONS -> {
+                long idleMillis = in.count64("idle time");
+                yield new AccessCommand.CloseSessions(in.list(in.u16("sessions"), AccessCodec::sessionId), idleMillis);
+            }
             default -> throw new WireException("opcode " + opcode + " is no access command");
         };
     }
@@ -97,6 +114,7 @@ public final class AccessCodec {
         return switch (opcode) {
             case SHOW -> new AccessCommand.Query.Show();
             case KEYS -> new AccessCommand.Query.Keys();
+            case SESSIONS -> new AccessCommand.Query.Sessions(sessionId(in), in.u16("rows"));
             default -> throw new WireException("opcode " + opcode + " is no access query");
         };
     }
@@ -109,6 +127,14 @@ public final class AccessCodec {
                 && request.command()[0] == ENABLE;
     }
 
+    /** Returns whether the request lists or closes sessions. */
+    public static boolean isAboutSessions(Envelope request) {
+        int opcode = request.command().length == 0 ? 0 : request.command()[0];
+        return request.machine() == Machine.ACCESS
+                && (request.kind() == Envelope.Kind.COMMAND && opcode == CLOSE_SESSIONS
+                        || request.kind() == Envelope.Kind.READ && opcode == SESSIONS);
+    }
+
     /** What the bytes of a command or query ask for, in one word; {@code malformed} if they cannot be read. */
     public static String operationName(byte[] bytes) {
         return switch (bytes.length == 0 ? 0 : bytes[0]) {
@@ -118,6 +144,8 @@ public final class AccessCodec {
             case REVOKE -> "access-revoke";
             case ADD_KEY -> "access-add-key";
             case REVOKE_KEY -> "access-revoke-key";
+            case CLOSE_SESSIONS -> "access-close-sessions";
+            case SESSIONS -> "access-sessions";
             case SHOW -> "access-show";
             case KEYS -> "access-keys";
             default -> "malformed";
@@ -158,6 +186,38 @@ public final class AccessCodec {
         long made = in.count64("made");
         long left = in.i64("left");
         return new KeyInfo(id, name, made, left == FOR_EVER ? OptionalLong.empty() : OptionalLong.of(left));
+    }
+
+    public static byte[] sessions(SessionInfo.Page page) {
+        WireWriter out = new WireWriter(256);
+        out.flag(page.more()).u16(page.sessions().size());
+        for (SessionInfo session : page.sessions()) {
+            sessionId(out, session.id()).flag(session.owner().isPresent());
+            session.owner().ifPresent(owner -> out.u8(owner.kind().code()).text8(owner.name()));
+            out.u64(session.idleMillis()).u16(session.answers()).u64(session.answerBytes());
+        }
+        return out.toByteArray();
+    }
+
+    public static SessionInfo.Page decodeSessions(byte[] reply) {
+        return new WireReader(reply).whole("sessions", in -> {
+            boolean more = in.flag("more");
+            return new SessionInfo.Page(in.list(in.u16("sessions"), AccessCodec::session), more);
+        });
+    }
+
+    private static SessionInfo session(WireReader in) {
+        SessionId id = sessionId(in);
+        Optional<Identity> owner = in.flag("owned") ? Optional.of(EnvelopeCodec.caller(in)) : Optional.empty();
+        return new SessionInfo(id, owner, in.count64("idle time"), in.u16("answers"), in.count64("answer bytes"));
+    }
+
+    private static WireWriter sessionId(WireWriter out, SessionId id) {
+        return out.u64(id.opened().index()).u32(id.opened().ordinal());
+    }
+
+    private static SessionId sessionId(WireReader in) {
+        return new SessionId(in.position("session index", "session ordinal"));
     }
 
     private static void grant(WireWriter out, AccessGrant grant) {

@@ -144,6 +144,11 @@ public final class QueueCodec {
         };
     }
 
+    /** Returns whether these are the bytes of a push without a delay or a key. */
+    public static boolean isPlainPush(byte[] command) {
+        return command.length > 0 && command[0] == PUSH;
+    }
+
     /** What the bytes of a command or query ask for, in one word; {@code malformed} if they cannot be read. */
     public static String operationName(byte[] bytes) {
         return switch (bytes.length == 0 ? 0 : bytes[0]) {

@@ -30,6 +30,7 @@ class EveryDecoderTest {
     private static final Set<String> TELL_APART = Set.of(
             "QueueCodec.operationName",
             "QueueCodec.adds",
+            "QueueCodec.isPlainPush",
             "AccessCodec.operationName",
             "ChatCodec.operationName",
             "ChatCodec.adds",

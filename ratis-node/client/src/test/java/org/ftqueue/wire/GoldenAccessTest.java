@@ -13,14 +13,19 @@ import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SessionInfo;
 import org.junit.jupiter.api.Test;
 
 /** As {@link GoldenQueueTest}, for access control. */
 class GoldenAccessTest {
     private static final long MADE_MILLIS = 1_800_000_000_000L;
+    private static final SessionId FIRST = SessionId.parse("5-0");
+    private static final SessionId SECOND = SessionId.parse("300-2");
 
     static Map<String, AccessCommand> commands() {
         Map<String, AccessCommand> commands = new TreeMap<>();
@@ -39,6 +44,7 @@ class GoldenAccessTest {
                         MADE_MILLIS,
                         TimeUnit.DAYS.toMillis(90)));
         commands.put("access-revoke-key", new AccessCommand.RevokeKey("1a2b3c4d"));
+        commands.put("access-close-sessions", new AccessCommand.CloseSessions(List.of(FIRST, SECOND), 60_000));
         return commands;
     }
 
@@ -47,7 +53,9 @@ class GoldenAccessTest {
                 "access-query-show",
                 new AccessCommand.Query.Show(),
                 "access-query-keys",
-                new AccessCommand.Query.Keys()));
+                new AccessCommand.Query.Keys(),
+                "access-query-sessions",
+                new AccessCommand.Query.Sessions(FIRST, 1_000)));
     }
 
     static Stream<String> queryNames() {
@@ -74,6 +82,12 @@ class GoldenAccessTest {
         assertGolden("access-reply-keys", keys, AccessCodec::keys, AccessCodec::decodeKeys);
         AccessRules rules = new AccessRules(true, List.of(new AccessGrant("ann", Rights.of(Right.ADMIN), "*")));
         assertGolden("access-reply-rules", rules, AccessCodec::rules, AccessCodec::decodeRules);
+        SessionInfo.Page page = new SessionInfo.Page(
+                List.of(
+                        new SessionInfo(FIRST, Optional.empty(), 60_000, 0, 0),
+                        new SessionInfo(SECOND, Optional.of(Identity.client("ann")), 0, 3, 1_024)),
+                true);
+        assertGolden("access-reply-sessions", page, AccessCodec::sessions, AccessCodec::decodeSessions);
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.machine.TextSize;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
 
@@ -30,6 +31,12 @@ public final class AccessStateMachine {
     private static final int MAX_SNAPSHOT_BYTES =
             8 + AccessRules.MAX_GRANTS * (3 + Identity.MAX_NAME_BYTES + AccessGrant.MAX_PATTERN_BYTES);
 
+    /** The entries of a name in both maps, its map of patterns and its {@link Permissions}. */
+    private static final int NAME_HEAP_BYTES = 216;
+
+    /** A grant, its rights, and its entry in the map of patterns. */
+    private static final int GRANT_HEAP_BYTES = 84;
+
     /** By name, then by pattern; no rights are no entry. */
     private final TreeMap<String, TreeMap<String, Rights>> rights = new TreeMap<>();
 
@@ -40,6 +47,14 @@ public final class AccessStateMachine {
 
     private AccessRules rules = new AccessRules(false, List.of());
     private final KeyTable keys = new KeyTable();
+
+    /** Derived from the grants. */
+    private long grantHeapBytes;
+
+    /** Returns the bytes of heap that grants and keys take. */
+    public long heldBytes() {
+        return grantHeapBytes + keys.heapBytes();
+    }
 
     public boolean isEnabled() {
         return enabled;
@@ -211,6 +226,13 @@ public final class AccessStateMachine {
             all.addAll(own);
         });
         rules = new AccessRules(enabled, all);
+        grantHeapBytes = 0;
+        for (String name : rights.keySet()) {
+            grantHeapBytes += NAME_HEAP_BYTES + TextSize.of(name);
+        }
+        for (AccessGrant grant : all) {
+            grantHeapBytes += Permissions.heapBytes(grant) + GRANT_HEAP_BYTES + TextSize.of(grant.pattern());
+        }
     }
 
     // ---- queries

@@ -20,6 +20,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.machine.TextSize;
 
 /**
  * Whose each access key is, and until when. It has their hashes and never a key. Pure: see {@link StateMachine}.
@@ -31,17 +32,27 @@ final class KeyTable {
     private static final long NEVER = Long.MAX_VALUE;
     private static final int TEXT_BYTES = 64;
 
+    /** A key with its id, its hash and its entry in the map, without the name. */
+    private static final int KEY_HEAP_BYTES = 232;
+
     /** By id. Replaced when something changes, so that it can be frozen. */
     private TreeMap<String, Key> keys = new TreeMap<>();
 
     /** Derived: when the last of those ends that do. */
     private long lastEndNanos;
 
+    /** Derived: the bytes of heap that all keys take. */
+    private long heapBytes;
+
     /** @param endNanos in replicated time */
     private record Key(String name, String hash, long madeMillis, long endNanos) {
         boolean hasEnded(long stampNanos) {
             return endNanos <= stampNanos;
         }
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** Whether time has to go on because a key will end. */
@@ -109,6 +120,9 @@ final class KeyTable {
 
     private void replace(TreeMap<String, Key> next) {
         keys = next;
+        heapBytes = next.values().stream()
+                .mapToLong(key -> KEY_HEAP_BYTES + TextSize.of(key.name()))
+                .sum();
         lastEndNanos = next.values().stream()
                 .mapToLong(Key::endNanos)
                 .filter(end -> end != NEVER)

@@ -10,11 +10,16 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.machine.Glob;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.TextSize;
 
 /** What one caller may do, as the rules are now. Immutable. */
 public final class Permissions {
     /** Of everybody while access control is off. */
     public static final Permissions ALL = new Permissions(Identity.UNKNOWN, Rights.ALL, List.of());
+
+    /** A {@link Part} and its glob, without prefix and pattern. */
+    private static final int PART_HEAP_BYTES = 44;
 
     private final Identity caller;
 
@@ -52,6 +57,13 @@ public final class Permissions {
                 .map(AccessGrant::rights)
                 .reduce(Rights.NONE, Rights::plus);
         return new Permissions(caller, everywhere, grants.stream().map(Part::of).toList());
+    }
+
+    /** Returns the bytes of heap that one grant takes in the permissions of its name. */
+    static long heapBytes(AccessGrant grant) {
+        return PART_HEAP_BYTES
+                + TextSize.of(Part.of(grant).prefix())
+                + HeapSize.bytes(Integer.BYTES * grant.pattern().length());
     }
 
     public boolean isAdmin() {

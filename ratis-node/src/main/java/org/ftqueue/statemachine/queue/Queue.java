@@ -107,6 +107,11 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         return first == null || fresh.items().size() > 0 && fresh.first() < first.number();
     }
 
+    /** Returns whether the first so many ready items, or all if there are fewer, have records of their own. */
+    boolean firstAreTracked(int count) {
+        return fresh.items().size() == 0 || tracked.readyCountBelow(fresh.first()) >= count;
+    }
+
     /** How many bytes the first ready item has. */
     int firstLength() {
         return firstIsFresh()

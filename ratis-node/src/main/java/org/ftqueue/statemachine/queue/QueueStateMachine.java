@@ -297,6 +297,17 @@ public final class QueueStateMachine implements StateMachine {
 
     // ---- queries
 
+    /** Returns whether a take would now get only items that have a record already. Changes nothing. */
+    public boolean needsNoNewRecords(Take take) {
+        for (QueueRef ref : take.queues()) {
+            Queue queue = queues.read(ref);
+            if (queue != null && queue.readyCount() > 0) {
+                return queue.firstAreTracked(take.count());
+            }
+        }
+        return true;
+    }
+
     @Override
     public Reading read(Position at, byte[] query) {
         return read(at, query, Permissions.ALL);

@@ -40,6 +40,11 @@ final class TrackedItems {
         return ready.size();
     }
 
+    /** Returns how many ready items have a lower number. */
+    int readyCountBelow(long number) {
+        return ready.headMap(number, false).size();
+    }
+
     int leasedCount() {
         return leased;
     }

@@ -1,0 +1,42 @@
+package org.ftqueue.ordering;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.SessionId;
+
+/**
+ * Tells a leader how much heap the state takes and what a request would add, before the request is in the log. No method
+ * changes the state. Callable from any thread where the state is shared, and blocks at most while one entry is applied.
+ */
+public interface StateMemory {
+
+    /**
+     * Describes the heap that the state takes after one entry.
+     *
+     * @param heldBytes         bytes that the whole state takes
+     * @param sessionBytes      the part of it that sessions and their remembered answers take
+     * @param sessions          number of open sessions
+     * @param largestItemBytes  no item in any queue is longer
+     * @param sessionsEvictable whether the level of the cluster lets a leader end sessions early
+     */
+    record Usage(long heldBytes, long sessionBytes, int sessions, int largestItemBytes, boolean sessionsEvictable) {}
+
+    Usage usage();
+
+    /** Returns whether the session of this command has used its number, so that it cannot be executed again. */
+    boolean wasExecuted(Envelope command);
+
+    /** Returns the bytes of remembered answers that this command acknowledges, and so frees. */
+    long acknowledgedBytes(Envelope command);
+
+    /** Returns whether this take would now get only items that have a record already, such as those whose lease expired. */
+    boolean needsNoNewRecords(QueueCommand.Take take);
+
+    /**
+     * Freezes the sessions, and returns a computation that chooses at most {@code most} idle ones, after whose end sessions
+     * take about {@code keepBytes}. The computation scans all sessions and may run on any thread.
+     */
+    Supplier<List<SessionId>> idleSessions(long keepBytes, int most);
+}
