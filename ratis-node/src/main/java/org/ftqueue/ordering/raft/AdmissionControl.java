@@ -1,60 +1,83 @@
 package org.ftqueue.ordering.raft;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.observe.EventLog;
-import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.ordering.StateMemory;
+import org.ftqueue.wire.SessionCodec;
 
 /**
- * Refuses what a leader has no room for, before it is in the log: first what adds to the state, near the end everything.
- * Followers refuse nothing; one that is full must not keep the others from working, and ends when its log cannot be
- * written. Thread-safe.
+ * Refuses what a leader has no room for, before it is in the log. Followers refuse nothing; one that is full must not keep
+ * the others from working, and ends when its log cannot be written. Thread-safe.
+ *
+ * <p>With little disk it refuses what adds to the state, near the end everything. The heap has two limits: at the first it
+ * refuses what adds, at the second what takes memory in order to free it. Above the second limit only requests pass that make
+ * the state grow by a bounded amount, and they suffice to drain it.
+ *
+ * <p>A request is refused only for what the state holds. What requests in flight may add is an upper bound and often far too
+ * high, so it only defers a request until they are applied.
  */
 final class AdmissionControl implements EntryBatcher.Admission {
+    /** Requests that lease nothing may always be in flight with this much, so that they still form batches. */
+    private static final long LEAST_IN_FLIGHT_BYTES = 256 << 10;
+
+    private static final EntryAdmission.Decision DEFER = new EntryAdmission.Defer();
+
     private final NodeId self;
     private final DiskSpace disk;
     private final HeapBudget heap;
+    private final StateMemory state;
     private final EventLog events;
+
+    /** The sum of {@link Demand#mostBytes} over the requests in flight. */
+    private final AtomicLong inFlightBytes = new AtomicLong();
+
     private volatile Optional<Shortage> shortage = Optional.empty();
+
+    /** The longest command admitted since nothing was in flight; the state may not have its items yet. Submitting thread. */
+    private int longestCommandBytes;
 
     /** @param everything whether nothing at all can be ordered, or only nothing that adds */
     private record Shortage(String what, boolean everything) {}
 
-    AdmissionControl(NodeId self, DiskSpace disk, HeapBudget heap, EventLog events) {
+    AdmissionControl(NodeId self, DiskSpace disk, HeapBudget heap, StateMemory state, EventLog events) {
         this.self = self;
         this.disk = disk;
         this.heap = heap;
+        this.state = state;
         this.events = events;
     }
 
-    @Override
-    public void look() {
-        boolean before = shortage.isPresent();
-        shortage = switch (disk.level()) {
-            case ENOUGH -> heap.isEnough() ? Optional.empty() : Optional.of(nothingThatAdds(heap.describe()));
+    /** Looks how things stand, for {@link #shortage} and {@link #forTime}. */
+    void look() {
+        look(state.usage());
+    }
+
+    private Optional<Shortage> look(StateMemory.Usage usage) {
+        Optional<Shortage> now = switch (disk.level()) {
+            case ENOUGH ->
+                usage.heldBytes() < heap.firstLimitBytes()
+                        ? Optional.empty()
+                        : Optional.of(nothingThatAdds(heap.describe(usage.heldBytes())));
             case LITTLE -> Optional.of(nothingThatAdds(disk.describe()));
             case NONE ->
                 Optional.of(new Shortage("node " + self + " has " + disk.describe() + "; it orders nothing", true));
         };
-        if (before != shortage.isPresent()) {
-            events.room(shortage());
+        boolean before = shortage.isPresent();
+        shortage = now;
+        if (before != now.isPresent()) {
+            events.room(now.map(Shortage::what));
         }
+        return now;
     }
 
     private Shortage nothingThatAdds(String why) {
         return new Shortage("node " + self + " has " + why + "; it orders nothing that adds", false);
-    }
-
-    @Override
-    public Optional<Outcome> refusal(Envelope envelope) {
-        Optional<Shortage> now = shortage;
-        return now.isPresent() && (now.get().everything() || adds(envelope))
-                ? Optional.of(Outcome.rejected(Reason.NO_SPACE, now.get().what()))
-                : Optional.empty();
     }
 
     /** Whether the log has room for an entry that only lets time go on. */
@@ -67,13 +90,126 @@ final class AdmissionControl implements EntryBatcher.Admission {
         return shortage.map(Shortage::what);
     }
 
-    private static boolean adds(Envelope envelope) {
-        return envelope.kind() == Envelope.Kind.COMMAND
-                && switch (envelope.machine()) {
-                    case QUEUE -> QueueCodec.adds(envelope.command());
-                    case CHAT -> ChatCodec.adds(envelope.command());
-                    // Small, few, and never to be locked out by a full disk.
-                    case ACCESS -> false;
-                };
+    @Override
+    public EntryAdmission begin() {
+        // In this order, so that an entry that is applied in between is counted twice rather than not at all.
+        long before = inFlightBytes.get();
+        StateMemory.Usage usage = state.usage();
+        if (before == 0) {
+            longestCommandBytes = 0;
+        }
+        return new Entry(before, usage, look(usage));
+    }
+
+    private final class Entry implements EntryAdmission {
+        private final long beforeBytes;
+        private final StateMemory.Usage usage;
+        private final Optional<Shortage> lack;
+        private long ownBytes;
+
+        Entry(long beforeBytes, StateMemory.Usage usage, Optional<Shortage> lack) {
+            this.beforeBytes = beforeBytes;
+            this.usage = usage;
+            this.lack = lack;
+        }
+
+        @Override
+        public Decision decide(Envelope envelope) {
+            if (lack.isPresent() && lack.get().everything()) {
+                return new Refuse(Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
+            }
+            Demand demand = Demand.of(envelope, Math.max(usage.largestItemBytes(), longestCommandBytes));
+            if (mustWait(demand)) {
+                return DEFER;
+            }
+            Decision decision = judge(envelope, demand);
+            if (decision instanceof Admit) {
+                ownBytes += demand.mostBytes();
+                inFlightBytes.addAndGet(demand.mostBytes());
+                longestCommandBytes = Math.max(longestCommandBytes, envelope.command().length);
+                return decision;
+            }
+            // A retry gets its first answer, which takes no more memory; a refusal would say that it was not executed.
+            boolean retry = envelope.kind() == Envelope.Kind.COMMAND && state.wasExecuted(envelope);
+            return retry ? new Admit(envelope) : decision;
+        }
+
+        private long pendingBytes() {
+            return beforeBytes + ownBytes;
+        }
+
+        private boolean mustWait(Demand demand) {
+            long free = heap.secondLimitBytes() - usage.heldBytes();
+            if (demand.kind() != Demand.Kind.LEASES) {
+                free = Math.max(free, Math.max(LEAST_IN_FLIGHT_BYTES, heap.smallAnswerBytes() - usage.sessionBytes()));
+            }
+            return demand.kind() != Demand.Kind.NOTHING && pendingBytes() > 0 && pendingBytes() >= free;
+        }
+
+        private Decision judge(Envelope envelope, Demand demand) {
+            boolean free = usage.heldBytes() < heap.secondLimitBytes();
+            return switch (demand.kind()) {
+                case NOTHING -> new Admit(envelope);
+                case SESSION -> open(envelope);
+                case SMALL_ANSWER -> free ? new Admit(envelope) : withSmallAnswer(envelope);
+                case LARGE_ANSWER -> free ? new Admit(envelope) : withLargeAnswer(envelope);
+                case LEASES -> free ? new Admit(envelope) : withLeases(envelope, demand);
+                case ADDITION ->
+                    lack.isEmpty()
+                            ? new Admit(envelope)
+                            : new Refuse(
+                                    Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
+            };
+        }
+
+        /** Each session counts with one small answer, since that is never refused. */
+        private Decision open(Envelope open) {
+            long needed = usage.heldBytes() + pendingBytes() + (long) usage.sessions() * Demand.SMALL_ANSWER_BYTES;
+            if (needed < heap.secondLimitBytes() || usage.sessions() < heap.leastSessions()) {
+                return new Admit(open);
+            } else if (needed - pendingBytes() < heap.secondLimitBytes()) {
+                return DEFER;
+            }
+            return usage.sessionsEvictable()
+                    ? new Admit(SessionCodec.replacingOpen(open))
+                    : refuse(
+                            Reason.NO_SPACE,
+                            "it opens no more than " + usage.sessions() + " sessions; after 'ftq cluster upgrade' a"
+                                    + " new session replaces an idle one");
+        }
+
+        private Decision withSmallAnswer(Envelope command) {
+            return usage.sessionBytes() < heap.smallAnswerBytes()
+                            || command.acknowledgedThrough() == command.number() - 1
+                    ? new Admit(command)
+                    : refuse(
+                            Reason.BUSY, "acknowledge all earlier answers of the session, and send this request again");
+        }
+
+        private Decision withLargeAnswer(Envelope command) {
+            return usage.sessionBytes() - state.acknowledgedBytes(command) < heap.itemAnswerBytes()
+                    ? new Admit(command)
+                    : refuse(
+                            Reason.NO_SPACE,
+                            "it delivers no items until sessions hold less; 'ftq session list' shows them");
+        }
+
+        /** Nothing else is in flight, so the items that the take would get now are those that it will get. */
+        private Decision withLeases(Envelope command, Demand demand) {
+            QueueCommand.Take take = demand.onlyTake();
+            return take != null && state.needsNoNewRecords(take)
+                    ? withLargeAnswer(command)
+                    : refuse(Reason.NO_SPACE, "it leases no more items until some are acknowledged, popped or purged");
+        }
+
+        private Decision refuse(Reason reason, String consequence) {
+            return new Refuse(Outcome.rejected(
+                    reason, "node " + self + " has " + heap.describe(usage.heldBytes()) + "; " + consequence));
+        }
+
+        @Override
+        public void release() {
+            inFlightBytes.addAndGet(-ownBytes);
+        }
     }
 }

@@ -44,13 +44,12 @@ final class EntryBatcher {
     /** Says what may go into the log. Called on the thread that fills entries. */
     interface Admission {
         /** Looks how things stand; called before each entry is filled. */
-        void look();
-
-        /** Why this envelope may not go in; empty if it may. */
-        Optional<Outcome> refusal(Envelope envelope);
+        EntryAdmission begin();
     }
 
     record Waiting(Envelope envelope, Consumer<Outcome> answer) {}
+
+    private record InFlight(Batch batch, Runnable finished) {}
 
     private final int entriesInFlight;
     private final Executor submitter;
@@ -70,8 +69,11 @@ final class EntryBatcher {
 
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicLong lastCallId = new AtomicLong();
-    private final Map<Long, Batch> batches = new ConcurrentHashMap<>();
+    private final Map<Long, InFlight> batches = new ConcurrentHashMap<>();
     private final LogEntryCodec.Builder builder = new LogEntryCodec.Builder();
+
+    /** The oldest request that waits, if admission has deferred it; otherwise null. Submitter only. */
+    private Waiting deferred;
 
     /** How many requests the next entry waits for. */
     private volatile int expected;
@@ -127,7 +129,7 @@ final class EntryBatcher {
         if (sendRequests.compareAndSet(0, 1)) {
             submitter.execute(() -> {
                 builder.start(stampNanos.getAsLong());
-                submit(List.of());
+                submit(List.of(), () -> {});
                 sendWhileRoom();
             });
         }
@@ -158,7 +160,7 @@ final class EntryBatcher {
     private void sendWhileRoom() {
         int seen = sendRequests.get();
         do {
-            while (!(waiting.isEmpty() && reads.isEmpty()) && hasRoom()) {
+            while (!(deferred == null && waiting.isEmpty() && reads.isEmpty()) && hasRoom()) {
                 if (!accepting.getAsBoolean()) {
                     turnAway();
                     break;
@@ -198,7 +200,7 @@ final class EntryBatcher {
      * @return whether any request was taken, into the entry or to be refused
      */
     private boolean send() {
-        admission.look();
+        EntryAdmission entry = admission.begin();
         reads.begin();
         builder.start(stampNanos.getAsLong());
         List<Consumer<Outcome>> answers = new ArrayList<>(waitingCount.get());
@@ -211,37 +213,51 @@ final class EntryBatcher {
             next.answer().accept(ReadTurns.TOO_MUCH);
         }
         while (!builder.full() && (next = next()) != null) {
+            EntryAdmission.Decision decision = entry.decide(next.envelope());
+            if (decision instanceof EntryAdmission.Admit admit) {
+                builder.add(admit.envelope());
+                answers.add(next.answer());
+            } else if (decision instanceof EntryAdmission.Refuse refuse) {
+                next.answer().accept(refuse.outcome());
+            } else {
+                // Whoever finishes the entry that it waits for has the submitter look again.
+                deferred = next;
+                break;
+            }
             taken++;
             takenBytes += next.envelope().command().length;
-            Optional<Outcome> refusal = admission.refusal(next.envelope());
-            if (refusal.isPresent()) {
-                next.answer().accept(refusal.get());
-            } else {
-                builder.add(next.envelope());
-                answers.add(next.answer());
-            }
         }
         waitingCount.addAndGet(-taken);
         waitingBytes.addAndGet(-takenBytes);
         if (!answers.isEmpty()) {
-            submit(answers);
+            submit(answers, entry::release);
         }
         return taken > 0;
     }
 
     private Waiting next() {
         Waiting next = reads.next();
-        while (next == null && (next = waiting.poll()) != null && !reads.admits(next)) {
+        while (next == null && (next = pollWaiting()) != null && !reads.admits(next)) {
             next = null;
         }
         return next;
     }
 
-    /** Submits what was filled. */
-    private void submit(List<Consumer<Outcome>> answers) {
+    private Waiting pollWaiting() {
+        Waiting next = deferred == null ? waiting.poll() : deferred;
+        deferred = null;
+        return next;
+    }
+
+    /**
+     * Submits what was filled.
+     *
+     * @param finished run once when the entry was applied or has failed
+     */
+    private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
         inFlight.incrementAndGet();
         Batch batch = new Batch(lastCallId.incrementAndGet(), builder.finish(), answers);
-        batches.put(batch.callId(), batch);
+        batches.put(batch.callId(), new InFlight(batch, finished));
         submission.submit(batch);
     }
 
@@ -256,7 +272,9 @@ final class EntryBatcher {
 
     /** The batch is off the way, one way or the other. */
     void finished(Batch batch) {
-        if (batches.remove(batch.callId()) != null) {
+        InFlight entry = batches.remove(batch.callId());
+        if (entry != null) {
+            entry.finished().run();
             // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
             int requests = batch.size() + waitingCount.get();
             expected = requests - requests / 8;
@@ -267,13 +285,13 @@ final class EntryBatcher {
 
     /** The batch with this call id, if it is still on the way. */
     Optional<Batch> batch(long callId) {
-        return Optional.ofNullable(batches.get(callId));
+        return Optional.ofNullable(batches.get(callId)).map(InFlight::batch);
     }
 
     private void turnAway() {
         Outcome outcome = Outcome.rejected(Reason.NO_LEADER, "this node does not lead");
         Waiting next;
-        while ((next = reads.poll()) != null || (next = waiting.poll()) != null) {
+        while ((next = reads.poll()) != null || (next = pollWaiting()) != null) {
             waitingCount.decrementAndGet();
             waitingBytes.addAndGet(-next.envelope().command().length);
             next.answer().accept(outcome);

@@ -82,6 +82,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final EntrySubmission submission;
     private final LeaderStepDown stepDown;
     private final GroupChanges changes;
+    private final SessionExpiry expiry;
 
     /** Timer thread only, as the one below. */
     private final StallDetector stallDetector;
@@ -133,8 +134,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.metrics = metrics;
         this.stamps = new EntryClock(clock, config.electionTimeoutMaxMillis());
         this.stallDetector = new StallDetector(config.electionTimeoutMaxMillis());
-        this.disk = new StorageMaintenance(
-                directory, config, self.id(), stateMachine::heldBytes, clock, metrics, events, this::halt);
+        this.disk =
+                new StorageMaintenance(directory, config, self.id(), stateMachine, clock, metrics, events, this::halt);
         this.watch = new LeadershipWatch(
                 () -> division().map(RaftServer.Division::getInfo), metrics, stamps, stateMachine::stampNanos);
         this.group = RatisSettings.group(raftMember);
@@ -171,6 +172,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                         this::membership, this::status, watch, batcher, () -> timer.execute(this::lookAfterPause)),
                 timer,
                 HEARD_WITHIN_TIMEOUTS * config.electionTimeoutMaxMillis());
+        this.expiry = new SessionExpiry(self.id(), HeapBudget.ofProcess(), stateMachine, this, background);
         watch.onChange(batcher::sendSoon);
     }
 
@@ -182,6 +184,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         disk.begin(machine, this::purgeLog);
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, StallDetector.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(expiry::look, 1, 1, TimeUnit.SECONDS);
     }
 
     // ---- OrderingEngine

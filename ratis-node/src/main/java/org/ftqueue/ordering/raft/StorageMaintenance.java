@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.RaftMetrics;
+import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.disk.AppliedMarkWriter;
 
 /**
@@ -34,13 +34,12 @@ final class StorageMaintenance implements AutoCloseable {
 
     /**
      * @param directory holds the log and the snapshots, or will; the one above it is there
-     * @param heldBytes as {@link org.ftqueue.ordering.ReplicatedStateMachine#heldBytes}
      */
     StorageMaintenance(
             Path directory,
             RaftConfig config,
             NodeId self,
-            LongSupplier heldBytes,
+            ReplicatedStateMachine state,
             Clock clock,
             RaftMetrics metrics,
             EventLog events,
@@ -51,10 +50,9 @@ final class StorageMaintenance implements AutoCloseable {
         this.halt = halt;
         // The directory itself is made when the node really starts.
         this.disk = DiskSpace.of(directory.getParent(), config.keepFreeMebibytes());
-        this.admission = new AdmissionControl(
-                self, disk, new HeapBudget(Runtime.getRuntime().maxMemory(), heldBytes), events);
+        this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, events);
         this.snapshots = new SnapshotStore(disk);
-        this.schedule = new SnapshotSchedule(config, disk, SnapshotSchedule.ahead(self), heldBytes, clock);
+        this.schedule = new SnapshotSchedule(config, disk, SnapshotSchedule.ahead(self), state::heldBytes, clock);
         this.writer = new SnapshotWriter(schedule, snapshots, clock, new Written());
     }
 

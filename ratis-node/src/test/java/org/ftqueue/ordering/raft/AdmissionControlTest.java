@@ -5,6 +5,7 @@ import static org.ftqueue.ordering.raft.DiskSpace.MEBIBYTE;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
@@ -21,6 +22,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.Test;
@@ -56,8 +58,45 @@ class AdmissionControlTest {
     private final AdmissionControl admission = new AdmissionControl(
             N1,
             new DiskSpace(100_000 * MEBIBYTE, 64 * MEBIBYTE, () -> freeMebibytes * MEBIBYTE),
-            new HeapBudget(1_000 * MEBIBYTE, () -> heldMebibytes * MEBIBYTE),
+            new HeapBudget(1_000 * MEBIBYTE),
+            new ItemsOnly(),
             new EventLog(N1));
+
+    /** A state of nothing but items; {@link HeapAdmissionTest} has real ones. */
+    private final class ItemsOnly implements StateMemory {
+        @Override
+        public Usage usage() {
+            return new Usage(heldMebibytes * MEBIBYTE, 0, 0, 1, true);
+        }
+
+        @Override
+        public boolean wasExecuted(Envelope command) {
+            return false;
+        }
+
+        @Override
+        public long acknowledgedBytes(Envelope command) {
+            return 0;
+        }
+
+        @Override
+        public boolean needsNoNewRecords(QueueCommand.Take take) {
+            return false;
+        }
+
+        @Override
+        public Supplier<List<SessionId>> idleSessions(long keepBytes, int most) {
+            return List::of;
+        }
+    }
+
+    private Optional<Outcome> refusal(Envelope envelope) {
+        EntryAdmission entry = admission.begin();
+        EntryAdmission.Decision decision = entry.decide(envelope);
+        entry.release();
+        assertThat(decision).isNotInstanceOf(EntryAdmission.Defer.class);
+        return decision instanceof EntryAdmission.Refuse refuse ? Optional.of(refuse.outcome()) : Optional.empty();
+    }
 
     private static Envelope queue(QueueCommand command) {
         return Envelope.command(Machine.QUEUE, new RequestId(SESSION, 1), 0, QueueCodec.encode(command));
@@ -88,8 +127,7 @@ class AdmissionControlTest {
         freeMebibytes = 31;
         admission.look();
 
-        assertThat(TAKING)
-                .allSatisfy(envelope -> assertThat(admission.refusal(envelope)).isPresent());
+        assertThat(TAKING).allSatisfy(envelope -> assertThat(refusal(envelope)).isPresent());
         assertThat(admission.forTime()).isFalse();
     }
 
@@ -100,6 +138,11 @@ class AdmissionControlTest {
                 ADDING,
                 "node n1 has 450 MiB of items, messages and answers in a heap of 1000; it orders nothing that adds");
 
+        heldMebibytes = 600;
+        assertRefused(
+                ADDING,
+                "node n1 has 600 MiB of items, messages and answers in a heap of 1000; it orders nothing that adds");
+
         heldMebibytes = 449;
         assertRefused(List.of(), "");
     }
@@ -107,14 +150,12 @@ class AdmissionControlTest {
     private void assertRefused(List<Envelope> refused, String why) {
         admission.look();
         for (Envelope envelope : refused) {
-            assertThat(admission.refusal(envelope)).contains(Outcome.rejected(Reason.NO_SPACE, why));
+            assertThat(refusal(envelope)).contains(Outcome.rejected(Reason.NO_SPACE, why));
         }
-        assertThat(TAKING)
-                .allSatisfy(envelope -> assertThat(admission.refusal(envelope)).isEmpty());
+        assertThat(TAKING).allSatisfy(envelope -> assertThat(refusal(envelope)).isEmpty());
         if (refused.isEmpty()) {
             assertThat(ADDING)
-                    .allSatisfy(
-                            envelope -> assertThat(admission.refusal(envelope)).isEmpty());
+                    .allSatisfy(envelope -> assertThat(refusal(envelope)).isEmpty());
         }
     }
 }

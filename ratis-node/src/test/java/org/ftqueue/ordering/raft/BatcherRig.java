@@ -30,13 +30,17 @@ abstract class BatcherRig {
     final EntryBatcher batcher = batcher(1);
 
     EntryBatcher batcher(int entriesInFlight) {
+        return batcher(entriesInFlight, new Refusing());
+    }
+
+    EntryBatcher batcher(int entriesInFlight, EntryBatcher.Admission admission) {
         return new EntryBatcher(
                 entriesInFlight,
                 Runnable::run,
                 Runnable::run,
                 () -> stampNanos,
                 () -> accepting,
-                new Refusing(),
+                admission,
                 new ReadTurns(output, () -> nanos, soon::add),
                 batch -> {
                     mostInFlight.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
@@ -46,16 +50,18 @@ abstract class BatcherRig {
 
     /** Refuses odd numbers while there is a refusal. */
     private final class Refusing implements EntryBatcher.Admission {
-        private Optional<Outcome> now = Optional.empty();
-
         @Override
-        public void look() {
-            now = refusal;
-        }
+        public EntryAdmission begin() {
+            Optional<Outcome> now = refusal;
+            return new EntryAdmission() {
+                @Override
+                public Decision decide(Envelope envelope) {
+                    return now.isPresent() && envelope.number() % 2 == 1 ? new Refuse(now.get()) : new Admit(envelope);
+                }
 
-        @Override
-        public Optional<Outcome> refusal(Envelope envelope) {
-            return now.filter(refused -> envelope.number() % 2 == 1);
+                @Override
+                public void release() {}
+            };
         }
     }
 

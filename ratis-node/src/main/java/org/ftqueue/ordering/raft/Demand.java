@@ -1,0 +1,119 @@
+package org.ftqueue.ordering.raft;
+
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.WireException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what a request may ask of the heap, judged by its bytes alone.
+ *
+ * @param mostBytes upper bound of the bytes by which the state grows
+ * @param onlyTake  the take, if it is the only operation of the request that gets items; otherwise null
+ */
+record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
+    /** Upper bound for a remembered answer that carries no items, such as a rejection that quotes a label. */
+    static final int SMALL_ANSWER_BYTES = 1 << 10;
+
+    /** Upper bound for the record of a leased or delayed item. */
+    private static final int ITEM_RECORD_BYTES = 256;
+
+    /** Upper bound for a new session, the key of a push, a queue or an account. */
+    private static final int RECORD_BYTES = 2 << 10;
+
+    /** The lease and the length that stand beside an item in an answer. */
+    private static final int BESIDE_ITEM_BYTES = 20;
+
+    /** The answer to a longer transaction is not small: it has four bytes for each operation. */
+    private static final int FEW_OPERATIONS = 128;
+
+    private static final Demand NOTHING = new Demand(Kind.NOTHING, 0, null);
+    private static final Demand SESSION = new Demand(Kind.SESSION, RECORD_BYTES, null);
+    private static final Demand SMALL = new Demand(Kind.SMALL_ANSWER, SMALL_ANSWER_BYTES, null);
+
+    /** A request is of the last kind that applies to it. */
+    enum Kind {
+        /** Leaves nothing in the state. */
+        NOTHING,
+        /** Opens a session. */
+        SESSION,
+        /** Leaves a small answer, and frees memory or keeps it as it is. */
+        SMALL_ANSWER,
+        /** Leaves an answer that may be large: as a rule, with items that it removed. */
+        LARGE_ANSWER,
+        /** Leaves records of leases, and copies of the items in its answer. */
+        LEASES,
+        /** Adds items, messages, queues or accounts. */
+        ADDITION
+    }
+
+    /** @param largestItemBytes no item that the request may get is longer */
+    static Demand of(Envelope envelope, int largestItemBytes) {
+        if (envelope.kind() != Envelope.Kind.COMMAND) {
+            return envelope.kind() == Envelope.Kind.OPEN ? SESSION : NOTHING;
+        }
+        byte[] command = envelope.command();
+        return switch (envelope.machine()) {
+            case QUEUE -> ofQueue(command, largestItemBytes);
+            // A text may take two bytes for each character.
+            case CHAT -> ChatCodec.adds(command) ? addition(2L * command.length + RECORD_BYTES) : SMALL;
+            // Grants and keys are few, and an admin must never be locked out.
+            case ACCESS -> SMALL;
+        };
+    }
+
+    private static Demand ofQueue(byte[] bytes, int largestItemBytes) {
+        if (QueueCodec.isPlainPush(bytes)) {
+            // The most frequent command is not decoded twice.
+            return addition(bytes.length);
+        }
+        List<QueueCommand> operations;
+        try {
+            QueueCommand command = QueueCodec.decodeCommand(bytes);
+            operations = command instanceof QueueCommand.Transaction all ? all.operations() : List.of(command);
+        } catch (WireException malformed) {
+            return SMALL;
+        }
+        long recordBytes = 0;
+        long items = 0;
+        int acknowledgements = 0;
+        QueueCommand.Take leasing = null;
+        for (QueueCommand operation : operations) {
+            if (operation instanceof QueueCommand.Take take) {
+                items += take.count();
+                if (take.leaseMillis() > 0) {
+                    leasing = take;
+                    recordBytes += (long) take.count() * ITEM_RECORD_BYTES;
+                }
+            } else if (operation instanceof QueueCommand.Pop pop) {
+                items += pop.count();
+            } else if (operation instanceof QueueCommand.Push push) {
+                recordBytes += push.options().key().isPresent() ? RECORD_BYTES : 0;
+                recordBytes +=
+                        push.options().delayMillis() > 0 ? (long) push.items().size() * ITEM_RECORD_BYTES : 0;
+            } else if (operation instanceof QueueCommand.Create) {
+                recordBytes += RECORD_BYTES;
+            } else if (operation instanceof QueueCommand.Acknowledge) {
+                acknowledgements++;
+            }
+        }
+        long itemBytes = Math.min(items * largestItemBytes, Envelope.MAX_COMMAND_BYTES) + items * BESIDE_ITEM_BYTES;
+        long most = recordBytes + itemBytes + (long) Integer.BYTES * operations.size();
+        if (QueueCodec.adds(bytes)) {
+            return addition(most + bytes.length);
+        } else if (leasing != null) {
+            return new Demand(Kind.LEASES, most + SMALL_ANSWER_BYTES, leasing.count() == items ? leasing : null);
+        }
+        // An acknowledgement frees more than its part of the answer takes.
+        return items > 0 || operations.size() - acknowledgements > FEW_OPERATIONS
+                ? new Demand(Kind.LARGE_ANSWER, most + SMALL_ANSWER_BYTES, null)
+                : SMALL;
+    }
+
+    private static Demand addition(long bytes) {
+        return new Demand(Kind.ADDITION, bytes + SMALL_ANSWER_BYTES, null);
+    }
+}

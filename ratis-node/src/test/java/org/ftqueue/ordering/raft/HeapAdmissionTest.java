@@ -1,0 +1,344 @@
+package org.ftqueue.ordering.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.ordering.raft.DiskSpace.MEBIBYTE;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Leadership;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RequestId;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.OrderedEntry;
+import org.ftqueue.ordering.OrderingEngine;
+import org.ftqueue.statemachine.Replica;
+import org.ftqueue.statemachine.Rig;
+import org.ftqueue.wire.LogEntryCodec;
+import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.WorkCodec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A real batcher and a real state with the budget of a small heap: no burst takes the state past its bound, and it can be drained. */
+class HeapAdmissionTest extends BatcherRig {
+    private static final NodeId N1 = new NodeId("n1");
+    private static final HeapBudget HEAP = new HeapBudget(96 * MEBIBYTE);
+    private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
+    private static final long MINUTE_MILLIS = 60_000;
+
+    /** The second limit, the allowance for sessions above it, and the largest single request. */
+    private static final long BOUND = HEAP.secondLimitBytes() + HEAP.smallAnswerBytes() + 4 * MEBIBYTE;
+
+    private final Replica replica = new Replica(Runnable::run);
+    private final EntryBatcher leader = batcher(
+            2,
+            new AdmissionControl(
+                    N1,
+                    new DiskSpace(100_000 * MEBIBYTE, MEBIBYTE, () -> 50_000 * MEBIBYTE),
+                    HEAP,
+                    replica,
+                    new EventLog(N1)));
+    private long mostHeld;
+    private int entries;
+
+    @AfterEach
+    void theStateStayedWithinItsBound() {
+        assertThat(mostHeld).isLessThan(BOUND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aBurstOfTakesOfLargeItemsIsRefusedInTime(int level) {
+        begin(level);
+        List<Outcome> outcomes = deadWorkers(200);
+
+        assertThat(outcomes).anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
+        assertThat(new Client().send(new QueueCommand.Purge(JOBS))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void answersOfDeadWorkersAreExpiredAfterTheyWereIdle() {
+        begin(3);
+        deadWorkers(200);
+        SessionExpiry expiry = new SessionExpiry(N1, HEAP, replica, new Engine(), Runnable::run);
+        QueueCommand push = new QueueCommand.Push(JOBS, List.of(new byte[1]));
+        expiry.look();
+        applyAll();
+        assertThat(new Client().send(push)).matches(outcome -> is(outcome, Reason.NO_SPACE));
+
+        pass(2 * MINUTE_MILLIS);
+        expiry.look();
+        applyAll();
+
+        assertThat(new Client().send(push)).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void belowLevelThreeNoSessionIsExpiredEarly() {
+        begin(2);
+        deadWorkers(200);
+        pass(2 * MINUTE_MILLIS);
+
+        new SessionExpiry(N1, HEAP, replica, new Engine(), Runnable::run).look();
+
+        assertThat(submitted).isEmpty();
+    }
+
+    @Test
+    void leasesAreRefusedAndWorkersDrainTheQueueAfterTheyExpired() {
+        begin(3);
+        Client client = new Client();
+        for (int i = 0; i < 15; i++) {
+            client.send(new QueueCommand.Push(JOBS, Collections.nCopies(10_000, new byte[8])));
+        }
+        QueueCommand take = new QueueCommand.Take(List.of(JOBS), 10_000, MINUTE_MILLIS);
+        List<Client> takers = IntStream.range(0, 15).mapToObj(i -> new Client()).toList();
+        assertThat(together(15, i -> takers.get(i).next(take, true))).anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
+        takers.forEach(taker -> one(Envelope.close(taker.session)));
+        // Without the answers there is room for some more.
+        while (client.send(take) instanceof Outcome.Applied) {
+            assertThat(replica.heldBytes()).isLessThan(BOUND);
+        }
+        assertThat(client.send(new QueueCommand.Pop(JOBS, 1, false))).isInstanceOf(Outcome.Applied.class);
+
+        for (int i = 0; i < 15; i++) {
+            pass(MINUTE_MILLIS);
+        }
+        while (replica.figures().items() > 0) {
+            Outcome taken = client.send(new QueueCommand.Take(List.of(JOBS), 1_000, MINUTE_MILLIS));
+            assertThat(taken).isInstanceOf(Outcome.Applied.class);
+            List<QueueCommand> acks = WorkCodec.decodeLeasedItems(((Outcome.Applied) taken).reply()).stream()
+                    .map(LeasedItem::lease)
+                    .<QueueCommand>map(QueueCommand.Acknowledge::new)
+                    .toList();
+            assertThat(client.send(new QueueCommand.Transaction(acks))).isInstanceOf(Outcome.Applied.class);
+        }
+    }
+
+    /** The state is above the second limit even after the last overshoot, as after a restart with a smaller heap. */
+    @Test
+    void aStateFarAboveTheLimitsRedeliversAndPopsButLeasesNothingNew() {
+        begin(3);
+        Client client = new Client();
+        QueueCommand take = new QueueCommand.Take(List.of(JOBS), 1, MINUTE_MILLIS);
+        for (int i = 0; i < 22; i++) {
+            bypass(client.next(new QueueCommand.Push(JOBS, List.of(new byte[1 << 20])), true));
+        }
+        bypass(client.next(take, true));
+        assertThat(client.send(take)).matches(outcome -> is(outcome, Reason.NO_SPACE));
+
+        pass(MINUTE_MILLIS);
+
+        assertThat(client.send(take)).isInstanceOf(Outcome.Applied.class);
+        for (int i = 0; i < 21; i++) {
+            assertThat(client.send(new QueueCommand.Pop(JOBS, 1, false))).isInstanceOf(Outcome.Applied.class);
+        }
+    }
+
+    @Test
+    void aBurstOfSmallDelayedPushesIsRefusedInTime() {
+        begin(3);
+        QueueCommand push = new QueueCommand.Push(
+                JOBS, Collections.nCopies(10_000, new byte[0]), new PushOptions(MINUTE_MILLIS, Optional.empty(), 0));
+        List<Client> clients =
+                IntStream.range(0, 30).mapToObj(i -> new Client()).toList();
+
+        assertThat(together(30, i -> clients.get(i).next(push, true)))
+                .anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
+    }
+
+    @Test
+    void rejectionsThatAreNeverAcknowledgedAreBounded() {
+        begin(3);
+        QueueCommand missing = new QueueCommand.Purge(QueueRef.of(Label.of("я" + "x".repeat(250))));
+        List<Client> clients =
+                IntStream.range(0, 200).mapToObj(i -> new Client()).toList();
+
+        assertThat(together(200 * 250, i -> clients.get(i % 200).next(missing, false)))
+                .anyMatch(outcome -> is(outcome, Reason.BUSY));
+        assertThat(new Client().send(new QueueCommand.Purge(JOBS))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void aFloodOfSessionsReplacesIdleOnesAndANewClientGetsIn() {
+        begin(3);
+
+        assertThat(together(60_000, i -> Envelope.open())).allMatch(Outcome.Applied.class::isInstance);
+
+        assertThat(replica.figures().sessions()).isLessThan(20_000);
+        assertThat(new Client().send(new QueueCommand.Purge(JOBS))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void belowLevelThreeAFloodOfSessionsIsRefused() {
+        begin(2);
+
+        assertThat(together(60_000, i -> Envelope.open())).anyMatch(outcome -> is(outcome, Reason.NO_SPACE));
+    }
+
+    @Test
+    void theRetryOfAnExecutedRequestGetsItsFirstAnswer() {
+        begin(3);
+        Client client = new Client();
+        Envelope push = client.next(new QueueCommand.Push(JOBS, List.of(new byte[1])), false);
+        Envelope take = client.next(new QueueCommand.Take(List.of(JOBS), 1, 60 * MINUTE_MILLIS), false);
+        List<Outcome> first = List.of(one(push), one(take));
+        deadWorkers(200);
+
+        assertThat(List.of(one(push), one(take))).isEqualTo(first).allMatch(Outcome.Applied.class::isInstance);
+    }
+
+    @Test
+    void takesOfSmallItemsShareOneEntry() {
+        begin(3);
+        Client client = new Client();
+        for (int i = 0; i < 250; i++) {
+            client.send(new QueueCommand.Push(JOBS, List.of(new byte[100])));
+        }
+        entries = 0;
+
+        together(250, i -> client.next(new QueueCommand.Take(List.of(JOBS), 1, MINUTE_MILLIS), false));
+
+        // Two are in flight before the others wait.
+        assertThat(entries).isEqualTo(3);
+    }
+
+    /** Each worker takes one item of 1 MiB, releases it in the same request and dies; all of them ask at once. */
+    private List<Outcome> deadWorkers(int count) {
+        Client producer = new Client();
+        producer.send(Rig.create("large"));
+        QueueRef large = QueueRef.of(Label.of("large"));
+        producer.send(new QueueCommand.SetOptions(large, new QueueOptions(0, Optional.empty())));
+        producer.send(new QueueCommand.Push(large, List.of(new byte[1_000_000])));
+        int id = (int) QueueCodec.decodeNumber(((Outcome.Applied) producer.send(Rig.create("large"))).reply());
+        List<Client> workers =
+                IntStream.range(0, count).mapToObj(i -> new Client()).toList();
+        return together(
+                count,
+                i -> workers.get(i)
+                        .next(
+                                new QueueCommand.Transaction(List.of(
+                                        new QueueCommand.Take(List.of(large), 1, MINUTE_MILLIS),
+                                        new QueueCommand.Release(new Lease(id, 0, i + 1), 0))),
+                                true));
+    }
+
+    private final class Client {
+        private final SessionId session = new SessionId(((Outcome.Applied) one(Envelope.open())).position());
+        private long number;
+
+        Envelope next(QueueCommand command, boolean acknowledging) {
+            number++;
+            return Envelope.command(
+                    Machine.QUEUE,
+                    new RequestId(session, number),
+                    acknowledging ? number - 1 : 0,
+                    QueueCodec.encode(command));
+        }
+
+        Outcome send(QueueCommand command) {
+            Outcome outcome = one(next(command, true));
+            number -= is(outcome, Reason.NO_SPACE) ? 1 : 0;
+            return outcome;
+        }
+    }
+
+    private final class Engine implements OrderingEngine {
+        @Override
+        public void submit(Envelope envelope, Consumer<Outcome> answer) {
+            leader.add(envelope, answer);
+        }
+
+        @Override
+        public boolean accepting() {
+            return true;
+        }
+
+        @Override
+        public Leadership leadership() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void onLeadershipChange(Runnable listener) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public int pending() {
+            return leader.pending();
+        }
+    }
+
+    private void begin(int level) {
+        one(Rig.founding());
+        one(Rig.raiseLevel(level == 2 ? Level.SECOND : Level.THIRD));
+        new Client().send(Rig.create("jobs"));
+    }
+
+    private static boolean is(Outcome outcome, Reason reason) {
+        return outcome instanceof Outcome.Rejected rejected && rejected.reason() == reason;
+    }
+
+    private Outcome one(Envelope envelope) {
+        return together(1, i -> envelope).get(0);
+    }
+
+    /** All requests wait at the leader before the first entry is applied. */
+    private List<Outcome> together(int count, IntFunction<Envelope> request) {
+        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+            leader.add(request.apply(i), outcome::complete);
+            outcomes.add(outcome);
+        }
+        applyAll();
+        assertThat(outcomes).allMatch(CompletableFuture::isDone);
+        return outcomes.stream().map(CompletableFuture::join).toList();
+    }
+
+    private void pass(long millis) {
+        stampNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+        leader.addEmpty();
+        applyAll();
+    }
+
+    private void bypass(Envelope envelope) {
+        Rig.deliver(replica, new OrderedEntry(replica.deliveredIndex() + 1, stampNanos, List.of(envelope), 0));
+    }
+
+    private void applyAll() {
+        while (!submitted.isEmpty()) {
+            Batch batch = take();
+            LogEntryCodec.LogEntry entry = batch.entry();
+            replica.deliver(
+                    new OrderedEntry(replica.deliveredIndex() + 1, entry.stampNanos(), entry.envelopes(), entry.crc()),
+                    batch);
+            mostHeld = Math.max(mostHeld, replica.heldBytes());
+            entries++;
+            leader.applied(batch);
+        }
+    }
+}
