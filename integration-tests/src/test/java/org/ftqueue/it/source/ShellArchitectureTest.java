@@ -47,6 +47,7 @@ class ShellArchitectureTest {
             commands("node"),
             commands("queue"),
             commands("sequencer", "command.cluster", "command.local"),
+            commands("session"),
             commands("support", "command.cluster", "command.doctor"),
             commands("top"),
             commands("work")));

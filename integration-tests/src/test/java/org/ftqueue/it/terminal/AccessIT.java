@@ -65,6 +65,7 @@ class AccessIT {
                     "--certificate",
                     billing);
             aProgramIsServedWithAKeyUntilThatIsRevoked(Path.of(cluster));
+            anAdminClosesTheSessionOfAClientThatGoesOn(Path.of(cluster), billing);
             ftq.done("cluster", "verify");
             ftq.done("local", "kill", "leader");
             refused("needs the right 'admin'", "access", "disable", "--certificate", billing);
@@ -78,6 +79,24 @@ class AccessIT {
             ftq.done("queue", "destroy", "salaries", "--yes", "--certificate", billing);
         } finally {
             ftq.done("local", "stop", "--dir", cluster);
+        }
+    }
+
+    private void anAdminClosesTheSessionOfAClientThatGoesOn(Path cluster, String certificate) throws IOException {
+        ClientOptions options = ClientOptions.of(nodes(cluster)).withIdentity(Tls.ofClient(Path.of(certificate)));
+        try (FtqClient client = FtqClient.connect(options)) {
+            long size = client.push(INVOICES, List.of(Item.of("before"))).join();
+            assertThat(ftq.done("session", "list", "--identity", "billing"))
+                    .matches(client.session().join() + "\tbilling\t[0-9]+\t1\t8\n");
+            refused("needs the right 'admin'", "session", "close", "--idle", "0s", "--certificate", certificate);
+
+            assertThat(ftq.done("session", "close", "--identity", "billing", "--idle", "1h"))
+                    .isEqualTo("0\n");
+            assertThat(ftq.done("session", "close", "--identity", "billing")).isEqualTo("1\n");
+
+            assertThat(client.push(INVOICES, List.of(Item.of("after"))).join()).isEqualTo(size + 1);
+            assertThat(ftq.done("session", "close", client.session().join().toString()))
+                    .isEqualTo("1\n");
         }
     }
 

@@ -226,7 +226,9 @@ final class OutputContract {
                                 "([0-9a-f]{8}\tann\t[0-9TZ:-]+\t-\n)+",
                                 "position keys[] id name made until")
                         .after("access key ann"),
-                answering("access disable", "", "", "enabled position requestId"));
+                answering("access disable", "", "", "enabled position requestId"),
+                answering("session list", "", "([0-9]+-[0-9]+\t-(\t[0-9]+){3}\n)*", "position"),
+                answering("session close", "987654321-0", "0\n", "closed position requestId"));
     }
 
     private static Stream<Row> backups() {

@@ -34,6 +34,7 @@ import org.ftqueue.shell.command.node.NodeCommands;
 import org.ftqueue.shell.command.queue.ClassicCommands;
 import org.ftqueue.shell.command.queue.QueueCommands;
 import org.ftqueue.shell.command.sequencer.SequencerCommands;
+import org.ftqueue.shell.command.session.SessionCommands;
 import org.ftqueue.shell.command.support.SupportDumpCommand;
 import org.ftqueue.shell.command.top.TopCommand;
 import org.ftqueue.shell.command.work.WorkCommand;
@@ -70,6 +71,7 @@ final class CommandTree {
             new TopLevel("chat", ChatCommands.class),
             new TopLevel("cluster", ClusterCommands.class),
             new TopLevel("access", AccessCommands.class),
+            new TopLevel("session", SessionCommands.class),
             new TopLevel("backup", BackupCommands.class),
             new TopLevel("recover", RecoverCommand.class),
             new TopLevel("local", LocalCommands.class),

@@ -25,7 +25,7 @@ final class HelpGroups {
             new Group(
                     "Look at a cluster", List.of("use", "status", "top", "watch", "cluster", "doctor", "support-dump")),
             new Group("Run nodes", List.of("local", "node", "log", "sequencer", "config")),
-            new Group("Say who may do what", List.of("cert", "access")),
+            new Group("Say who may do what", List.of("cert", "access", "session")),
             new Group("Keep and restore", List.of("backup", "recover")),
             new Group("Try and measure", List.of("demo", "bench", "clocks")),
             new Group("The rest", List.of("timing", "completion", "version", "help")));

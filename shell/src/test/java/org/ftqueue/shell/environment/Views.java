@@ -69,6 +69,7 @@ public final class Views {
         private long applied = 100;
         private long pid;
         private int pending;
+        private int sessions;
         private long[] heard = {1, 1, 1};
 
         private Node(int number) {
@@ -119,6 +120,11 @@ public final class Views {
             return this;
         }
 
+        public Node sessions(int open) {
+            sessions = open;
+            return this;
+        }
+
         public Node version(String newVersion) {
             version = newVersion;
             return this;
@@ -151,7 +157,7 @@ public final class Views {
                     applied,
                     100,
                     -1,
-                    0,
+                    sessions,
                     2,
                     40,
                     pending,

@@ -126,6 +126,7 @@ public final class Doctor {
                 new OneClusterCheck(look),
                 new VersionsCheck(FtqNode.version(), look),
                 new LevelCheck(look),
+                new SessionsCheck(look),
                 new LeaderCheck(look, later),
                 new PairsCheck(silentMillis(), look),
                 new LagCheck(look));

@@ -38,6 +38,15 @@ class ClusterChecksTest {
     }
 
     @Test
+    void manySessionsAreAWarning() {
+        ClusterView few = Views.of(member(Node.of(1).leads().sessions(19_999)));
+        ClusterView many = Views.of(member(Node.of(1).leads().sessions(20_000)));
+
+        assertThat(verdicts(new SessionsCheck(() -> few).examine())).containsExactly(OK);
+        assertThat(verdicts(new SessionsCheck(() -> many).examine())).containsExactly(WARNING);
+    }
+
+    @Test
     void aDeadNodeIsARow() {
         ClusterView view = Views.of(member(Node.of(1).leads()), member(Node.of(2)), dead(3));
         assertThat(verdicts(doors(Optional.empty(), view))).containsExactly(OK, OK, FAILED);

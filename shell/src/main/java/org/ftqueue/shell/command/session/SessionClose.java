@@ -1,0 +1,78 @@
+package org.ftqueue.shell.command.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SessionInfo;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Field;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "close",
+        description = {
+            "Close sessions and drop their remembered answers. Prints how many were closed.",
+            "A client that still runs goes on in a new session.",
+            "If it was retrying a request, the outcome of that stays unknown."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq session close 1042-3 1057-0",
+            "  ftq session close --identity guest",
+            "  ftq session close --idle 1h"
+        })
+final class SessionClose extends ShellCommand {
+    @Parameters(arity = "0..*", paramLabel = "ID", description = "Sessions to close, as 'ftq session list' shows them.")
+    private List<String> ids = new ArrayList<>();
+
+    @Mixin
+    private SessionFilter filter = new SessionFilter();
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        if (!ids.isEmpty()) {
+            return closeNamed(shell);
+        }
+        if (!filter.isGiven()) {
+            throw Failure.usage("no sessions are selected; give their ids, --identity NAME or --idle DURATION");
+        }
+        if (shell.options().requestId().isPresent()) {
+            throw Failure.usage("--request-id goes with session ids only; run this command again without it");
+        }
+        Operations operations = new Operations(shell);
+        List<Operations.Done> closings = new ArrayList<>();
+        Operations.Done lastRead = filter.forEachPage(operations, sessions -> {
+            if (!sessions.isEmpty()) {
+                closings.add(operations.change(
+                        close(sessions.stream().map(SessionInfo::id).toList())));
+            }
+        });
+        long closed = closings.stream().mapToLong(Operations.Done::number).sum();
+        Operations.Done last = closings.isEmpty() ? lastRead : closings.get(closings.size() - 1);
+        return operations.print(last, Field.everywhere("closed", closed));
+    }
+
+    private ExitCode closeNamed(Invocation shell) {
+        if (filter.namesIdentity()) {
+            throw Failure.usage("--identity does not go with session ids; give one or the other");
+        }
+        AccessCommand command = Invocation.checked(
+                () -> close(ids.stream().map(SessionId::parse).toList()));
+        Operations operations = new Operations(shell);
+        Operations.Done done = operations.change(command);
+        return operations.print(done, Field.everywhere("closed", done.number()));
+    }
+
+    /** The cluster checks the idle time again, since a session may have been used after it was listed. */
+    private AccessCommand close(List<SessionId> sessions) {
+        return new AccessCommand.CloseSessions(sessions, filter.idleMillis());
+    }
+}
