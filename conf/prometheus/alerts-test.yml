@@ -158,3 +158,24 @@ tests:
               summary: 'Items of queue ''jobs'' were given up'
               description: 'Read why the workers fail, mend that, and bring the items back with ''ftq queue move LABEL.dead LABEL''.'
       - {eval_time: 30m, alertname: FtqueueDeadLetters, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_sessions{job="ftqueue", instance="n1:7301"}', values: '80000x9 80001x9 17000x19'}
+      - {series: 'ftqueue_sessions_of_busiest_identity{job="ftqueue", instance="n1:7301"}', values: '16000x29 16001x9'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: FtqueueManySessions, exp_alerts: []}
+      - eval_time: 17m
+        alertname: FtqueueManySessions
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'Cluster ftqueue is near a limit of sessions'
+              description: 'Find the client that leaves them open with ''ftq session list'', and close them with ''ftq session close''.'
+      - {eval_time: 25m, alertname: FtqueueManySessions, exp_alerts: []}
+      - eval_time: 37m
+        alertname: FtqueueManySessions
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: 'Cluster ftqueue is near a limit of sessions'
+              description: 'Find the client that leaves them open with ''ftq session list'', and close them with ''ftq session close''.'

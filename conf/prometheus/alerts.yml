@@ -84,6 +84,18 @@ groups:
           summary: "Cluster {{ $labels.job }} refuses requests: {{ $labels.reason }}"
           description: Find the full queue with 'ftq top --sort size' and let it be emptied, or raise the limit with 'ftq queue limits'.
 
+      # 80 % of the limit of the cluster, or of the limit of one identity.
+      - alert: FtqueueManySessions
+        expr: >-
+          max by (job) (ftqueue_sessions) > 80000
+          or
+          max by (job) (ftqueue_sessions_of_busiest_identity) > 16000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Cluster {{ $labels.job }} is near a limit of sessions
+          description: Find the client that leaves them open with 'ftq session list', and close them with 'ftq session close'.
+
   - name: ftqueue-queues
     rules:
       # Items in dead-letter queues wait for a person.

@@ -213,6 +213,6 @@ final class NodeView implements NodeDirectory {
 
     /** Any thread. */
     NodeState state() {
-        return new NodeState(status(), engine.figures(), leads(), engine.shortage());
+        return new NodeState(status(), engine.figures(), leads(), engine.shortage(), replica.memoryFigures());
     }
 }

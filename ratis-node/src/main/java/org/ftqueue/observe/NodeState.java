@@ -2,6 +2,7 @@ package org.ftqueue.observe;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.NodeStatus;
 
 /**
@@ -10,7 +11,8 @@ import org.ftqueue.api.NodeStatus;
  * @param accepting whether this node leads and orders requests now
  * @param shortage what this node has too little of to order what adds to the state; empty if there is enough
  */
-public record NodeState(NodeStatus status, RaftFigures raft, boolean accepting, Optional<String> shortage) {
+public record NodeState(
+        NodeStatus status, RaftFigures raft, boolean accepting, Optional<String> shortage, MemoryFigures memory) {
 
     public NodeState {
         Objects.requireNonNull(status, "status");

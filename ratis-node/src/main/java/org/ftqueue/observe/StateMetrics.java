@@ -51,7 +51,11 @@ final class StateMetrics {
                 "ftqueue_newest_level",
                 "Newest level that this node can do",
                 at -> at.status().levels().node().number());
-        gauge("ftqueue_sessions", "Open sessions", at -> at.status().sessions());
+        gauge(
+                "ftqueue_state_bytes",
+                "Estimated heap that the replicated state takes",
+                at -> at.memory().heldBytes());
+        sessions();
         gauge("ftqueue_queues", "Queues", at -> at.status().queues());
         gauge("ftqueue_items", "Items in all queues", at -> at.status().items());
         gauge(
@@ -64,6 +68,24 @@ final class StateMetrics {
         this.lag =
                 peers("ftqueue_raft_follower_lag_entries", "Log entries that this leader has and the follower lacks");
         this.lastHeard = peers("ftqueue_raft_last_heard_seconds", "Since this node last heard the peer");
+    }
+
+    private void sessions() {
+        gauge("ftqueue_sessions", "Open sessions", at -> at.status().sessions());
+        gauge(
+                "ftqueue_sessions_of_busiest_identity",
+                "Open sessions of the identity that has the most",
+                at -> at.memory().mostOfOneIdentity());
+        gauge(
+                "ftqueue_session_bytes",
+                "Estimated heap that sessions and their remembered answers take",
+                at -> at.memory().sessionBytes());
+        FunctionCounter.builder(
+                        "ftqueue_sessions_evicted_total",
+                        this,
+                        metrics -> metrics.now.memory().evictedSessions())
+                .description("Sessions that were ended early, for a new session or for heap")
+                .register(registry);
     }
 
     private void raft() {

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
@@ -57,7 +58,7 @@ class ConsoleJsonTest {
                 60_000,
                 peers,
                 NodeLevels.FIRST);
-        return new NodeState(status, RaftFigures.NONE, true, Optional.of("3 MiB left"));
+        return new NodeState(status, RaftFigures.NONE, true, Optional.of("3 MiB left"), new MemoryFigures(0, 0, 0, 0));
     }
 
     private static QueueDetails queue(int id, String label, long size, long dead, long oldestReadyMillis) {

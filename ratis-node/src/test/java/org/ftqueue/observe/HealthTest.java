@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Endpoints;
+import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
@@ -50,7 +51,12 @@ class HealthTest {
                 0,
                 peers,
                 NodeLevels.FIRST);
-        return new NodeState(status, new RaftFigures(5_000, Map.of(), LogSync.NONE), true, Optional.empty());
+        return new NodeState(
+                status,
+                new RaftFigures(5_000, Map.of(), LogSync.NONE),
+                true,
+                Optional.empty(),
+                new MemoryFigures(0, 0, 0, 0));
     }
 
     private static List<String> unready(NodeState nodeState) {
@@ -78,7 +84,7 @@ class HealthTest {
     void aLeaderThatOrdersNothingIsNotReady() {
         NodeState leads = standing("running", N1, 0, 0, 5, 5);
         assertThat(unready(leads)).isEmpty();
-        assertThat(unready(new NodeState(leads.status(), leads.raft(), false, leads.shortage())))
+        assertThat(unready(new NodeState(leads.status(), leads.raft(), false, leads.shortage(), leads.memory())))
                 .containsExactly("leader: this node leads, but orders no requests: it takes over or hands over");
     }
 
