@@ -50,6 +50,21 @@ public record RaftDirectory(Path root) {
         }
     }
 
+    /**
+     * Creates the directory of a node that has a snapshot and no log; on return it is on disk.
+     *
+     * @param members names the members, and the term and the index of the snapshot
+     */
+    public void create(LogEntryProto members, DurableFiles.Content state) throws IOException {
+        Files.createDirectories(current());
+        Files.createDirectories(snapshots());
+        new TermAndVote(members.getTerm(), "").write(metadata());
+        DurableFiles.replace(current().resolve(configuration().getFileName() + ".tmp"), configuration(), members::writeTo);
+        SnapshotFile.create(snapshots(), members.getTerm(), members.getIndex(), state);
+        DurableFiles.forceDirectory(root);
+        DurableFiles.forceDirectory(root.getParent());
+    }
+
     /** Moves it below another directory of the same disk; on return that is on disk. */
     public void moveInto(Path raft) throws IOException {
         move(raft.resolve(root.getFileName()));

@@ -64,6 +64,15 @@ public record SnapshotFile(Path path, long term, long index) {
         blocks.finish();
     }
 
+    /** Writes a snapshot and its MD5 into a directory that no node uses; on return both are on disk. */
+    static void create(Path directory, long term, long index, DurableFiles.Content state) throws IOException {
+        String name = "snapshot." + term + "_" + index;
+        Path file = directory.resolve(name);
+        DurableFiles.replace(directory.resolve(UNFINISHED + name), file, out -> write(state, out));
+        MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
+        DurableFiles.forceDirectory(directory);
+    }
+
     /** @throws IOException one line with the file, and the place if it is damaged */
     public static void load(Path file, Loading loading) throws IOException {
         try (BlockReader blocks = BlockReader.of(file)) {
