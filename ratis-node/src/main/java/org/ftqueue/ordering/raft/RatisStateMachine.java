@@ -47,6 +47,7 @@ final class RatisStateMachine extends BaseStateMachine {
     private final Object cut = new Object();
 
     private volatile RaftDirectory directory;
+    private volatile LogCacheLimit cacheLimit;
 
     /** What the engine hears from Ratis. Called on Ratis' threads; must not block nor call back. */
     interface Listener {
@@ -85,6 +86,7 @@ final class RatisStateMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(server, groupId, raftStorage);
         directory = new RaftDirectory(raftStorage.getStorageDir().getRoot().toPath());
+        cacheLimit = new LogCacheLimit(directory);
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -222,6 +224,12 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
+        // Ratis tells of the first leader before it takes an entry or a commit index from it.
+        try {
+            cacheLimit.raise(getServer().join().getDivision(getGroupId()).getRaftLog());
+        } catch (IOException closing) {
+            // The group is gone, and nothing will be replayed.
+        }
         listener.leadershipChanged();
     }
 
