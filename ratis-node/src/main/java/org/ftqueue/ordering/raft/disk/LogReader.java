@@ -2,6 +2,7 @@ package org.ftqueue.ordering.raft.disk;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ public final class LogReader implements Closeable {
     private SegmentReader reader;
     private LogRecord previous;
     private Optional<TornTail> tornTail = Optional.empty();
+    private Optional<DamagedFileException> shortLastSegment = Optional.empty();
 
     /**
      * @param segments in the order of the log; if the first are left out, reading begins later
@@ -104,12 +106,27 @@ public final class LogReader implements Closeable {
         long end = reader.position();
         close();
         if (segment.last().isPresent() && nextIndex() != segment.last().getAsLong() + 1) {
-            throw DamagedFileException.at(
+            DamagedFileException damage = DamagedFileException.at(
                     segment.path(),
                     end,
                     "it ends before entry " + nextIndex() + ", but its last should be "
                             + segment.last().getAsLong());
+            boolean cutBetweenEntries = nextIndex() > segment.first()
+                    && nextIndex() <= segment.last().getAsLong()
+                    && end == Files.size(segment.path());
+            if (segments.hasNext() || !cutBetweenEntries) {
+                throw damage;
+            }
+            shortLastSegment = Optional.of(damage);
         }
+    }
+
+    /**
+     * Present if the last segment is closed and has fewer entries than its name says. That is damage, unless Ratis was
+     * truncating the log: it cuts the segment first, and then renames it. Known once all is read.
+     */
+    Optional<DamagedFileException> shortLastSegment() {
+        return shortLastSegment;
     }
 
     /** What is left of an entry that was being written when the node was killed. Known once all is read. */

@@ -59,7 +59,8 @@ public record RaftDirectory(Path root) {
         Files.createDirectories(current());
         Files.createDirectories(snapshots());
         new TermAndVote(members.getTerm(), "").write(metadata());
-        DurableFiles.replace(current().resolve(configuration().getFileName() + ".tmp"), configuration(), members::writeTo);
+        DurableFiles.replace(
+                current().resolve(configuration().getFileName() + ".tmp"), configuration(), members::writeTo);
         SnapshotFile.create(snapshots(), members.getTerm(), members.getIndex(), state);
         DurableFiles.forceDirectory(root);
         DurableFiles.forceDirectory(root.getParent());

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +126,7 @@ public record SnapshotFile(Path path, long term, long index) {
     /** Keeps it under a name that nobody loads. */
     void putAside() throws IOException {
         Files.deleteIfExists(md5());
-        Files.move(path, path.resolveSibling(PUT_ASIDE + path.getFileName()));
+        Files.move(path, path.resolveSibling(PUT_ASIDE + path.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         DurableFiles.forceDirectory(path.getParent());
     }
 }

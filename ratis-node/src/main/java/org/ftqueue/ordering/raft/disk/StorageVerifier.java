@@ -5,6 +5,7 @@ import static org.ftqueue.ordering.raft.disk.RaftDirectory.list;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class StorageVerifier {
     private final Map<Long, LogRecord> members = new HashMap<>();
 
     private Optional<LogRecord> lastRecord = Optional.empty();
+    private Optional<DamagedFileException> shortLastSegment = Optional.empty();
 
     private StorageVerifier(RaftDirectory directory, Optional<DamagedTail> dropped) {
         this.directory = directory;
@@ -79,28 +81,58 @@ public final class StorageVerifier {
         TermAndVote vote =
                 vote(seal, Math.max(log.term(), snapshot.map(SnapshotFile::term).orElse(0L)));
         checkMembers(log, vote, seal);
+        boolean superseded = snapshot.isPresent() && isSuperseded(log, snapshot.get());
+        if (superseded) {
+            segments.forEach(this::finishPurge);
+        } else if (shortLastSegment.isPresent()) {
+            finishTruncation(segments.get(segments.size() - 1), log, vote);
+        }
         lastOfAll.ifPresent(remains::add);
-        return new VerifyResult(Optional.of(vote), snapshot, log, remains);
+        return new VerifyResult(Optional.of(vote), snapshot, superseded ? LogExtent.EMPTY : log, remains);
     }
 
     // ---- the log
 
-    /** An interrupted purge deletes from the newest to the oldest of what a snapshot holds, and leaves a hole. */
+    /** A purge does not fsync its deletions, so a power cut can leave a gap among the segments that a snapshot holds. */
     private List<SegmentFile> withoutPurged(List<SegmentFile> segments, List<SnapshotFile> snapshots) {
         long held = snapshots.isEmpty() ? -1 : snapshots.get(0).index();
         for (int i = segments.size() - 1; i > 0; i--) {
             long before = segments.get(i - 1).last().orElse(Long.MAX_VALUE);
             if (before < segments.get(i).first() - 1 && segments.get(i).first() <= held + 1) {
-                for (SegmentFile purged : segments.subList(0, i)) {
-                    remains.add(new CrashLeftover(
-                            purged.path(),
-                            purged.path() + " was to be deleted, since snapshots hold its entries",
-                            () -> delete(purged.path())));
-                }
+                segments.subList(0, i).forEach(this::finishPurge);
                 return segments.subList(i, segments.size());
             }
         }
         return segments;
+    }
+
+    private void finishPurge(SegmentFile purged) {
+        remains.add(new CrashLeftover(
+                purged.path(),
+                purged.path() + " was to be deleted, since snapshots hold its entries",
+                () -> delete(purged.path())));
+    }
+
+    /**
+     * Ratis puts a snapshot of the leader in place, and then closes and deletes the log that ends before it. After a kill in
+     * between it would keep the open segment, and fail to append the entry after the snapshot to it.
+     */
+    private static boolean isSuperseded(LogExtent log, SnapshotFile snapshot) {
+        return log.entries() > 0
+                && (log.last() < snapshot.index() || log.last() == snapshot.index() && log.term() != snapshot.term());
+    }
+
+    /** Only the leader of a later term makes a node truncate its log, and the node stores that term first. */
+    private void finishTruncation(SegmentFile cut, LogExtent log, TermAndVote vote) throws DamagedFileException {
+        if (vote.term() <= log.term()) {
+            throw shortLastSegment.orElseThrow();
+        }
+        Path renamed = cut.path().resolveSibling("log_" + cut.first() + "-" + log.last());
+        remains.add(new CrashLeftover(
+                cut.path(), cut.path() + " was truncated after entry " + log.last() + " and not yet renamed", () -> {
+                    Files.move(cut.path(), renamed, StandardCopyOption.ATOMIC_MOVE);
+                    DurableFiles.forceDirectory(directory.current());
+                }));
     }
 
     private LogExtent read(List<SegmentFile> segments) throws IOException {
@@ -122,6 +154,7 @@ public final class StorageVerifier {
                             torn.file() + " ends at byte " + torn.position() + " with " + torn.bytes()
                                     + " bytes of an entry that was being written",
                             torn::remove)));
+            shortLastSegment = reader.shortLastSegment();
         }
         lastRecord = Optional.ofNullable(last);
         return last == null
@@ -209,10 +242,10 @@ public final class StorageVerifier {
         if (snapshots.equals(directory.snapshots())) {
             temporary.addAll(list(directory.root(), snapshots.getFileName() + "."));
         }
-        for (Path file : list(directory.current(), "")) {
-            if (file.toString().endsWith(".tmp")) {
-                temporary.add(file);
-            }
+        for (Path parent : List.of(directory.current(), snapshots)) {
+            list(parent, "").stream()
+                    .filter(file -> file.toString().endsWith(".tmp"))
+                    .forEach(temporary::add);
         }
         temporary.addAll(list(snapshots, SnapshotFile.UNFINISHED));
         temporary.addAll(list(directory.root().resolve("tmp"), ""));

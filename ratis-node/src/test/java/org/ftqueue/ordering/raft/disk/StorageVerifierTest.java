@@ -150,6 +150,69 @@ class StorageVerifierTest {
         assertThat(first).doesNotExist();
     }
 
+    /** Ratis deletes the later segments, cuts this one, and renames it. */
+    @Test
+    void aTruncationThatWasInterruptedIsFinished() throws IOException {
+        written.closed(1);
+        Path cut = written.closed(1, 2, 3);
+        Bytes.resize(cut, written.read().get(4).position());
+        assertThat(cured().log().last()).isEqualTo(3);
+        assertThat(cut).doesNotExist();
+        assertThat(entriesByRatis(cut.resolveSibling("log_2-3"))).isEqualTo(2);
+    }
+
+    @Test
+    void aShortSegmentThatNoTruncationExplainsIsRefused() throws IOException {
+        Path cut = written.closed(1, 2, 3);
+        long end = written.read().get(2).position();
+        Bytes.resize(cut, end);
+
+        AppliedMark.write(written.directory, 2, false);
+        assertThat(refusal("applied entries are never truncated")).hasMessageContaining("had applied entry 2");
+        AppliedMark.write(written.directory, 1, false);
+
+        Bytes.resize(cut, end + 100);
+        assertThat(refusal("zeros follow")).hasMessageContaining("its last should be 3");
+        Bytes.resize(cut, end);
+
+        new TermAndVote(1, "n1").write(written.directory.metadata());
+        assertThat(refusal("there was no later leader")).hasMessageContaining("its last should be 3");
+    }
+
+    /** The node was killed after Ratis had put the snapshot in place, and so was a start that deleted the first segment. */
+    @Test
+    void aLogThatASnapshotOfTheLeaderSupersedesIsDeleted() throws IOException {
+        written.closed(1);
+        written.killed(1, 2);
+        written.members(2);
+        written.snapshot(9);
+        examine().remains().get(0).clearing().run();
+        assertThat(cured().log().entries()).isZero();
+        assertThat(written.directory.segments()).isEmpty();
+    }
+
+    @Test
+    void aLogThatEndsWithTheSnapshotStaysOnlyIfTheTermsAgree() throws IOException {
+        written.open(1, 2);
+        Path own = written.snapshot(2);
+        assertThat(examine().remains()).isEmpty();
+        Files.delete(own);
+        SnapshotFile.create(written.directory.snapshots(), 2, 2, out -> out.write(1));
+        assertThat(cured().log().entries()).isZero();
+    }
+
+    /** A node that is killed twice before it has written the MD5 of the same snapshot. */
+    @Test
+    void aSnapshotWithoutItsMd5IsPutAsideEachTime() throws IOException {
+        written.open(1, 2);
+        for (int kill = 0; kill < 2; kill++) {
+            Path snapshot = written.snapshot(2);
+            Path unfinished = Files.move(Path.of(snapshot + ".md5"), Path.of(snapshot + ".md5.tmp"));
+            assertThat(cured().snapshot()).isEmpty();
+            assertThat(unfinished).doesNotExist();
+        }
+    }
+
     @Test
     void aHoleThatNoSnapshotCoversIsRefused() throws IOException {
         written.closed(1, 2);
