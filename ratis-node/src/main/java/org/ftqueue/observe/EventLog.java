@@ -78,6 +78,11 @@ public final class EventLog {
         shortage.ifPresentOrElse(LOG::warn, () -> LOG.info("node {} has room again", self));
     }
 
+    /** @param index of the last entry in the snapshot */
+    public void snapshotInstalled(long index, long bytes) {
+        LOG.info("node {} installed a snapshot from the leader: through entry {}, {} bytes", self, index, bytes);
+    }
+
     public void snapshotPostponed(String why) {
         LOG.warn("node {}: {}; it is tried again", self, why);
     }

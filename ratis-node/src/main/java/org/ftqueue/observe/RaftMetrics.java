@@ -11,6 +11,7 @@ public final class RaftMetrics {
     private final DistributionSummary entryRequests;
     private final DistributionSummary entryBytes;
     private final Timer snapshots;
+    private final Counter snapshotsInstalled;
     private final Counter leaderChanges;
 
     RaftMetrics(MeterRegistry registry) {
@@ -24,6 +25,9 @@ public final class RaftMetrics {
         this.snapshots = Timer.builder("ftqueue_snapshot_write_seconds")
                 .description("From the freeze of the state until its snapshot is durable")
                 .register(registry);
+        this.snapshotsInstalled = Counter.builder("ftqueue_snapshots_installed_total")
+                .description("Snapshots that this node received from a leader and loaded")
+                .register(registry);
         this.leaderChanges = Counter.builder("ftqueue_raft_leader_changes_total")
                 .description("How often this node heard of a leader in a new term")
                 .register(registry);
@@ -36,6 +40,10 @@ public final class RaftMetrics {
 
     public void snapshotWritten(long nanos) {
         snapshots.record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    public void snapshotInstalled() {
+        snapshotsInstalled.increment();
     }
 
     public void leaderChanged() {

@@ -117,6 +117,7 @@ final class RatisStateMachine extends BaseStateMachine {
             // Ratis renamed the snapshot into place without an fsync; from now on the applied mark relies on it.
             DurableFiles.forceDirectory(directory.root());
             load();
+            snapshots.installed();
         } catch (IOException | RuntimeException e) {
             listener.fatal("the snapshot of the leader cannot be loaded", e);
             throw e;

@@ -11,6 +11,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -35,13 +36,16 @@ final class SnapshotStore {
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final DiskSpace room;
+    private final Consumer<SingleFileSnapshotInfo> onInstalled;
     private Path received;
 
     /** Ratis asks for the latest before each call to a follower, and its storage would list the directory while there is none. */
     private volatile boolean empty;
 
-    SnapshotStore(DiskSpace room) {
+    /** @param onInstalled told of each snapshot of the leader that was loaded; on the apply thread */
+    SnapshotStore(DiskSpace room, Consumer<SingleFileSnapshotInfo> onInstalled) {
         this.room = room;
+        this.onInstalled = onInstalled;
     }
 
     SimpleStateMachineStorage ratisStorage() {
@@ -103,6 +107,11 @@ final class SnapshotStore {
                 DurableFiles.force(file);
             }
         }
+    }
+
+    /** Reports that the newest snapshot came from the leader and is loaded. */
+    void installed() {
+        onInstalled.accept(latest());
     }
 
     private void keep(int snapshots) throws IOException {

@@ -51,7 +51,10 @@ final class StorageMaintenance implements AutoCloseable {
         // The directory itself is made when the node really starts.
         this.disk = DiskSpace.of(directory.getParent(), config.keepFreeMebibytes());
         this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, events);
-        this.snapshots = new SnapshotStore(disk);
+        this.snapshots = new SnapshotStore(disk, installed -> {
+            metrics.snapshotInstalled();
+            events.snapshotInstalled(installed.getIndex(), installed.getFile().getFileSize());
+        });
         this.schedule = new SnapshotSchedule(config, disk, SnapshotSchedule.ahead(self), state::heldBytes, clock);
         this.writer = new SnapshotWriter(schedule, snapshots, clock, new Written());
     }
