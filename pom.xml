@@ -497,6 +497,8 @@
       <id>lint</id>
       <properties>
         <lint.paths>-XepExcludedPaths:.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
+        <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
+        <lint.off>-Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:EnumOrdinal:OFF</lint.off>
       </properties>
       <build>
         <plugins>
@@ -564,7 +566,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${lint.paths} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.ftqueue</arg>
+                    <arg>-Xplugin:ErrorProne ${lint.paths} ${lint.off} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.ftqueue</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -572,7 +574,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${lint.paths} -Xep:NullAway:OFF</arg>
+                    <arg>-Xplugin:ErrorProne ${lint.paths} ${lint.off} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.NodeId;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,7 +94,7 @@ public final class EventLog {
     }
 
     /** @param cause may be null; its stack trace is for debugging only */
-    public void halting(String why, Throwable cause) {
+    public void halting(String why, @Nullable Throwable cause) {
         LOG.error("node {} halts: {}{}", self, why, cause == null ? "" : ": " + root(cause));
         LOG.debug("node {} halts", self, cause);
     }
