@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Through a tunnel, the addresses that a node reports can lead to another cluster. That cluster gets no request. */
-@Timeout(60)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AnotherClusterTest extends ClientFixture {
     private static final Optional<UUID> OTHER_ID = Optional.of(new UUID(8, 8));
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -53,6 +53,7 @@ class AnotherClusterTest extends ClientFixture {
         FtqClient client = client(tunnel);
         assertApplied(push(client, 1));
         assertApplied(push(client, 2));
+        assertThat(stranger.received()).isEmpty();
 
         // It knows all members by now, and tries each of them when it has left for the leader of the next term.
         tunnel.push(new NodeFrame.Leader(
