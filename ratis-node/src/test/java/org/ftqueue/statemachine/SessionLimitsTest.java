@@ -3,7 +3,6 @@ package org.ftqueue.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.api.SessionInfo.MAX_PER_IDENTITY;
 import static org.ftqueue.api.SessionInfo.MAX_SESSIONS;
-import static org.ftqueue.statemachine.Rig.create;
 import static org.ftqueue.statemachine.SessionRulesTest.assertApplied;
 import static org.ftqueue.statemachine.SessionRulesTest.assertRejected;
 
@@ -51,7 +50,7 @@ class SessionLimitsTest {
         flood(Identity.UNKNOWN, MAX_SESSIONS - 2);
         rig.after(Duration.ofMinutes(1)).one(Envelope.keepAlive(live));
 
-        assertApplied(rig.command(rig.open(), 1, 0, create("jobs")));
+        assertApplied(rig.command(rig.open(), 1, 0, Rig.create("jobs")));
 
         assertThat(rig.host.sessionCount()).isEqualTo(MAX_SESSIONS);
         assertThat(rig.host.memoryFigures().evictedSessions()).isEqualTo(1);
@@ -113,7 +112,7 @@ class SessionLimitsTest {
         guarded(Level.THIRD);
         SessionId ofBen = rig.open(BEN);
         SessionId ofAdmin = rig.after(Duration.ofMinutes(5)).open(ADMIN);
-        rig.by(ADMIN, Rig.request(ofAdmin, 1, 0, create("jobs")));
+        rig.by(ADMIN, Rig.request(ofAdmin, 1, 0, Rig.create("jobs")));
 
         assertThat(list(SessionId.NONE, 1))
                 .isEqualTo(
@@ -168,7 +167,7 @@ class SessionLimitsTest {
     @Test
     void theLeaderExpiresIdleSessionsThatHoldMuchAndLeavesEachIdentityItsShare() {
         guarded(Level.THIRD);
-        rig.by(ADMIN, Rig.request(rig.open(ADMIN), 1, 0, create("jobs")));
+        rig.by(ADMIN, Rig.request(rig.open(ADMIN), 1, 0, Rig.create("jobs")));
         SessionId small = rig.open(ADMIN);
         SessionId ofNode = holding(N1, 100_000);
         SessionId oldest = holding(ADMIN, 1_000_000);

@@ -319,6 +319,7 @@ class HeapAdmissionTest extends BatcherRig {
         return outcomes.stream().map(CompletableFuture::join).toList();
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the thread of the test writes it.
     private void pass(long millis) {
         stampNanos += TimeUnit.MILLISECONDS.toNanos(millis);
         leader.addEmpty();
