@@ -215,13 +215,17 @@ final class LeaderRoute implements Route, NodeLink.Listener {
         if (outcome instanceof Outcome.Applied applied) {
             cluster.learn(StatusCodec.decodeStatus(applied.reply()).clusterId());
         }
+        if (cluster.id().isPresent()) {
+            askingForId = false;
+            explore();
+            return;
+        }
         NodeLink asked = link;
-        thread.schedule(cluster.id().isPresent() ? 0 : FOUNDING_MILLIS, () -> {
+        thread.schedule(FOUNDING_MILLIS, () -> {
             if (link == asked) {
                 askingForId = false;
                 explore();
                 link.flush();
-                moveIfQuiet();
             }
         });
     }
