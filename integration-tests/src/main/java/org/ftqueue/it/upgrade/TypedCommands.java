@@ -1,6 +1,7 @@
 package org.ftqueue.it.upgrade;
 
 import java.util.List;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.Distribution;
@@ -41,12 +42,16 @@ final class TypedCommands {
 
     /** Raises the level of the cluster. */
     void upgrade(Distribution version) {
-        require(version, "\n", "cluster upgrade");
+        require(version, Level.NEWEST.number() + "\n", "cluster upgrade");
     }
 
     /** @throws IllegalStateException if the level can be raised, or the refusal names none of the old nodes */
     void requireNoUpgrade(Distribution version, List<NodeId> old) {
         FtqCommand.Ended ended = run(version, "cluster upgrade");
+        if (ended.code() == 0 && Integer.parseInt(ended.out().strip()) < Level.NEWEST.number()) {
+            // An old leader that knows levels answers that the cluster is at the newest one that it knows.
+            return;
+        }
         boolean named = old.stream()
                 .anyMatch(node -> ended.err().contains(node + " runs FTQueue ")
                         || ended.err().contains(cluster.address(node) + " runs FTQueue "));
