@@ -203,6 +203,7 @@ class SessionTest {
     }
 
     private static Answer answer(Operation operation) {
+        assertThat(operation.future()).isDone();
         return operation.future().join();
     }
 }
