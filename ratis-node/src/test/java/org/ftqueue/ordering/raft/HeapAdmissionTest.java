@@ -321,7 +321,7 @@ class HeapAdmissionTest extends BatcherRig {
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only the thread of the test writes it.
     private void pass(long millis) {
-        stampNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+        stampNanos = replica.stampNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
         leader.addEmpty();
         applyAll();
     }
