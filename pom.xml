@@ -500,6 +500,15 @@
         <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
         <lint.off>-Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:EnumOrdinal:OFF</lint.off>
       </properties>
+      <dependencies>
+        <dependency>
+          <!-- Error Prone reads these in the classes of gRPC; the product leaves them out. -->
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+          <version>${errorprone.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
