@@ -43,6 +43,9 @@ final class RequestText {
     }
 
     private static String what(Envelope envelope, boolean payload) {
+        if (SessionCodec.isAcknowledgement(envelope)) {
+            return "acknowledge answers through " + envelope.acknowledgedThrough();
+        }
         try {
             return switch (envelope.kind()) {
                 case OPEN -> SessionCodec.isMarked(envelope) ? "open session in place of an idle one" : "open session";

@@ -25,6 +25,16 @@ public interface StateMemory {
 
     Usage usage();
 
+    /**
+     * Describes the sessions of one identity.
+     *
+     * @param bytes of heap that they take with their answers
+     */
+    record Share(int sessions, long bytes) {}
+
+    /** Returns what the caller of this request owns; nothing while access control is off. */
+    Share shareOfCaller(Envelope request);
+
     /** Returns whether the session of this command has used its number, so that it cannot be executed again. */
     boolean wasExecuted(Envelope command);
 

@@ -140,6 +140,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public synchronized Share shareOfCaller(Envelope request) {
+        return host.shareOfCaller(request);
+    }
+
+    @Override
     public synchronized boolean wasExecuted(Envelope command) {
         return host.wasExecuted(command);
     }

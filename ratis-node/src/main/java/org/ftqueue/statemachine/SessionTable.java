@@ -2,6 +2,7 @@ package org.ftqueue.statemachine;
 
 import static org.ftqueue.api.SessionInfo.MAX_PER_IDENTITY;
 import static org.ftqueue.api.SessionInfo.MAX_SESSIONS;
+import static org.ftqueue.api.SessionInfo.RESERVE;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -23,6 +24,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SessionInfo;
+import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.statemachine.SessionIndex.Use;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -33,9 +35,6 @@ import org.ftqueue.statemachine.machine.StateMachine;
  * replicated time. From level 3 on, a new session replaces an idle one where a limit is reached. Part of the replicated state.
  */
 final class SessionTable {
-    /** An identity with fewer sessions loses none of them to a new one. An admin gets so many even in a full table. */
-    static final int RESERVE = 100;
-
     /** A session is forgotten when it was not used for this long, and at most a minute later. */
     static final long EXPIRY_MINUTES = TimeUnit.HOURS.toMinutes(24);
 
@@ -44,9 +43,6 @@ final class SessionTable {
 
     private final CopyOnWriteTable<SessionId, Session> sessions = new CopyOnWriteTable<>();
     private final SessionIndex index = new SessionIndex();
-
-    /** Derived: the sum of {@link Session#heapBytes}. */
-    private long sessionBytes;
 
     /** No part of the state: sessions that this process has seen end early, for a newcomer or for heap. */
     private long evicted;
@@ -57,7 +53,11 @@ final class SessionTable {
 
     /** Returns the bytes of heap that sessions, their answers and their owners take. */
     long heldBytes() {
-        return sessionBytes + index.ownerBytes();
+        return index.heldBytes();
+    }
+
+    StateMemory.Share shareOf(Optional<Identity> owner) {
+        return index.shareOf(owner);
     }
 
     int mostOfOneIdentity() {
@@ -124,7 +124,6 @@ final class SessionTable {
     private void put(Session session) {
         sessions.put(session.id(), session);
         index.add(session);
-        sessionBytes += session.heapBytes();
     }
 
     /** Closes a session of any owner if it exists and was idle for so long; returns whether it did. */
@@ -214,9 +213,9 @@ final class SessionTable {
             return expired(at, request.session());
         }
         ReplyWindow answers = session.answers();
-        sessionBytes -= answers.heapBytes();
+        long before = answers.heapBytes();
         answers.forget(request.acknowledgedThrough());
-        sessionBytes += answers.heapBytes();
+        index.grew(session, answers.heapBytes() - before);
         if (request.number() == answers.next()) {
             if (session.windowFull()) {
                 return Outcome.rejected(
@@ -227,9 +226,9 @@ final class SessionTable {
                                 + " again");
             }
             Outcome outcome = execution.apply(at, request);
-            sessionBytes -= answers.heapBytes();
+            before = answers.heapBytes();
             answers.remember(request.fingerprint(), outcome);
-            sessionBytes += answers.heapBytes();
+            index.grew(session, answers.heapBytes() - before);
             return outcome;
         }
         if (!answers.holds(request.number())) {
@@ -299,7 +298,6 @@ final class SessionTable {
     private void forget(Session session) {
         index.remove(session);
         sessions.remove(session.id());
-        sessionBytes -= session.heapBytes();
     }
 
     private static long minute(long stampNanos) {
@@ -337,7 +335,6 @@ final class SessionTable {
     void restore(DataInputStream in, boolean owners) throws IOException {
         sessions.clear();
         index.clear();
-        sessionBytes = 0;
         // Each admin may have its reserve beyond the limit.
         int count = SnapshotFormat.readCount(in, "sessions", owners ? Integer.MAX_VALUE : MAX_SESSIONS);
         for (int i = 0; i < count; i++) {

@@ -19,7 +19,6 @@ import java.util.zip.CheckedOutputStream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
-import org.ftqueue.api.Item;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
@@ -87,9 +86,6 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     private long stampNanos;
     private DigestChain chain = DigestChain.start();
 
-    /** No part of the state: every item came in a command that was no longer than this. */
-    private int longestCommandBytes;
-
     /** @param digests gets each digest that an entry asked for, to be computed on another thread */
     public StateMachineHost(QueueStateMachine queues, ChatStateMachine chat, Consumer<Supplier<Digest>> digests) {
         this.queues = queues;
@@ -104,9 +100,6 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         }
         index = entry.index();
         stampNanos = Math.max(stampNanos, entry.stampNanos());
-        if (queues.itemCount() == 0) {
-            longestCommandBytes = 0;
-        }
         sessions.expire(stampNanos);
         queues.timePasses(stampNanos);
         chat.timePasses(stampNanos);
@@ -153,8 +146,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         };
     }
 
+    private Optional<Identity> owner(Envelope request) {
+        return access.isEnabled() ? request.caller().map(Identity::withoutKey) : Optional.empty();
+    }
+
     private Outcome open(Position at, Envelope request) {
-        Optional<Identity> owner = access.isEnabled() ? request.caller().map(Identity::withoutKey) : Optional.empty();
+        Optional<Identity> owner = owner(request);
         return evictsSessions()
                 ? sessions.openOrReplace(at, stampNanos, owner, isAdmin(request), SessionCodec.isMarked(request))
                 : sessions.open(at, stampNanos, owner);
@@ -216,7 +213,6 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             return badKey;
         }
         byte[] command = request.command();
-        longestCommandBytes = Math.max(longestCommandBytes, command.length);
         return switch (request.machine()) {
             case QUEUE -> queues.apply(at, stampNanos, command, access.permissions(request.caller()));
             case CHAT -> chat.apply(at, stampNanos, command);
@@ -227,8 +223,23 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         };
     }
 
-    /** Null if the caller may do it. Chat has passwords instead of rights. */
+    /**
+     * Null if the caller may have the first answer to a request that was executed before access control began. From level 3 on, the
+     * refusal is not ACCESS_DENIED, which would say that the request was not executed.
+     */
     private Outcome refusal(Position at, Envelope request) {
+        Outcome denied = denial(at, request);
+        return denied == null || !level.isAbove(Level.SECOND)
+                ? denied
+                : Outcome.rejected(
+                        at,
+                        Reason.SESSION_EXPIRED,
+                        "session " + request.session() + " is from before access control, and this caller may not read"
+                                + " the answer to its request " + request.number());
+    }
+
+    /** Null if the caller may do it. Chat has passwords instead of rights. */
+    private Outcome denial(Position at, Envelope request) {
         Permissions caller = access.permissions(request.caller());
         return switch (request.machine()) {
             case QUEUE -> queues.refusal(at, request.command(), caller);
@@ -359,12 +370,19 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public long heldBytes() {
-        return queues.heldBytes() + chat.mailBytes() + sessions.heldBytes() + access.heldBytes();
+        return queues.heldBytes() + chat.heldBytes() + sessions.heldBytes() + access.heldBytes();
     }
 
     @Override
     public Usage usage() {
-        return new Usage(heldBytes(), sessions.heldBytes(), sessions.size(), longestCommandBytes, evictsSessions());
+        return new Usage(
+                heldBytes(), sessions.heldBytes(), sessions.size(), queues.longestItemBytes(), evictsSessions());
+    }
+
+    @Override
+    public Share shareOfCaller(Envelope request) {
+        Optional<Identity> owner = owner(request);
+        return owner.isEmpty() ? new Share(0, 0) : sessions.shareOf(owner);
     }
 
     @Override
@@ -518,7 +536,6 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         boolean first = !level.isAbove(Level.FIRST);
         sessions.restore(in, !first);
         queues.restore(in);
-        longestCommandBytes = Item.MAX_BYTES;
         chat.restore(in);
         if (first) {
             access.clear();

@@ -134,7 +134,7 @@ class AccessControlTest {
         Outcome popped = rig.command(session, 2, 0, POP);
         enable();
         Envelope again = Rig.request(session, 2, 0, POP);
-        assertRejected(Reason.ACCESS_DENIED, rig.by(BEN, again));
+        assertRejected(Reason.SESSION_EXPIRED, rig.by(BEN, again));
         assertThat(rig.by(ANN, again)).usingRecursiveComparison().isEqualTo(popped);
         assertApplied(rig.by(ANN, Rig.request(session, 3, 0, push("b"))));
     }

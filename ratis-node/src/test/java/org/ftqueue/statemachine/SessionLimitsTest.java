@@ -82,8 +82,8 @@ class SessionLimitsTest {
 
         assertRejected(Reason.LIMIT_EXCEEDED, rig.by(BEN, Envelope.open()));
         assertApplied(rig.by(N1, Envelope.open()));
-        flood(ADMIN, SessionTable.RESERVE + 10);
-        assertThat(rig.host.sessionCount()).isEqualTo(MAX_SESSIONS + 1 + SessionTable.RESERVE);
+        flood(ADMIN, SessionInfo.RESERVE + 10);
+        assertThat(rig.host.sessionCount()).isEqualTo(MAX_SESSIONS + 1 + SessionInfo.RESERVE);
         assertThat(rig.host.memoryFigures().mostOfOneIdentity()).isEqualTo(MAX_SESSIONS);
         rig = Rig.restored(rig.snapshot());
         List<SessionId> page = list(SessionId.NONE, SessionInfo.MAX_PAGE).sessions().stream()
@@ -99,11 +99,11 @@ class SessionLimitsTest {
         SessionId ofBen = rig.open(BEN);
         Envelope replacing = SessionCodec.replacingOpen(Envelope.open());
 
-        for (int i = 0; i < 3 * SessionTable.RESERVE; i++) {
+        for (int i = 0; i < 3 * SessionInfo.RESERVE; i++) {
             assertApplied(rig.by(GUEST, replacing));
         }
 
-        assertThat(rig.host.sessionCount()).isEqualTo(SessionTable.RESERVE + 1);
+        assertThat(rig.host.sessionCount()).isEqualTo(SessionInfo.RESERVE + 1);
         assertApplied(rig.by(BEN, Envelope.keepAlive(ofBen)));
     }
 

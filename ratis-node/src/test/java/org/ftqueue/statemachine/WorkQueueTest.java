@@ -249,6 +249,14 @@ class WorkQueueTest {
         assertBadWaitsBehindGood(Duration.ofMinutes(1));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void afterItsLeaseExpiredItWaitsAMinute(NoPlace why) {
+        takeWithoutDeadLetters(why);
+        rig.after(LEASE);
+        assertBadWaitsBehindGood(Duration.ofMinutes(1));
+    }
+
     @Test
     void itBecomesADeadLetterAfterItsDelayIfThereIsRoomThen() {
         apply(new Release(takeWithoutDeadLetters(NoPlace.QUEUE_FULL), 1_000));

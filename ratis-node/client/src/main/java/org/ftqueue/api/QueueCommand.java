@@ -95,7 +95,7 @@ public sealed interface QueueCommand {
 
     /**
      * Gives the first ready items of the first of these queues that has any. Answer: {@link LeasedItem}s, as many as a pop
-     * would give. They keep their places and are not ready until the lease ends.
+     * would give if their leases fit the answer too, and at level 2 at most 2,051. They keep their places and are not ready until the lease ends.
      *
      * @param leaseMillis 0 to remove the items at once
      */

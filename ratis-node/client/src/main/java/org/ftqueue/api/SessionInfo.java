@@ -19,6 +19,9 @@ public record SessionInfo(SessionId id, Optional<Identity> owner, long idleMilli
     /** Most open sessions of one identity while access control is on. From level 3 on. */
     public static final int MAX_PER_IDENTITY = 20_000;
 
+    /** An identity with fewer sessions loses none of them to a new one. An admin gets so many even in a full table. */
+    public static final int RESERVE = 100;
+
     /** Most sessions in one page of a listing, and in one command that closes sessions. */
     public static final int MAX_PAGE = 1_000;
 

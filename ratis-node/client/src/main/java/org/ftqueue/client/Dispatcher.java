@@ -396,6 +396,11 @@ final class Dispatcher {
         }
 
         @Override
+        public void replaced() {
+            session.leave();
+        }
+
+        @Override
         public void denied(Reason reason, String why) {
             whyUnsent = Outcome.rejected(reason, why);
             for (Operation operation : List.copyOf(unnumbered)) {

@@ -237,6 +237,7 @@ final class LeaderRoute implements Route, NodeLink.Listener {
             // Members and terms of one cluster mean nothing in another.
             nodes = options.nodes();
             leader = null;
+            before.ifPresent(former -> listener.replaced());
         }
     }
 

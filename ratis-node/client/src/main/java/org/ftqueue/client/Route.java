@@ -39,6 +39,9 @@ interface Route {
         /** Whatever lacks an answer will get none at all, and no session is known any more. */
         void restarted(String why);
 
+        /** The cluster has another id now. It may know the client's session, or have another one under the same id. */
+        void replaced();
+
         /** Every node refuses this client, or is refused by it; why, in one line. */
         void denied(Reason reason, String why);
 

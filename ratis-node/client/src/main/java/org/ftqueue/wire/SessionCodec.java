@@ -2,11 +2,12 @@ package org.ftqueue.wire;
 
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 
 /**
- * Marks an OPEN or a CLOSE that a leader orders while its heap is short. The mark is the command, which is otherwise empty.
- * Below level 3 replicas ignore it. Any thread.
+ * Makes the requests that a leader orders while its heap is short. An OPEN or a CLOSE has a mark as its command, which is otherwise
+ * empty; below level 3 replicas ignore the mark. Any thread.
  */
 public final class SessionCodec {
     private static final byte HEAP_SHORT = 1;
@@ -21,6 +22,21 @@ public final class SessionCodec {
     /** Returns a CLOSE that has no effect if the session was used in the last minute. */
     public static Envelope closeIfIdle(SessionId session) {
         return marked(Envelope.Kind.CLOSE, session);
+    }
+
+    /**
+     * Returns a command that only acknowledges what this one does, at every level. No session reaches its number, so it is never
+     * executed.
+     */
+    public static Envelope acknowledgementOf(Envelope command) {
+        RequestId never = new RequestId(command.session(), Long.MAX_VALUE);
+        return Envelope.command(Machine.QUEUE, never, command.acknowledgedThrough(), new byte[0])
+                .by(command.caller());
+    }
+
+    /** Returns whether {@link #acknowledgementOf} made this command. */
+    public static boolean isAcknowledgement(Envelope command) {
+        return command.number() == Long.MAX_VALUE && command.command().length == 0;
     }
 
     /** Returns whether this OPEN or CLOSE has the mark. */

@@ -116,6 +116,9 @@ class AnotherClusterTest extends ClientFixture {
 
         assertApplied(push(client, 2));
         assertThat(warnings).singleElement().asString().contains(OTHER_ID.orElseThrow() + " instead of", "restored");
+        assertThat(node.received().get(1).number())
+                .as("the first request of a new session")
+                .isEqualTo(1);
     }
 
     @Test

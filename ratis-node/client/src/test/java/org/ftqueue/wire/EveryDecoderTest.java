@@ -31,6 +31,7 @@ class EveryDecoderTest {
             "QueueCodec.operationName",
             "QueueCodec.adds",
             "QueueCodec.isPlainPush",
+            "WorkCodec.asTake",
             "AccessCodec.operationName",
             "ChatCodec.operationName",
             "ChatCodec.adds",
@@ -134,6 +135,7 @@ class EveryDecoderTest {
             assertThat(QueueCodec.operationName(bytes)).isNotBlank();
             assertThat(ChatCodec.operationName(bytes)).isNotBlank();
             assertThat(AccessCodec.operationName(bytes)).isNotBlank();
+            assertThat(WorkCodec.asTake(bytes)).isEmpty();
             assertThat(ChatCodec.createsAccount(bytes)).isEqualTo(length > 0 && opcode == 1);
             assertThat(ChatCodec.adds(bytes)).isEqualTo(length > 0 && (opcode == 1 || opcode == 5));
             assertThat(QueueCodec.adds(bytes)).isEqualTo(length > 0 && (opcode == 1 || opcode == 3 || opcode == 8));

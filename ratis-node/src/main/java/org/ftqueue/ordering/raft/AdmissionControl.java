@@ -7,6 +7,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.SessionInfo;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.wire.SessionCodec;
@@ -27,6 +28,11 @@ final class AdmissionControl implements EntryBatcher.Admission {
     private static final long LEAST_IN_FLIGHT_BYTES = 256 << 10;
 
     private static final EntryAdmission.Decision DEFER = new EntryAdmission.Defer();
+
+    private static final EntryAdmission.Decision ACKNOWLEDGE_FIRST = new EntryAdmission.Refuse(Outcome.rejected(
+            Reason.BUSY,
+            "the sessions of this identity hold too many answers; acknowledge all earlier answers of the session, and send"
+                    + " this request again"));
 
     private final NodeId self;
     private final DiskSpace disk;
@@ -147,6 +153,9 @@ final class AdmissionControl implements EntryBatcher.Admission {
         }
 
         private Decision judge(Envelope envelope, Demand demand) {
+            if (envelope.kind() == Envelope.Kind.COMMAND && !acknowledgesAll(envelope) && exceedsShare(envelope)) {
+                return ACKNOWLEDGE_FIRST;
+            }
             boolean free = usage.heldBytes() < heap.secondLimitBytes();
             return switch (demand.kind()) {
                 case NOTHING -> new Admit(envelope);
@@ -162,36 +171,69 @@ final class AdmissionControl implements EntryBatcher.Admission {
             };
         }
 
+        private static boolean acknowledgesAll(Envelope command) {
+            return command.acknowledgedThrough() == command.number() - 1;
+        }
+
         /** Each session counts with one small answer, since that is never refused. */
+        private static long withOneAnswerEach(long bytes, int sessions) {
+            return bytes + (long) sessions * Demand.SMALL_ANSWER_BYTES;
+        }
+
+        /** Looks the caller up only if all sessions together exceed one share. */
+        private boolean exceedsShare(Envelope request) {
+            if (request.caller().isEmpty()
+                    || withOneAnswerEach(usage.sessionBytes(), usage.sessions()) < heap.identityBytes()) {
+                return false;
+            }
+            StateMemory.Share share = state.shareOfCaller(request);
+            return withOneAnswerEach(share.bytes(), share.sessions()) >= heap.identityBytes();
+        }
+
         private Decision open(Envelope open) {
-            long needed = usage.heldBytes() + pendingBytes() + (long) usage.sessions() * Demand.SMALL_ANSWER_BYTES;
-            if (needed < heap.secondLimitBytes() || usage.sessions() < heap.leastSessions()) {
+            long needed = withOneAnswerEach(usage.heldBytes() + pendingBytes(), usage.sessions());
+            if (exceedsShare(open) && state.shareOfCaller(open).sessions() >= SessionInfo.RESERVE) {
+                return replacing(open, "for this identity");
+            } else if (needed < heap.secondLimitBytes() || usage.sessions() < heap.leastSessions()) {
                 return new Admit(open);
             } else if (needed - pendingBytes() < heap.secondLimitBytes()) {
                 return DEFER;
             }
+            return replacing(open, "than " + usage.sessions());
+        }
+
+        private Decision replacing(Envelope open, String limit) {
             return usage.sessionsEvictable()
                     ? new Admit(SessionCodec.replacingOpen(open))
                     : refuse(
                             Reason.NO_SPACE,
-                            "it opens no more than " + usage.sessions() + " sessions; after 'ftq cluster upgrade' a"
-                                    + " new session replaces an idle one");
+                            "it opens no more sessions " + limit
+                                    + "; after 'ftq cluster upgrade' a new session replaces an" + " idle one");
         }
 
         private Decision withSmallAnswer(Envelope command) {
-            return usage.sessionBytes() < heap.smallAnswerBytes()
-                            || command.acknowledgedThrough() == command.number() - 1
+            return usage.sessionBytes() < heap.smallAnswerBytes() || acknowledgesAll(command)
                     ? new Admit(command)
                     : refuse(
                             Reason.BUSY, "acknowledge all earlier answers of the session, and send this request again");
         }
 
+        /** A refused request would not free what it acknowledges, and live consumers would block each other for good. */
         private Decision withLargeAnswer(Envelope command) {
-            return usage.sessionBytes() - state.acknowledgedBytes(command) < heap.itemAnswerBytes()
-                    ? new Admit(command)
-                    : refuse(
-                            Reason.NO_SPACE,
-                            "it delivers no items until sessions hold less; 'ftq session list' shows them");
+            long acknowledged = state.acknowledgedBytes(command);
+            if (usage.sessionBytes() - acknowledged < heap.itemAnswerBytes()) {
+                return new Admit(command);
+            } else if (acknowledged > 0) {
+                return new Instead(
+                        SessionCodec.acknowledgementOf(command),
+                        Outcome.rejected(Reason.BUSY, "sessions hold too many answers; send this request again"));
+            }
+            return refuse(
+                    Reason.NO_SPACE,
+                    "it delivers no items until sessions hold less; "
+                            + (usage.sessionsEvictable()
+                                    ? "'ftq session list' shows them"
+                                    : "after 'ftq cluster upgrade' it closes idle ones"));
         }
 
         /** Nothing else is in flight, so the items that the take would get now are those that it will get. */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Says what a request may ask of the heap, judged by its bytes alone.
  *
  * @param mostBytes upper bound of the bytes by which the state grows
- * @param onlyTake  the take, if it is the only operation of the request that gets items; otherwise null
+ * @param onlyTake  the take, if all other operations of the request are acknowledgements; otherwise null. Any other operation
+ *                  can change which items the take gets
  */
 record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
     /** Upper bound for a remembered answer that carries no items, such as a rejection that quotes a label. */
@@ -105,7 +106,8 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
         if (QueueCodec.adds(bytes)) {
             return addition(most + bytes.length);
         } else if (leasing != null) {
-            return new Demand(Kind.LEASES, most + SMALL_ANSWER_BYTES, leasing.count() == items ? leasing : null);
+            return new Demand(
+                    Kind.LEASES, most + SMALL_ANSWER_BYTES, operations.size() == acknowledgements + 1 ? leasing : null);
         }
         // An acknowledgement frees more than its part of the answer takes.
         return items > 0 || operations.size() - acknowledgements > FEW_OPERATIONS

@@ -18,6 +18,9 @@ interface EntryAdmission {
     /** Puts {@code envelope} into the entry in place of the request. */
     record Admit(Envelope envelope) implements Decision {}
 
+    /** Puts {@code envelope} into the entry, and answers the request with {@code outcome} when that entry has ended. */
+    record Instead(Envelope envelope, Outcome outcome) implements Decision {}
+
     /** Answers the request without ordering it. */
     record Refuse(Outcome outcome) implements Decision {}
 

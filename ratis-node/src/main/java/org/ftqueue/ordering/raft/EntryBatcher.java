@@ -217,6 +217,10 @@ final class EntryBatcher {
             if (decision instanceof EntryAdmission.Admit admit) {
                 builder.add(admit.envelope());
                 answers.add(next.answer());
+            } else if (decision instanceof EntryAdmission.Instead instead) {
+                Consumer<Outcome> answer = next.answer();
+                builder.add(instead.envelope());
+                answers.add(ignored -> answer.accept(instead.outcome()));
             } else if (decision instanceof EntryAdmission.Refuse refuse) {
                 next.answer().accept(refuse.outcome());
             } else {

@@ -41,6 +41,11 @@ record HeapBudget(long maxHeapBytes) {
         return maxHeapBytes / 32;
     }
 
+    /** Returns the size of one identity's sessions from which they may not grow, whatever the size of the state is. */
+    long identityBytes() {
+        return firstLimitBytes() / 4;
+    }
+
     /** Returns the size to which the expiry of idle sessions brings all sessions above the first limit. */
     long keptSessionBytes() {
         return maxHeapBytes / 64;

@@ -36,6 +36,7 @@ final class SnapshotSchedule {
     private long bytes;
     private long aheadBytes;
     private long lastBytes;
+    private long frozenHeldBytes;
     private long sinceNanos;
     private boolean anythingNew;
     private boolean writing;
@@ -44,7 +45,7 @@ final class SnapshotSchedule {
 
     /**
      * @param ahead     which part of the way to the first snapshot is left out, from 0 to 1
-     * @param heldBytes about how long a snapshot would be now
+     * @param heldBytes the heap that the state takes now
      */
     SnapshotSchedule(RaftConfig raft, DiskSpace disk, double ahead, LongSupplier heldBytes, Clock clock) {
         this.everyEntries = raft.snapshotEveryEntries();
@@ -92,11 +93,17 @@ final class SnapshotSchedule {
 
     private boolean isLogLong() {
         return bytes + aheadBytes >= disk.mostLogBytes()
-                || bytes + aheadBytes >= everyBytes && bytes >= logForGrowth * (heldBytes.getAsLong() - lastBytes);
+                || bytes + aheadBytes >= everyBytes && bytes >= logForGrowth * growth();
+    }
+
+    /** Of a snapshot that this process did not write, only the length is known. */
+    private long growth() {
+        return heldBytes.getAsLong() - Math.max(frozenHeldBytes, lastBytes);
     }
 
     /** The state is frozen: what is applied from now on counts for the next snapshot. */
     synchronized void frozen() {
+        frozenHeldBytes = heldBytes.getAsLong();
         entries = 0;
         bytes = 0;
         aheadBytes = 0;

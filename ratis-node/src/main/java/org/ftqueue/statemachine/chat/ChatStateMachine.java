@@ -320,7 +320,7 @@ public final class ChatStateMachine implements StateMachine {
     }
 
     /** Bytes of heap that accounts, logins and messages take. */
-    public long mailBytes() {
+    public long heldBytes() {
         return accounts.heldBytes();
     }
 

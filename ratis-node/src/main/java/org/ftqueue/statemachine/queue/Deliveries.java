@@ -53,7 +53,9 @@ final class Deliveries {
     void timePasses(long stampNanos) {
         schedule.runUntil(stampNanos, queue -> {
             TrackedItem item = queue.tracked().nextReady();
-            if (!isExhausted(queue, item) || !moveToDeadLetters(queue, stampNanos, item)) {
+            if (isExhausted(queue, item) && item.leaseHolds() && queues.isAt(Level.THIRD)) {
+                giveBack(queue, stampNanos, item, 0, true);
+            } else if (!isExhausted(queue, item) || !moveToDeadLetters(queue, stampNanos, item)) {
                 setReady(queue, item, item);
             }
         });

@@ -7,6 +7,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.ItemLog;
 import org.ftqueue.wire.QueueCodec;
 
 /**
@@ -92,6 +93,9 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     }
 
     private void count(List<byte[]> added) {
+        for (byte[] item : added) {
+            totals.noteLength(item.length);
+        }
         pushed += added.size();
         totals.pushed(added.size());
     }
@@ -247,6 +251,15 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
                 + fresh.heldBytes()
                 + tracked.heldBytes()
                 + keys.heldBytes();
+    }
+
+    /** Adds its part to the totals, after it was read from a snapshot. */
+    void joinTotals() {
+        totals.add(itemCount());
+        for (ItemLog.Cursor cursor = fresh.items().cursor(); cursor.hasNext(); ) {
+            totals.noteLength(cursor.skip());
+        }
+        tracked.all().forEach(item -> totals.noteLength(item.item().length));
     }
 
     /** Removes its part of the totals; nothing may be done to the queue afterwards. */

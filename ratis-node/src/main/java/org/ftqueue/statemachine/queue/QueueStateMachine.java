@@ -395,6 +395,11 @@ public final class QueueStateMachine implements StateMachine {
         return queues.totals().items();
     }
 
+    /** Returns a length in bytes that no item exceeds. */
+    public int longestItemBytes() {
+        return queues.totals().longestBytes();
+    }
+
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
         return queues.heldBytes()

@@ -204,7 +204,7 @@ final class QueueTable {
     void restore(Queue queue) {
         queues.put(queue.id(), queue);
         ids = ids.plus(queue.label(), queue.id());
-        totals.add(queue.itemCount());
+        queue.joinTotals();
     }
 
     void restore(QueueLimits restoredLimits, int restoredLastId) {

@@ -4,6 +4,9 @@ package org.ftqueue.statemachine.queue;
 final class Totals {
     private long items;
 
+    /** No item is longer. No part of the state: it falls only when all queues are empty. */
+    private int longestBytes;
+
     /** These two count what happened since {@link #countAnew}, and are no part of the state. */
     private long pushed;
 
@@ -11,6 +14,7 @@ final class Totals {
 
     void add(long addedItems) {
         items += addedItems;
+        longestBytes = items == 0 ? 0 : longestBytes;
     }
 
     void pushed(int count) {
@@ -18,8 +22,17 @@ final class Totals {
         pushed += count;
     }
 
+    /** To be called for each item that is added. */
+    void noteLength(int bytes) {
+        longestBytes = Math.max(longestBytes, bytes);
+    }
+
+    int longestBytes() {
+        return longestBytes;
+    }
+
     void poppedOne() {
-        items--;
+        add(-1);
         popped++;
     }
 
@@ -50,6 +63,7 @@ final class Totals {
 
     void set(Totals other) {
         items = other.items;
+        longestBytes = other.longestBytes;
         pushed = other.pushed;
         popped = other.popped;
     }
@@ -57,5 +71,6 @@ final class Totals {
     /** Nothing is held any more; what happened has happened. */
     void clear() {
         items = 0;
+        longestBytes = 0;
     }
 }

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -64,6 +65,10 @@ final class TrackedItems {
 
     long heldBytes() {
         return bytes + size() * BYTES_PER_ITEM + schedule.size() * HeapSize.TREE_NODE;
+    }
+
+    Stream<TrackedItem> all() {
+        return Stream.concat(ready.values().stream(), unready.values().stream());
     }
 
     /** The item, or null. */

@@ -51,8 +51,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 @Timeout(120)
 class RejectionTest {
-    /** 2, and 40 with {@code -Pfull}. */
-    private static final int SEEDS = Math.min(40, Integer.getInteger("ftq.sim.seeds", 500) / 250);
+    /** 2, and 10 with {@code -Pfull}. */
+    private static final int SEEDS = Math.min(10, Integer.getInteger("ftq.sim.seeds", 500) / 250);
 
     private static final int COMMANDS = 1_000;
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));

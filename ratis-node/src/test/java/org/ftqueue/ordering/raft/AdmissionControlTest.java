@@ -70,6 +70,11 @@ class AdmissionControlTest {
         }
 
         @Override
+        public Share shareOfCaller(Envelope request) {
+            return new Share(0, 0);
+        }
+
+        @Override
         public boolean wasExecuted(Envelope command) {
             return false;
         }

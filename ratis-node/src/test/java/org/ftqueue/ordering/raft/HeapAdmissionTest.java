@@ -3,6 +3,9 @@ package org.ftqueue.ordering.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.raft.DiskSpace.MEBIBYTE;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Lease;
@@ -27,6 +33,8 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.OrderedEntry;
@@ -211,18 +219,96 @@ class HeapAdmissionTest extends BatcherRig {
     }
 
     @Test
-    void takesOfSmallItemsShareOneEntry() {
+    void takesOfSmallItemsShareOneEntry() throws IOException {
         begin(3);
         Client client = new Client();
-        for (int i = 0; i < 250; i++) {
-            client.send(new QueueCommand.Push(JOBS, List.of(new byte[100])));
-        }
+        client.send(new QueueCommand.Push(JOBS, Collections.nCopies(10_000, new byte[100])));
+        replica.restore(new ByteArrayInputStream(snapshot()));
+        assertThat(replica.usage().largestItemBytes()).isEqualTo(100);
         entries = 0;
 
         together(250, i -> client.next(new QueueCommand.Take(List.of(JOBS), 1, MINUTE_MILLIS), false));
 
         // Two are in flight before the others wait.
         assertThat(entries).isEqualTo(3);
+    }
+
+    private byte[] snapshot() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        replica.freeze().writeTo(out);
+        return out.toByteArray();
+    }
+
+    /** The extension makes the ready items leased again, so the take leases others than it seems to. */
+    @Test
+    void aTakeAfterExtensionsIsRefusedInTime() {
+        begin(3);
+        Client client = new Client();
+        client.send(new QueueCommand.SetOptions(JOBS, new QueueOptions(0, Optional.empty())));
+        for (int i = 0; i < 30; i++) {
+            client.send(new QueueCommand.Push(JOBS, Collections.nCopies(10_000, new byte[0])));
+        }
+        Outcome last = client.send(new QueueCommand.Take(List.of(JOBS), 999, 1_000));
+        List<QueueCommand> operations = new ArrayList<>();
+        WorkCodec.decodeLeasedItems(((Outcome.Applied) last).reply())
+                .forEach(item -> operations.add(new QueueCommand.Extend(item.lease(), 1_000)));
+        operations.add(new QueueCommand.Take(List.of(JOBS), 999, 600 * MINUTE_MILLIS));
+        for (int i = 0; i < 290 && last instanceof Outcome.Applied; i++) {
+            pass(1_000);
+            last = client.send(new QueueCommand.Transaction(operations));
+        }
+
+        assertThat(last).matches(outcome -> is(outcome, Reason.NO_SPACE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void liveConsumersDoNotBlockEachOtherWithTheirAnswers(int level) {
+        begin(level);
+        Client producer = new Client();
+        List<Client> consumers =
+                IntStream.range(0, 5).mapToObj(i -> new Client()).toList();
+        QueueCommand pop = new QueueCommand.Pop(JOBS, 1, false);
+        for (int i = 0; i < 22; i++) {
+            bypass(producer.next(new QueueCommand.Push(JOBS, List.of(new byte[1 << 20])), true));
+        }
+        consumers.forEach(consumer -> bypass(consumer.next(pop, true)));
+
+        for (int round = 0; round < 22; round++) {
+            consumers.forEach(consumer -> consumer.send(pop));
+        }
+
+        assertThat(replica.figures().items()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void anIdentityWithoutRightsCannotFillTheHeapWithSessionsAndRejections(int level) {
+        begin(level);
+        Optional<Identity> admin = Optional.of(Identity.node("n1"));
+        Optional<Identity> guest = Optional.of(Identity.client("guest"));
+        SessionId session = open(admin);
+        one(Rig.request(session, 1, 0, new AccessCommand.Grant(new AccessGrant("ann", Rights.of(Right.ADMIN), "*")))
+                .by(admin));
+        assertThat(one(Rig.request(session, 2, 1, new AccessCommand.Enable()).by(admin)))
+                .isInstanceOf(Outcome.Applied.class);
+        List<Client> guests =
+                IntStream.range(0, 450).mapToObj(i -> new Client(guest)).toList();
+
+        for (int round = 0; round < 150; round++) {
+            together(450, i -> guests.get(i).next(new QueueCommand.Purge(JOBS), false));
+            together(100, i -> Envelope.open().by(guest));
+        }
+
+        assertThat(replica.heldBytes()).isLessThan(HEAP.firstLimitBytes() / 2);
+        Client client = new Client(admin);
+        assertThat(client.send(new QueueCommand.Push(JOBS, List.of(new byte[1]))))
+                .isInstanceOf(Outcome.Applied.class);
+        assertThat(client.send(new QueueCommand.Pop(JOBS, 1, false))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    private SessionId open(Optional<Identity> caller) {
+        return new SessionId(((Outcome.Applied) one(Envelope.open().by(caller))).position());
     }
 
     /** Each worker takes one item of 1 MiB, releases it in the same request and dies; all of them ask at once. */
@@ -246,21 +332,32 @@ class HeapAdmissionTest extends BatcherRig {
     }
 
     private final class Client {
-        private final SessionId session = new SessionId(((Outcome.Applied) one(Envelope.open())).position());
+        private final Optional<Identity> caller;
+        private final SessionId session;
         private long number;
+
+        Client() {
+            this(Optional.empty());
+        }
+
+        Client(Optional<Identity> caller) {
+            this.caller = caller;
+            this.session = open(caller);
+        }
 
         Envelope next(QueueCommand command, boolean acknowledging) {
             number++;
             return Envelope.command(
-                    Machine.QUEUE,
-                    new RequestId(session, number),
-                    acknowledging ? number - 1 : 0,
-                    QueueCodec.encode(command));
+                            Machine.QUEUE,
+                            new RequestId(session, number),
+                            acknowledging ? number - 1 : 0,
+                            QueueCodec.encode(command))
+                    .by(caller);
         }
 
         Outcome send(QueueCommand command) {
             Outcome outcome = one(next(command, true));
-            number -= is(outcome, Reason.NO_SPACE) ? 1 : 0;
+            number -= is(outcome, Reason.NO_SPACE) || is(outcome, Reason.BUSY) ? 1 : 0;
             return outcome;
         }
     }

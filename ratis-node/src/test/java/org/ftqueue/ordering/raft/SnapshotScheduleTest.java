@@ -77,6 +77,18 @@ class SnapshotScheduleTest {
     }
 
     @Test
+    void heapThatNoSnapshotHasIsNotTakenForGrowth() {
+        SnapshotSchedule schedule = schedule(0);
+        heldBytes = 20 * MEBIBYTE;
+        apply(schedule, 30, MEBIBYTE);
+        written(schedule);
+
+        schedule.last(2 * MEBIBYTE);
+        apply(schedule, 3, MEBIBYTE);
+        written(schedule);
+    }
+
+    @Test
     void nodesTakeTurnsWhenABacklogShrinks() {
         SnapshotSchedule first = schedule(0.1);
         SnapshotSchedule second = schedule(0.9);

@@ -95,19 +95,19 @@ class ChatSnapshotTest {
     void theBytesOfAllMailAreCounted() {
         LoginId alice = rig.logIn(rig.create("alice"));
         LoginId bob = rig.logIn(rig.create("bob"));
-        long none = rig.machine.mailBytes();
+        long none = rig.machine.heldBytes();
         rig.send(alice, "bob", "one");
-        long one = rig.machine.mailBytes();
+        long one = rig.machine.heldBytes();
         assertThat(one).isGreaterThan(none);
         rig.send(alice, "bob", "two");
         rig.send(bob, "alice", "own");
         rig.number(new Acknowledge(bob, 2));
-        assertThat(rig.machine.mailBytes()).isEqualTo(one);
+        assertThat(rig.machine.heldBytes()).isEqualTo(one);
         rig.restore(rig.snapshot());
-        assertThat(rig.machine.mailBytes()).isEqualTo(one);
+        assertThat(rig.machine.heldBytes()).isEqualTo(one);
         rig.number(new ChatCommand.DeleteAccount(alice, true));
         rig.number(new ChatCommand.DeleteAccount(bob, true));
-        assertThat(rig.machine.mailBytes()).isZero();
+        assertThat(rig.machine.heldBytes()).isZero();
     }
 
     @Test

@@ -144,8 +144,10 @@ public final class QueueModel {
             if (first == null) {
                 return;
             }
-            if (!isExhausted(line, first) || !die(line, first)) {
+            if (!isExhausted(line, first)) {
                 first.ready = true;
+            } else if (!die(line, first)) {
+                release(first, first.leaseHolds ? 60_000 : 0);
             }
         }
     }
