@@ -10,18 +10,17 @@ import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 
-/** One fault after the other under clients of queues and chat: some of the kinds, drawn anew each time, and briefly; or in full size. */
+/**
+ * One fault after the other under clients of queues and chat: six random kinds, briefly; or each kind three times in full size. With
+ * {@code -Dftq.faults=hold-thread,torn-write} it runs each of the named kinds once. Kinds that need root are left out without it.
+ */
 @Alone
 class FaultsIT {
 
     @Test
     void everyGuaranteeHoldsThroughEveryFault() throws Exception {
-        FaultsLauncher.Ended ended = new FaultsLauncher("every-fault-" + System.nanoTime())
-                .with(
-                        sized(10, 40),
-                        sized(new String[] {"run", "--users", "6", "--brief", "--faults", "6"}, new String[] {
-                            "run", "--faults", Integer.toString(3 * FaultKind.values().length)
-                        }));
+        FaultsLauncher.Ended ended =
+                new FaultsLauncher("every-fault-" + System.nanoTime()).with(sized(15, 60), arguments());
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }
@@ -42,5 +41,15 @@ class FaultsIT {
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
         assertThat(ended.output()).doesNotContain("left out");
+    }
+
+    private static String[] arguments() {
+        String kinds = System.getProperty("ftq.faults", "");
+        if (!kinds.isEmpty()) {
+            return new String[] {"run", "--users", "6", "--brief", "--kinds", kinds};
+        }
+        return sized(new String[] {"run", "--users", "6", "--brief", "--faults", "6"}, new String[] {
+            "run", "--faults", Integer.toString(3 * FaultKind.values().length)
+        });
     }
 }

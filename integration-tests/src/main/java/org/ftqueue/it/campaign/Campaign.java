@@ -17,6 +17,7 @@ import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.work.Outage;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.fault.FaultKind;
+import org.ftqueue.it.fault.ViolationException;
 import org.ftqueue.it.load.Drain;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Recorder;
@@ -54,6 +55,7 @@ public final class Campaign implements AutoCloseable {
     private final WorkRecorder workRecorder;
     private final long electionTimeoutNanos;
     private final List<FaultInterval> strikes = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
     private final TestCluster cluster;
 
     /**
@@ -69,6 +71,9 @@ public final class Campaign implements AutoCloseable {
         Set<Own> own = EnumSet.of(Own.LINKS);
         if (disks) {
             own.add(Own.DISK);
+        }
+        if (plan.kinds().stream().anyMatch(FaultKind::needsDebugger)) {
+            own.add(Own.DEBUG_PORT);
         }
         if (plan.tls()) {
             own.add(Own.CERTIFICATE);
@@ -98,10 +103,20 @@ public final class Campaign implements AutoCloseable {
                 ChatCrowd crowd =
                         ChatCrowd.of(plan.users(), cluster.addresses(), options, chatRecorder, random.split());
                 WorkLoad work = WorkLoad.start(plan.workers(), options, workRecorder, recorder, random.nextLong())) {
+            List<Consumer<Boolean>> idlers = List.of(load::setIdle, crowd::setIdle, work::setIdle);
             awaitSnapshots();
             for (Plan.Step step : plan.steps()) {
                 recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_FAULTS);
-                strike(step);
+                // A second cluster gets the CPU time of the clients.
+                idlers.forEach(each -> each.accept(step.kind().usesSecondCluster()));
+                try {
+                    strike(step);
+                } catch (ViolationException e) {
+                    violations.add(step.kind() + ": " + e.getMessage());
+                    break;
+                } finally {
+                    idlers.forEach(each -> each.accept(false));
+                }
                 TimeUnit.MILLISECONDS.sleep(step.restMillis());
             }
             progress.accept("letting the clients finish");
@@ -170,8 +185,17 @@ public final class Campaign implements AutoCloseable {
     }
 
     private Recorded recorded(List<LeaderInterval> leaders, Verdict replicas) {
+        List<String> incidents = new ArrayList<>(violations);
+        incidents.addAll(cluster.incidents());
         return new Recorded(
-                plan, strikes, leaders, recorder.history(), chatRecorder.history(), workRecorder.history(), replicas);
+                plan,
+                strikes,
+                leaders,
+                recorder.history(),
+                chatRecorder.history(),
+                workRecorder.history(),
+                replicas,
+                incidents);
     }
 
     private void drain(ClientOptions options) throws InterruptedException {

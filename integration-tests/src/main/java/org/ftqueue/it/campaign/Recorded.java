@@ -13,7 +13,8 @@ import org.ftqueue.it.check.work.WorkHistory;
 /**
  * Everything that a run left behind.
  *
- * @param replicas whether the nodes had the same state at the end
+ * @param replicas  whether the nodes had the same state at the end
+ * @param incidents unexpected exits of nodes, full heaps, and violations that a fault found by itself
  */
 public record Recorded(
         Plan plan,
@@ -22,10 +23,12 @@ public record Recorded(
         History queues,
         ChatHistory chat,
         WorkHistory work,
-        Verdict replicas) {
+        Verdict replicas,
+        List<String> incidents) {
     public Recorded {
         strikes = List.copyOf(strikes);
         reigns = List.copyOf(reigns);
+        incidents = List.copyOf(incidents);
     }
 
     /** What is claimed of a cluster, and whether it held. */
@@ -46,6 +49,9 @@ public record Recorded(
             WorkChecks.verdicts(work).forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
         }
         judgements.add(new Judgement("All nodes came back, with the same state at the same position", replicas));
+        judgements.add(new Judgement(
+                "No node exited unexpectedly or ran out of heap, and the checks of each fault passed",
+                Verdict.of(incidents)));
         return judgements;
     }
 }

@@ -37,6 +37,7 @@ public record RunFiles(Path directory) {
     private static final String STRIKES = "faults.txt";
     private static final String REIGNS = "leaders.txt";
     private static final String REPLICAS = "replicas.txt";
+    private static final String INCIDENTS = "incidents.txt";
     private static final String QUEUES = "queues.txt.gz";
     private static final String CHAT = "chat.txt.gz";
     private static final String WORK = "work.txt.gz";
@@ -73,6 +74,7 @@ public record RunFiles(Path directory) {
                         : run.replicas() instanceof Verdict.Undecided undecided
                                 ? UNDECIDED + undecided.why()
                                 : run.replicas().toString());
+        Files.write(directory.resolve(INCIDENTS), run.incidents());
         pack(QUEUES, HistoryText.write(run.queues()));
         pack(CHAT, ChatHistoryText.write(run.chat()));
         pack(WORK, WorkHistoryText.write(run.work()));
@@ -98,6 +100,7 @@ public record RunFiles(Path directory) {
         History queues = HistoryText.read(unpack(QUEUES));
         ChatHistory chat = ChatHistoryText.read(unpack(CHAT));
         WorkHistory work = plan.workers() > 0 ? WorkHistoryText.read(unpack(WORK)) : WorkHistory.EMPTY;
+        Path incidents = directory.resolve(INCIDENTS);
         return new Recorded(
                 plan,
                 Files.readAllLines(directory.resolve(STRIKES)).stream()
@@ -113,7 +116,9 @@ public record RunFiles(Path directory) {
                         ? new Verdict.Passed()
                         : replicas.startsWith(UNDECIDED)
                                 ? new Verdict.Undecided(replicas.substring(UNDECIDED.length()))
-                                : new Verdict.Violated(List.of(replicas)));
+                                : new Verdict.Violated(List.of(replicas)),
+                // Runs of earlier versions have no such file.
+                Files.exists(incidents) ? Files.readAllLines(incidents) : List.of());
     }
 
     public Plan plan() throws IOException {

@@ -108,6 +108,7 @@ final class RunReport {
 
     private Block byKind() {
         List<List<String>> rows = run.strikes().stream()
+                .filter(interval -> !interval.kind().usesSecondCluster())
                 .collect(Collectors.groupingBy(FaultInterval::kind, TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()

@@ -100,7 +100,7 @@ public interface Fault {
     /** A node whose disk fails under it, and that must end by itself; healed by a new start when the disk can be written again. */
     record FailDisk(TestCluster cluster, NodeId node) implements Fault {
         /** {@code EX_IOERR} of {@code sysexits.h}. */
-        private static final int HALTED = 74;
+        static final int HALTED = 74;
 
         public FailDisk {
             Objects.requireNonNull(cluster, "cluster");

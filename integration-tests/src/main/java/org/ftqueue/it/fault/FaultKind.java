@@ -50,6 +50,12 @@ public enum FaultKind {
             return new Fault.CutPower(cluster, cluster.nodes());
         }
     },
+    TORN_WRITE("one node or all lose power, and their disks keep only some sectors of the last write", 0, 500) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new TornWrite(cluster, oneOrAll(cluster, random), random.split());
+        }
+    },
     FAIL_DISK("nothing can be written any more to the disk of a follower, which ends by itself", 500, 2_000) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
@@ -75,6 +81,15 @@ public enum FaultKind {
                     followers.subList(mayFail, followers.size()),
                     between(followers.subList(0, mayFail), cluster),
                     random.nextInt(100, 400));
+        }
+    },
+    STOP_ON_STALLED_DISK(
+            "SIGTERM to one node or to all while their disks stall for longer than Ratis waits for its log writer",
+            8_000,
+            10_000) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new StopOnStalledDisk(cluster, oneOrAll(cluster, random));
         }
     },
     LOSE_DISK("a follower dies and its disk is lost; a new machine takes its place", 500, 2_000) {
@@ -105,6 +120,12 @@ public enum FaultKind {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return new Fault.PauseNodes(cluster, cluster.nodes());
+        }
+    },
+    HOLD_THREAD("one thread of a node is held at a random line, several times, often during an election", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new HoldThread(cluster, recorder, any(cluster.nodes(), random), random.split());
         }
     },
     ISOLATE_LEADER("the leader reaches no other node, but its clients", 1_000, 6_000) {
@@ -218,6 +239,12 @@ public enum FaultKind {
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return new Fault.CrowdPorts(cluster, "30 deaf clients", new IdleConnections(30, 100_000));
         }
+    },
+    QUIET_CLUSTER("a lease, a delay and a push key expire in a cluster without sessions; then its leader dies", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new QuietTime(random.nextInt(1_500, 2_500)));
+        }
     };
 
     private final String what;
@@ -240,7 +267,21 @@ public enum FaultKind {
 
     /** Whether it takes disks that only the superuser can make. */
     public boolean needsDisks() {
-        return this == CUT_POWER || this == FAIL_DISK || this == STALL_DISK;
+        return this == CUT_POWER
+                || this == TORN_WRITE
+                || this == FAIL_DISK
+                || this == STALL_DISK
+                || this == STOP_ON_STALLED_DISK;
+    }
+
+    /** Returns whether the nodes must be started with a debug port. */
+    public boolean needsDebugger() {
+        return this == HOLD_THREAD || this == TORN_WRITE;
+    }
+
+    /** Returns whether it starts a cluster of its own and leaves the cluster of the run alone. */
+    public boolean usesSecondCluster() {
+        return this == QUIET_CLUSTER;
     }
 
     /** Whether no node runs while it is there. */
@@ -274,8 +315,12 @@ public enum FaultKind {
                 .findFirst();
     }
 
-    private static <T> T any(List<T> of, SplittableRandom random) {
+    static <T> T any(List<T> of, SplittableRandom random) {
         return of.get(random.nextInt(of.size()));
+    }
+
+    private static List<NodeId> oneOrAll(TestCluster cluster, SplittableRandom random) {
+        return random.nextBoolean() ? cluster.nodes() : List.of(any(cluster.nodes(), random));
     }
 
     private static List<NodeId> minorityWith(NodeId one, TestCluster cluster) {
@@ -291,7 +336,7 @@ public enum FaultKind {
     }
 
     /** All links, in both directions, between these nodes and the others; between all nodes if these are all. */
-    private static Set<Link> between(List<NodeId> side, TestCluster cluster) {
+    static Set<Link> between(List<NodeId> side, TestCluster cluster) {
         boolean everybody = side.size() == cluster.nodes().size();
         Set<Link> links = new HashSet<>();
         for (NodeId from : side) {

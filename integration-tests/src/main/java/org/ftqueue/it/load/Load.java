@@ -17,6 +17,7 @@ import org.ftqueue.it.check.Result;
 /** Clients that keep a cluster busy in the background, until {@link #finish}. */
 public final class Load implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int IDLE_MILLIS = 100;
 
     private final List<RecordingClient> clients = new ArrayList<>();
     private final List<CompletableFuture<Void>> loops = new ArrayList<>();
@@ -25,6 +26,7 @@ public final class Load implements AutoCloseable {
     private final long pauseMillis;
     private final OperationMix mix;
     private volatile boolean finishing;
+    private volatile boolean idle;
 
     private Load(Workload workload, ClientOptions options, Recorder recorder) {
         this.pauseMillis = workload.pauseMillis();
@@ -45,6 +47,11 @@ public final class Load implements AutoCloseable {
     /** Creates the queues and starts the clients. */
     public static Load start(Workload workload, ClientOptions options, Recorder recorder) {
         return new Load(workload, options, recorder);
+    }
+
+    /** Sets whether the clients begin no further operation for now. Returns at once; any thread may call it. */
+    public void setIdle(boolean idle) {
+        this.idle = idle;
     }
 
     /** Lets the clients finish what they have begun; returns when every operation is in the history. */
@@ -76,6 +83,10 @@ public final class Load implements AutoCloseable {
     private void step(RecordingClient client, SplittableRandom random, CompletableFuture<Void> finished) {
         if (finishing) {
             finished.complete(null);
+            return;
+        }
+        if (idle) {
+            executor.schedule(() -> stepOrFail(client, random, finished), IDLE_MILLIS, TimeUnit.MILLISECONDS);
             return;
         }
         Operation operation = mix.next(random, client::nextValue);

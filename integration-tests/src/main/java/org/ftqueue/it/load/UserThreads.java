@@ -20,6 +20,7 @@ public class UserThreads implements AutoCloseable {
     private final List<? extends User> users;
     private final List<CompletableFuture<Void>> ends;
     private volatile boolean finishing;
+    private volatile boolean idle;
 
     /** Confined to one thread but for {@link #close}. */
     public interface User extends AutoCloseable {
@@ -45,6 +46,11 @@ public class UserThreads implements AutoCloseable {
                 .toList();
     }
 
+    /** Sets whether the users begin no further step for now. Returns at once; any thread may call it. */
+    public void setIdle(boolean idle) {
+        this.idle = idle;
+    }
+
     /** Returns when every user has drained what is its own, after the last step of all. */
     public void finish() throws InterruptedException {
         finishing = true;
@@ -61,7 +67,9 @@ public class UserThreads implements AutoCloseable {
 
     private void live(User user, SplittableRandom random) throws InterruptedException {
         while (!finishing) {
-            user.step(random);
+            if (!idle) {
+                user.step(random);
+            }
             Thread.sleep(random.nextInt(PAUSE_MILLIS));
         }
     }

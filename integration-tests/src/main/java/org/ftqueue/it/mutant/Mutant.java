@@ -152,6 +152,11 @@ public enum Mutant {
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch("statemachine/queue/QueueStateMachine.java", "queues.rollBack(savepoint)", "queues.commit()")),
 
+    LOSES_QUIET_TIME(
+            "a leader without sessions logs no time for push keys, so the next leader thinks that they are still valid",
+            List.of(FaultKind.QUIET_CLUSTER),
+            new Patch("statemachine/queue/QueueStateMachine.java", " || pushes.needsTime(nowNanos)", "")),
+
     SKIPS_THE_DISK(
             "entries count as written before they are forced to the disk",
             List.of(FaultKind.CUT_POWER, FaultKind.CUT_POWER),

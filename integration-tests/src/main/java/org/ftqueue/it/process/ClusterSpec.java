@@ -35,7 +35,9 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         /** A host on the network that can be unplugged. Not with links. */
         HOST,
         /** A certificate, and every connection is over TLS. */
-        CERTIFICATE
+        CERTIFICATE,
+        /** A JDWP port on loopback, for {@link Debugger}. */
+        DEBUG_PORT
     }
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -130,6 +132,9 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         List<String> options = new ArrayList<>();
         if (has(Own.LINKS)) {
             options.add(ClusterLinks.writeHosts(directory, id, nodes));
+        }
+        if (has(Own.DEBUG_PORT)) {
+            options.add(Debugger.JVM_OPTION);
         }
         if (heapMebibytes > 0) {
             options.add("-Xmx" + heapMebibytes + "m");

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +31,14 @@ record LogSegments(List<Long> firstIndexes) {
             }
         }
         return new LogSegments(firstIndexes);
+    }
+
+    /** Returns the open segment in a node's data directory; empty if there is none. */
+    static Optional<Path> open(Path directory) {
+        return list(directory.resolve("raft")).stream()
+                .flatMap(group -> list(group.resolve("current")).stream())
+                .filter(file -> file.getFileName().toString().matches("log_inprogress_\\d+"))
+                .findFirst();
     }
 
     private static List<Path> list(Path directory) {

@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One node as a process of its own. Not thread-safe; every method returns when its effect is there. */
 final class NodeProcess {
@@ -16,6 +18,7 @@ final class NodeProcess {
 
     private final List<String> command;
     private final Path log;
+    private final List<String> unexpectedExits = new ArrayList<>();
     private Process process;
     private State state = State.DOWN;
 
@@ -55,15 +58,25 @@ final class NodeProcess {
 
     /** SIGTERM: the node ends in its own order. */
     synchronized void terminate() {
-        expect(State.RUNNING);
-        process.destroy();
+        beginTermination();
         join();
+        if (process.exitValue() != 0) {
+            unexpectedExits.add("exited with code " + process.exitValue() + " after SIGTERM:\n" + endOfLog());
+        }
         state = State.DOWN;
+    }
+
+    /** Sends SIGTERM and returns at once; {@link #awaitEnd} must follow. */
+    synchronized void beginTermination() {
+        expect(State.RUNNING);
+        exitByItself().ifPresent(unexpectedExits::add);
+        process.destroy();
     }
 
     /** SIGKILL: the node has no chance to write or say anything. */
     synchronized void kill() {
         if (process != null) {
+            exitByItself().ifPresent(unexpectedExits::add);
             process.destroyForcibly();
             join();
         }
@@ -127,6 +140,17 @@ final class NodeProcess {
             throw new IllegalStateException("node process " + process.pid() + " ended by itself with code "
                     + process.exitValue() + "; the end of " + log + ":\n" + endOfLog());
         }
+    }
+
+    /** Describes each exit that the test did not ask for, including those that a later signal would hide. */
+    synchronized List<String> unexpectedExits() {
+        return Stream.concat(unexpectedExits.stream(), exitByItself().stream()).toList();
+    }
+
+    private Optional<String> exitByItself() {
+        return (state == State.RUNNING || state == State.PAUSED) && !process.isAlive()
+                ? Optional.of("exited by itself with code " + process.exitValue() + ":\n" + endOfLog())
+                : Optional.empty();
     }
 
     /** @throws IllegalStateException if it is in another state */

@@ -1,13 +1,18 @@
 package org.ftqueue.it.process;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClusterAdmin;
 
-/** Somebody who changes the members of a cluster; each verb returns when the change is in force. */
+/** Somebody who changes the members of a cluster, or repairs a node; each verb returns when the change is in force. */
 public final class Operator {
     /** Until a node that was started waits to be added, and has caught up. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -47,6 +52,35 @@ public final class Operator {
     /** Puts one node in the place of another, which may have the same id. */
     public Membership replace(NodeId leaving, NodeId joining) throws InterruptedException {
         return change(members(), Optional.of(leaving), Optional.of(joining));
+    }
+
+    /**
+     * Starts nodes that are down. If a start is refused and names {@code ftq log repair}, runs that and starts the node again.
+     *
+     * @return the nodes that were repaired
+     * @throws IllegalStateException if a node exits for another reason
+     */
+    public List<NodeId> restartAndRepair(List<NodeId> ids) {
+        Map<NodeId, Integer> logged = ids.stream()
+                .collect(Collectors.toMap(id -> id, id -> cluster.log(id).length()));
+        ids.forEach(cluster::restart);
+        List<NodeId> repaired = new ArrayList<>();
+        for (NodeId id : ids) {
+            Awaitility.await(id + " to open its log or to exit")
+                    .atMost(PATIENCE)
+                    .until(() -> cluster.hasExited(id)
+                            || cluster.log(id).substring(logged.get(id)).contains(" started: "));
+            if (cluster.hasExited(id)
+                    && cluster.log(id).substring(logged.get(id)).contains("ftq log repair")) {
+                cluster.awaitEnded(id);
+                String ftq = cluster.distribution().home().resolve("bin/ftq").toString();
+                Program.run(ftq, "log", "repair", cluster.dataOf(id).toString(), "--yes");
+                cluster.restart(id);
+                repaired.add(id);
+            }
+        }
+        cluster.assertNoneDied();
+        return repaired;
     }
 
     /** Returns when the node serves nobody. */

@@ -91,6 +91,16 @@ public final class TestCluster implements AutoCloseable {
         return new NodeProcess(spec.nodeCommand(program, directory, file(), id), directory.resolve(id + ".log"));
     }
 
+    /** Returns the specification that this cluster was started with. */
+    public ClusterSpec spec() {
+        return spec;
+    }
+
+    /** Returns the distribution that this cluster was started with. */
+    public Distribution distribution() {
+        return distribution;
+    }
+
     public Path file() {
         return directory.resolve("cluster.yaml");
     }
@@ -213,6 +223,11 @@ public final class TestCluster implements AutoCloseable {
     /** SIGTERM; returns when the process has ended. */
     public void terminate(NodeId id) {
         process(id).terminate();
+    }
+
+    /** Sends SIGTERM and returns at once; {@link #awaitEnded} must follow. */
+    public void beginTermination(NodeId id) {
+        process(id).beginTermination();
     }
 
     /** SIGKILL to all, one right after the other. */
@@ -356,6 +371,19 @@ public final class TestCluster implements AutoCloseable {
     /** @throws IllegalStateException if a node died that nobody killed */
     public void assertNoneDied() {
         processes.values().forEach(NodeProcess::assertNotDead);
+    }
+
+    /** Describes each unexpected exit of a node, and each log that reports an {@link OutOfMemoryError}; empty if there is none. */
+    public List<String> incidents() {
+        List<String> incidents = new ArrayList<>();
+        processes.forEach((id, process) -> {
+            process.unexpectedExits().forEach(exit -> incidents.add(id + " " + exit));
+            log(id).lines()
+                    .filter(line -> line.contains(OutOfMemoryError.class.getSimpleName()))
+                    .findFirst()
+                    .ifPresent(line -> incidents.add(id + " logged: " + line));
+        });
+        return incidents;
     }
 
     /** The first entry that the log of this node still holds, from the names of its segments. */

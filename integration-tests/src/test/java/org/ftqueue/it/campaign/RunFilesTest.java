@@ -21,7 +21,7 @@ class RunFilesTest {
     @TempDir
     Path directory;
 
-    private static Recorded run(String answer) {
+    private static Recorded run(String answer, String... incidents) {
         Plan plan = new Plan(7, 3, 1, List.of(FaultKind.KILL_LEADER), 1, 0, 1, true, true);
         FaultInterval interval =
                 new FaultInterval(FaultKind.KILL_LEADER, "kill n1", 2 * SECOND, 2 * SECOND + 5, 3 * SECOND, 5 * SECOND);
@@ -40,7 +40,18 @@ class RunFilesTest {
                         """.formatted(answer)),
                 new ChatHistory(List.of(), List.of()),
                 WorkHistoryText.read("c1#1 5..6 push 2 7 = 1 @7-0\nc1#2 8..9 purge 2 = 1 @8-0\noutage 7..8"),
-                new Verdict.Passed());
+                new Verdict.Passed(),
+                List.of(incidents));
+    }
+
+    @Test
+    void anIncidentBreaksTheRunAlsoWhenItIsJudgedAgain() throws Exception {
+        RunFiles files = new RunFiles(directory);
+        files.begin(run("[5]").plan());
+        files.write(run("[5]", "n2 exited by itself with code 3"));
+        assertThat(files.report(files.read()))
+                .extracting(Recorded.Judgement::verdict)
+                .contains(new Verdict.Violated(List.of("n2 exited by itself with code 3")));
     }
 
     @Test
