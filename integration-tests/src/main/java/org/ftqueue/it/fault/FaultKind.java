@@ -245,6 +245,15 @@ public enum FaultKind {
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return new SecondCluster(cluster, new QuietTime(random.nextInt(1_500, 2_500)));
         }
+    },
+    SMALL_HEAPS(
+            "heaps of 96 to 256 MiB are filled with keys, leases and abandoned answers; a follower replays a long log",
+            0,
+            0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new SmallHeaps(32 * random.nextInt(3, 9), random.split()));
+        }
     };
 
     private final String what;
@@ -281,7 +290,7 @@ public enum FaultKind {
 
     /** Returns whether it starts a cluster of its own and leaves the cluster of the run alone. */
     public boolean usesSecondCluster() {
-        return this == QUIET_CLUSTER;
+        return this == QUIET_CLUSTER || this == SMALL_HEAPS;
     }
 
     /** Whether no node runs while it is there. */

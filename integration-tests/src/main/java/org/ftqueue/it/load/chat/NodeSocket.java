@@ -25,7 +25,7 @@ import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
 /** One connection to the binary port of one node, with a thread that reads it. Safe for use by several threads. */
-final class NodeSocket implements AutoCloseable {
+public final class NodeSocket implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
 
     /** A node without a leader says so after three election timeouts; one that is silent for longer is paused or dead. */
@@ -42,7 +42,7 @@ final class NodeSocket implements AutoCloseable {
      * @param pushed gets every frame that is no answer, on the thread that reads
      * @param down   called once on that thread when the connection is no more
      */
-    NodeSocket(NodeAddress address, Consumer<NodeFrame> pushed, Runnable down) throws IOException {
+    public NodeSocket(NodeAddress address, Consumer<NodeFrame> pushed, Runnable down) throws IOException {
         this.pushed = pushed;
         this.down = down;
         Socket connected = new Socket();
@@ -60,7 +60,7 @@ final class NodeSocket implements AutoCloseable {
     }
 
     /** The outcome; unknown if the connection breaks or the node stays silent. */
-    Outcome ask(LongFunction<ClientFrame> frame) throws InterruptedException {
+    public Outcome ask(LongFunction<ClientFrame> frame) throws InterruptedException {
         long correlation = correlations.incrementAndGet();
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         asked.put(correlation, answer);
