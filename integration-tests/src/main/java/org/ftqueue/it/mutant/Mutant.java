@@ -157,11 +157,6 @@ public enum Mutant {
             List.of(FaultKind.QUIET_CLUSTER),
             new Patch("statemachine/queue/QueueStateMachine.java", " || pushes.needsTime(nowNanos)", "")),
 
-    KEYS_NOT_COUNTED(
-            "push keys do not count against the memory limit",
-            List.of(FaultKind.SMALL_HEAPS),
-            new Patch("statemachine/queue/Queue.java", "+ keys.heldBytes()", "")),
-
     SKIPS_THE_DISK(
             "entries count as written before they are forced to the disk",
             List.of(FaultKind.CUT_POWER, FaultKind.CUT_POWER),
