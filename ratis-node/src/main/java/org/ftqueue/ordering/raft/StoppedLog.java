@@ -58,6 +58,7 @@ public record StoppedLog(
             for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
                 ending.add(next.get());
             }
+            log.requireNoLostEnd(directory);
         }
         return new StoppedLog(directory, ending.term, ending.index, ending.committed, members(directory), tail);
     }

@@ -129,6 +129,22 @@ public final class LogReader implements Closeable {
         return shortLastSegment;
     }
 
+    /**
+     * Refuses a {@linkplain #shortLastSegment short last segment} that no truncation explains, for a reader that does not run the
+     * {@link StorageVerifier}. Call it once all is read.
+     */
+    public void requireNoLostEnd(RaftDirectory directory) throws IOException {
+        if (shortLastSegment.isPresent()) {
+            long stored = Math.max(
+                    previous.index(),
+                    directory.newestSnapshot().map(SnapshotFile::index).orElse(-1L));
+            TermAndVote vote = TermAndVote.parse(directory.metadata(), Files.readAllBytes(directory.metadata()));
+            if (AppliedMark.read(directory) > stored || vote.term() <= previous.term()) {
+                throw shortLastSegment.get();
+            }
+        }
+    }
+
     /** What is left of an entry that was being written when the node was killed. Known once all is read. */
     public Optional<TornTail> tornTail() {
         return tornTail;

@@ -64,7 +64,7 @@ public final class MemberRewrite {
         segments.put(record.file(), new Segment(places, record.position() + record.length()));
     }
 
-    private static LogEntryProto read(LogRecord record) throws IOException {
+    static LogEntryProto read(LogRecord record) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(record.length());
         try (FileChannel file = FileChannel.open(record.file(), StandardOpenOption.READ)) {
             while (bytes.hasRemaining() && file.read(bytes, record.position() + bytes.position()) > 0) {

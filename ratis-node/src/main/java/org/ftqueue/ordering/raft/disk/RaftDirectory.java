@@ -59,8 +59,7 @@ public record RaftDirectory(Path root) {
         Files.createDirectories(current());
         Files.createDirectories(snapshots());
         new TermAndVote(members.getTerm(), "").write(metadata());
-        DurableFiles.replace(
-                current().resolve(configuration().getFileName() + ".tmp"), configuration(), members::writeTo);
+        writeMembers(members);
         SnapshotFile.create(snapshots(), members.getTerm(), members.getIndex(), state);
         DurableFiles.forceDirectory(root);
         DurableFiles.forceDirectory(root.getParent());
@@ -116,6 +115,12 @@ public record RaftDirectory(Path root) {
             // the same
         }
         throw DamagedFileException.at(file, 0, "no list of members");
+    }
+
+    /** Replaces the stored members of a stopped node; on return they are on disk. */
+    void writeMembers(LogEntryProto members) throws IOException {
+        DurableFiles.replace(
+                current().resolve(configuration().getFileName() + ".tmp"), configuration(), members::writeTo);
     }
 
     Path snapshots() {

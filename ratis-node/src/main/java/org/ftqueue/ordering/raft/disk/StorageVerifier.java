@@ -80,8 +80,11 @@ public final class StorageVerifier {
         requireApplied(Math.max(log.last(), snapshot.map(SnapshotFile::index).orElse(-1L)), segments);
         TermAndVote vote =
                 vote(seal, Math.max(log.term(), snapshot.map(SnapshotFile::term).orElse(0L)));
-        checkMembers(log, vote, seal);
         boolean superseded = snapshot.isPresent() && isSuperseded(log, snapshot.get());
+        if (superseded) {
+            members.clear();
+        }
+        checkMembers(log, snapshot.map(SnapshotFile::index).orElse(-1L), vote, seal);
         if (superseded) {
             segments.forEach(this::finishPurge);
         } else if (shortLastSegment.isPresent()) {
@@ -116,10 +119,15 @@ public final class StorageVerifier {
     /**
      * Ratis puts a snapshot of the leader in place, and then closes and deletes the log that ends before it. After a kill in
      * between it would keep the open segment, and fail to append the entry after the snapshot to it.
+     *
+     * <p>Version 0.2.0 also kept a longer log that conflicts with the snapshot. Such a log stays once it has reached the snapshot's
+     * term: its end may then be acknowledged entries.
      */
     private static boolean isSuperseded(LogExtent log, SnapshotFile snapshot) {
         return log.entries() > 0
-                && (log.last() < snapshot.index() || log.last() == snapshot.index() && log.term() != snapshot.term());
+                && (log.last() < snapshot.index()
+                        || log.term() < snapshot.term()
+                        || log.last() == snapshot.index() && log.term() != snapshot.term());
     }
 
     /** Only the leader of a later term makes a node truncate its log, and the node stores that term first. */
@@ -291,7 +299,8 @@ public final class StorageVerifier {
      * Ratis takes the members from here until it meets a change in the log, and nobody if it cannot read it. It writes the
      * file anew whenever it applies such an entry, also those from before a restart, and with a snapshot, then without a term.
      */
-    private void checkMembers(LogExtent log, TermAndVote vote, Optional<MetadataChecksum> seal) throws IOException {
+    private void checkMembers(LogExtent log, long snapshotIndex, TermAndVote vote, Optional<MetadataChecksum> seal)
+            throws IOException {
         Path file = directory.configuration();
         Optional<LogEntryProto> stored = directory.members();
         if (stored.isEmpty()) {
@@ -306,7 +315,9 @@ public final class StorageVerifier {
         }
         LogEntryProto entry = stored.get();
         LogRecord inLog = members.get(entry.getIndex());
-        if (inLog != null && !inLog.body().equals(SegmentReader.members(entry.getConfigurationEntry()))) {
+        boolean logged = inLog != null && inLog.body().equals(SegmentReader.members(entry.getConfigurationEntry()));
+        boolean withoutSnapshot = entry.getTerm() == 0 && entry.getIndex() > snapshotIndex && !logged;
+        if (inLog != null && !logged && !withoutSnapshot) {
             throw DamagedFileException.at(
                     file,
                     0,
@@ -318,6 +329,29 @@ public final class StorageVerifier {
         if (!rightTerm
                 || seal.isPresent() && !seal.get().allowsMembers(MetadataChecksum.of(directory), inLog != null)) {
             throw DamagedFileException.at(file, 0, "not the members that this node knew, by its " + directory.seal());
+        }
+        if (withoutSnapshot) {
+            remains.add(new CrashLeftover(
+                    file,
+                    file + " names members at entry " + entry.getIndex() + ", which neither log nor snapshot holds",
+                    () -> moveMembers(entry, snapshotIndex)));
+        }
+    }
+
+    /**
+     * Members that came with a snapshot of the leader are stored before it is installed. Ratis would drop them with the next entry
+     * below their index, and fall back to the founders. At the index of the node's own snapshot no entry removes them, and those in
+     * the log count before them. Without a snapshot the log has every configuration.
+     */
+    private void moveMembers(LogEntryProto stored, long snapshotIndex) throws IOException {
+        MetadataChecksum.remove(directory);
+        LogRecord inLog = members.get(snapshotIndex);
+        if (snapshotIndex < 0) {
+            delete(directory.configuration());
+        } else if (inLog != null) {
+            directory.writeMembers(MemberRewrite.read(inLog));
+        } else {
+            directory.writeMembers(stored.toBuilder().setIndex(snapshotIndex).build());
         }
     }
 

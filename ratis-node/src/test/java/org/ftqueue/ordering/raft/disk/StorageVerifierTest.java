@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
 import org.ftqueue.env.BlockWriter;
+import org.ftqueue.ordering.raft.StoppedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +182,22 @@ class StorageVerifierTest {
         assertThat(refusal("there was no later leader")).hasMessageContaining("its last should be 3");
     }
 
+    @Test
+    void aRecoveryTakesAShortSegmentOnlyIfATruncationExplainsIt() throws IOException {
+        UUID group = new UUID(1, 1);
+        written = new WrittenDirectory(root.resolve(group.toString()), 1);
+        Path cut = written.closed(1, 2, 3);
+        Bytes.resize(cut, written.read().get(2).position());
+        assertThat(StoppedLog.of(root, group).index()).isEqualTo(1);
+
+        AppliedMark.write(written.directory, 2, false);
+        assertThatThrownBy(() -> StoppedLog.of(root, group)).hasMessageContaining("its last should be 3");
+        AppliedMark.write(written.directory, 1, false);
+
+        new TermAndVote(1, "n1").write(written.directory.metadata());
+        assertThatThrownBy(() -> StoppedLog.of(root, group)).hasMessageContaining("its last should be 3");
+    }
+
     /** The node was killed after Ratis had put the snapshot in place, and so was a start that deleted the first segment. */
     @Test
     void aLogThatASnapshotOfTheLeaderSupersedesIsDeleted() throws IOException {
@@ -199,6 +218,72 @@ class StorageVerifierTest {
         Files.delete(own);
         SnapshotFile.create(written.directory.snapshots(), 2, 2, out -> out.write(1));
         assertThat(cured().log().entries()).isZero();
+    }
+
+    @Test
+    void aLongerLogOfAnEarlierTermThanTheSnapshotIsDeleted() throws IOException {
+        written.open(1, 2, 3);
+        SnapshotFile.create(written.directory.snapshots(), 2, 2, out -> out.write(1));
+        assertThat(cured().log().entries()).isZero();
+    }
+
+    /** Version 0.2.0 kept the conflicting entry 9, and acknowledged entries after it. */
+    @Test
+    void aLogThatWentOnAfterAConflictingSnapshotStays() throws IOException {
+        written.from(8).closed(1);
+        written.open(1);
+        SnapshotFile.create(written.directory.snapshots(), 2, 9, out -> out.write(1));
+        assertThat(cured().log().last()).isEqualTo(11);
+    }
+
+    @Test
+    void membersWithoutTheirSnapshotMoveToTheSnapshotOfTheNode() throws IOException {
+        written.from(5).open(1);
+        written.snapshot(4);
+        LogEntryProto sent = membersOfASnapshot(50);
+        cured();
+        assertThat(written.directory.members())
+                .contains(sent.toBuilder().setIndex(4).build());
+    }
+
+    /** Ratis does not start with two different configurations at one index. */
+    @Test
+    void membersWithoutTheirSnapshotGiveWayToThoseOfTheLog() throws IOException {
+        written.closed(1);
+        written.open(1);
+        membersOfASnapshot(2);
+        cured();
+        assertThat(written.directory.members())
+                .as("the log begins with entry 0")
+                .isEmpty();
+
+        written.snapshot(2);
+        membersOfASnapshot(50);
+        cured();
+        LogEntryProto stored = written.directory.members().orElseThrow();
+        assertThat(stored.getIndex()).isEqualTo(2);
+        assertThat(stored.getConfigurationEntry().getPeersCount()).isEqualTo(3);
+    }
+
+    @Test
+    void membersOfASnapshotNeedNotAgreeWithTheLogThatItSupersedes() throws IOException {
+        written.closed(1);
+        written.open(1);
+        written.snapshot(9);
+        LogEntryProto sent = membersOfASnapshot(2);
+        assertThat(cured().log().entries()).isZero();
+        assertThat(written.directory.members()).contains(sent);
+    }
+
+    /** Stores and seals two members without a term. The log names three. */
+    private LogEntryProto membersOfASnapshot(long index) throws IOException {
+        written.members(index);
+        LogEntryProto.Builder entry =
+                written.directory.members().orElseThrow().toBuilder().clearTerm();
+        entry.getConfigurationEntryBuilder().removePeers(2);
+        written.directory.writeMembers(entry.build());
+        MetadataChecksum.of(written.directory).write(written.directory);
+        return entry.build();
     }
 
     /** A node that is killed twice before it has written the MD5 of the same snapshot. */
