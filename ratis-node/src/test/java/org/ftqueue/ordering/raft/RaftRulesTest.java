@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Schedules in which Ratis breaks a rule of Raft. Each runs twice: without the guard the check must report the violation, and with
- * the guard there must be none. If a run without the guard stops reporting, Ratis has been fixed.
+ * Schedules in which Ratis breaks a rule of Raft. Each runs twice: without the guard the violation must show, and with
+ * the guard there must be none. If a run without the guard stops showing it, Ratis has been fixed.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RaftRulesTest {
@@ -163,6 +163,33 @@ class RaftRulesTest {
 
         assertThat(peers.vote("n3", 5, TermIndex.valueOf(2, 1))).isTrue();
         assertThat(peers.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeartbeatWithoutAPreviousEntryCommitsNothing(boolean guarded) throws Exception {
+        start(guarded);
+
+        assertThat(peers.heartbeat("n3", 2, null, 5).get()).isEqualTo(AppendResult.SUCCESS);
+
+        assertThat(follower.division().getRaftLog().getLastCommittedIndex()).isEqualTo(guarded ? -1 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeartbeatCommitsNoEntryThatWaitsForATruncation(boolean guarded) throws Exception {
+        start(guarded);
+        store("n2", 1, START, entry(1, 1));
+        machine.truncating = released;
+        CompletableFuture<AppendResult> append = peers.append("n3", 2, START, entry(2, 1));
+
+        assertThat(peers.heartbeat("n3", 2, TermIndex.valueOf(2, 1), 1).get()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(follower.division().getRaftLog().getLastCommittedIndex()).isEqualTo(guarded ? -1 : 1);
+
+        released.complete(null);
+        append.get();
+        peers.heartbeat("n3", 2, TermIndex.valueOf(2, 1), 1).get();
+        assertThat(follower.division().getRaftLog().getLastCommittedIndex()).isEqualTo(1);
     }
 
     private void store(String leader, long term, TermIndex previous, LogEntryProto entry) throws Exception {

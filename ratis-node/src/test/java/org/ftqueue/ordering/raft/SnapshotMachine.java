@@ -14,13 +14,22 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 
-/** A state machine without a state, which has snapshots. A test can hold its log's fsync and the loading of a snapshot. */
+/** A state machine without a state, which has snapshots. A test can hold the steps of its log and of its apply thread. */
 final class SnapshotMachine extends BaseStateMachine {
     /** Each fsync of the log waits for this. */
     volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
 
     /** Loading a received snapshot waits for this. */
     volatile CompletableFuture<Void> loading = CompletableFuture.completedFuture(null);
+
+    /** The apply thread waits for this after each entry without requests. */
+    volatile CompletableFuture<Void> applying = CompletableFuture.completedFuture(null);
+
+    /** Each truncation of the log waits for this. */
+    volatile CompletableFuture<Void> truncating = CompletableFuture.completedFuture(null);
+
+    /** Runs when the members of a received snapshot are stored, and the snapshot is not in place yet. */
+    volatile Runnable beforeInstall = () -> {};
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private volatile SingleFileSnapshotInfo latest;
@@ -29,6 +38,14 @@ final class SnapshotMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
         super.initialize(server, group, raftStorage);
         getLifeCycle().startAndTransition(() -> storage.init(raftStorage), IOException.class);
+        load();
+    }
+
+    private void load() {
+        latest = storage.loadLatestSnapshot();
+        if (latest != null) {
+            setLastAppliedTermIndex(latest.getTermIndex());
+        }
     }
 
     /** Writes a snapshot of zeros, and returns its file. */
@@ -41,6 +58,7 @@ final class SnapshotMachine extends BaseStateMachine {
 
     @Override
     public void pause() {
+        beforeInstall.run();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -48,8 +66,7 @@ final class SnapshotMachine extends BaseStateMachine {
     @Override
     public void reinitialize() {
         loading.join();
-        latest = storage.loadLatestSnapshot();
-        setLastAppliedTermIndex(latest.getTermIndex());
+        load();
         getLifeCycle().transition(LifeCycle.State.STARTING);
         getLifeCycle().transition(LifeCycle.State.RUNNING);
     }
@@ -67,5 +84,16 @@ final class SnapshotMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Void> flush(long index) {
         return disk;
+    }
+
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        return truncating;
+    }
+
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        applying.join();
+        super.notifyTermIndexUpdated(term, index);
     }
 }

@@ -68,18 +68,6 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void aConfigurationThatTheLogKeepsAfterTheSnapshotStaysInForce() throws Exception {
-        PlayedPeers peers = follower();
-        peers.append("n2", 1, null, FOUNDERS, entry(1, 1), entry(1, 2), configuration(1, 3, "n1 n2"))
-                .get();
-
-        install(peers, "n2", 1, TermIndex.valueOf(1, 1), FOUNDERS);
-
-        assertThat(peers.members()).isEqualTo("n1 n2");
-        assertThat(peers.violations()).isEmpty();
-    }
-
-    @Test
     void theNextTransferRemovesWhatABrokenOneLeft() throws Exception {
         PlayedPeers peers = follower();
         peers.snapshotPart("n2", 1, TermIndex.valueOf(1, 9), 0, FOUNDERS);

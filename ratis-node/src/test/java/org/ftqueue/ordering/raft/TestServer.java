@@ -18,6 +18,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
@@ -72,6 +73,7 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
                 .setServerId(RaftPeers.id(id, 1))
                 .setGroup(RatisSettings.group(new RaftMember(id, 1, GROUP.getUuid(), members)))
                 .setStateMachine(machine)
+                .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
                 .setParameters(
                         new RecipientCheck(RaftPeers.id(id, 1), Optional::empty, Optional::empty, new EventLog(id))

@@ -28,10 +28,10 @@ final class EntryReceiver {
         this.handover = handover;
     }
 
-    /** Appends the entries after those of earlier requests. A heartbeat passes at once: a slow disk must not silence the leader. */
+    /** Appends the entries after those of earlier requests. A heartbeat passes at once. */
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         if (request.getEntriesCount() == 0) {
-            return server.appendEntriesAsync(request);
+            return handover.heartbeat(request);
         }
         return handover.inTurn(
                 request.getServerRequest(),

@@ -1,8 +1,10 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.DivisionInfo;
@@ -10,7 +12,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Runs the requests that change a follower's log: one at a time, and each as one step under the division's monitor. Thread-safe.
+ * Runs the requests that change a follower's log or commit index: one at a time, and each as one step under the division's monitor. Thread-safe.
  *
  * <p>One at a time, because Ratis takes a request for a duplicate if another one with the same first index is being written.
  *
@@ -27,7 +29,7 @@ final class Handover {
     /** Passes one request to Ratis. */
     @FunctionalInterface
     interface Step<A> {
-        /** Runs under the division's monitor, so it must not wait for another thread of Ratis. Returns the reply. */
+        /** Runs under the division's monitor, so it must not wait for a thread that takes the monitor. Returns the reply. */
         CompletableFuture<A> run(RaftServer.Division division) throws IOException;
     }
 
@@ -46,13 +48,33 @@ final class Handover {
                 .whenComplete((reply, failure) -> answered.complete(null));
     }
 
+    /**
+     * Passes a heartbeat at once, since a slow disk must not silence the leader. It commits only if it can take a turn without waiting:
+     * during a truncation Ratis counts the new entries as flushed. Without a previous entry it never commits, because Ratis would
+     * commit entry 0 unchecked.
+     */
+    CompletableFuture<AppendEntriesReplyProto> heartbeat(AppendEntriesRequestProto request) throws IOException {
+        CompletableFuture<Void> previous = Objects.requireNonNull(last.get());
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        if (!request.hasPreviousLog() || !previous.isDone() || !last.compareAndSet(previous, answered)) {
+            return server.appendEntriesAsync(request.toBuilder()
+                    .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                    .build());
+        }
+        try {
+            return server.appendEntriesAsync(request).whenComplete((reply, failure) -> answered.complete(null));
+        } catch (IOException | RuntimeException e) {
+            answered.complete(null);
+            throw e;
+        }
+    }
+
     private <A> CompletableFuture<A> asFollower(RaftRpcRequestProto header, long leaderTerm, Step<A> step) {
         try {
             RaftServer.Division division = PeerCalls.division(server, header);
             if (mustStepDown(division, leaderTerm)) {
                 // Stepping down waits for threads that need the monitor, so a heartbeat causes it beforehand.
-                CompletableFuture<?> unused =
-                        server.appendEntriesAsync(request(header, leaderTerm).build());
+                CompletableFuture<?> unused = server.appendEntriesAsync(announcement(header, leaderTerm));
             }
             synchronized (division) {
                 if (mustStepDown(division, leaderTerm)) {
@@ -70,12 +92,13 @@ final class Handover {
         return !info.isFollower() && leaderTerm >= info.getCurrentTerm();
     }
 
-    /** Begins a request in a leader's name that commits nothing, and does not end the initialization of a joining node. */
-    static AppendEntriesRequestProto.Builder request(RaftRpcRequestProto header, long leaderTerm) {
+    /** Returns a heartbeat in a leader's name that commits nothing, and does not end the initialization of a joining node. */
+    private static AppendEntriesRequestProto announcement(RaftRpcRequestProto header, long leaderTerm) {
         return AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header)
                 .setLeaderTerm(leaderTerm)
                 .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
-                .setInitializing(true);
+                .setInitializing(true)
+                .build();
     }
 }

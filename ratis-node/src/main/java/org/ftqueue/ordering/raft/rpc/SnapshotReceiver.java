@@ -4,14 +4,16 @@ import java.io.File;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.IOUtils;
 import org.jspecify.annotations.Nullable;
@@ -53,17 +55,42 @@ final class SnapshotReceiver {
 
     private CompletableFuture<InstallSnapshotReplyProto> receive(
             RaftServer.Division division, InstallSnapshotRequestProto part) throws IOException {
-        if (part.getSnapshotChunk().getRequestIndex() == 0
-                && part.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
-            deleteTransfers(division);
+        TermIndex end = TermIndex.valueOf(part.getSnapshotChunk().getTermIndex());
+        if (part.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+            if (part.getSnapshotChunk().getRequestIndex() == 0) {
+                deleteTransfers(division);
+            }
+            settleLog(division, end);
         }
         InstallSnapshotRequestProto.Builder bytes = part.toBuilder().clearLastRaftConfigurationLogEntryProto();
         bytes.getSnapshotChunkBuilder().setDone(false);
         InstallSnapshotReplyProto reply = server.installSnapshot(bytes.build());
-        return reply.getResult() == InstallSnapshotResult.SUCCESS
-                        && part.getSnapshotChunk().getDone()
-                ? complete(division, part).thenApply(done -> reply)
-                : CompletableFuture.completedFuture(reply);
+        if (reply.getResult() == InstallSnapshotResult.SUCCESS
+                && part.getSnapshotChunk().getDone()) {
+            complete(division, part, end);
+        }
+        return CompletableFuture.completedFuture(reply);
+    }
+
+    /**
+     * A log that has the snapshot's last entry needs no snapshot, and Ratis would lose track of the entries after it. Such a log is
+     * committed up to there, so that Ratis answers ALREADY_INSTALLED.
+     *
+     * <p>Any other log must be applied as far as it is committed: the apply thread stores the members of each configuration that it
+     * meets, also over those of the snapshot. Nothing else commits during this turn.
+     *
+     * @throws IOException if the disk or the apply thread is not that far yet; the leader then begins again
+     */
+    private void settleLog(RaftServer.Division division, TermIndex end) throws IOException {
+        RaftLog log = division.getRaftLog();
+        boolean inLog = log.contains(end);
+        if (inLog) {
+            log.updateCommitIndex(end.getIndex(), end.getTerm(), false);
+        }
+        long committed = log.getLastCommittedIndex();
+        if (committed < end.getIndex() && (inLog || division.getInfo().getLastAppliedIndex() < committed)) {
+            throw new IOException(server.getId() + " takes no snapshot until it has written and applied its log");
+        }
     }
 
     /** A new transfer ends all earlier ones. Their files would stay, or be installed with those of a transfer with the same id. */
@@ -83,41 +110,31 @@ final class SnapshotReceiver {
      * All bytes have arrived and their MD5 is right. Two empty parts follow: the first stores the members, the second installs the
      * snapshot. In this order a crash never leaves a snapshot without its members.
      */
-    private CompletableFuture<?> complete(RaftServer.Division division, InstallSnapshotRequestProto last)
+    private void complete(RaftServer.Division division, InstallSnapshotRequestProto last, TermIndex end)
             throws IOException {
-        TermIndex end = TermIndex.valueOf(last.getSnapshotChunk().getTermIndex());
-        AppendEntriesRequestProto kept = keptConfigurations(division, last, end);
-
         InstallSnapshotRequestProto.Builder members = emptyPart(last, 1, false);
         if (last.hasLastRaftConfigurationLogEntryProto()) {
-            // At an index after the snapshot, the next entries would remove these members again.
-            LogEntryProto named = last.getLastRaftConfigurationLogEntryProto();
             members.setLastRaftConfigurationLogEntryProto(
-                    named.toBuilder().setIndex(Math.min(named.getIndex(), end.getIndex())));
+                    membersToStore(division, last.getLastRaftConfigurationLogEntryProto(), end));
         }
         requireAccepted(members);
+        // Entries from here on conflict with the snapshot, and Ratis would keep them.
+        division.getRaftLog().truncate(end.getIndex()).join();
         RaftMetadata.sync(division);
         requireAccepted(emptyPart(last, 2, true));
         installed = end;
-        return kept.getEntriesCount() == 0 ? CompletableFuture.completedFuture(end) : server.appendEntriesAsync(kept);
     }
 
     /**
-     * A log that has the snapshot's last entry keeps what follows, but Ratis forgets the configurations in it. Returns a request that
-     * repeats those entries up to the configuration in force; it has none in the usual case.
+     * At an index after the snapshot, the next entries would remove the members again. If an earlier transfer has stored members at the
+     * same index, those stay: they are committed too, and the start takes other members at one index for damage.
      */
-    private static AppendEntriesRequestProto keptConfigurations(
-            RaftServer.Division division, InstallSnapshotRequestProto last, TermIndex end) throws IOException {
-        AppendEntriesRequestProto.Builder request =
-                Handover.request(last.getServerRequest(), last.getLeaderTerm()).setPreviousLog(end.toProto());
-        RaftLog log = division.getRaftLog();
-        if (log.contains(end)) {
-            long newest = Math.min(division.getRaftConf().getLogEntryIndex(), log.getNextIndex() - 1);
-            for (long index = end.getIndex() + 1; index <= newest; index++) {
-                request.addEntries(log.get(index));
-            }
-        }
-        return request.build();
+    private static LogEntryProto membersToStore(RaftServer.Division division, LogEntryProto named, TermIndex end) {
+        long index = Math.min(named.getIndex(), end.getIndex());
+        RaftConfiguration stored = ((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration();
+        return stored != null && stored.getLogEntryIndex() == index
+                ? LogProtoUtils.toLogEntryProto(stored, null, index)
+                : named.toBuilder().setIndex(index).build();
     }
 
     private static InstallSnapshotRequestProto.Builder emptyPart(

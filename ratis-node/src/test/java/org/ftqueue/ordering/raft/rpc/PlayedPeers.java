@@ -46,10 +46,21 @@ public final class PlayedPeers {
     /** Sends entries that commit nothing; {@code previous} is null before the first entry of the log. */
     public CompletableFuture<AppendResult> append(
             String leader, long term, TermIndex previous, LogEntryProto... entries) throws IOException {
+        return send(leader, term, previous, RaftLog.INVALID_LOG_INDEX, entries);
+    }
+
+    /** Sends a heartbeat with the leader's commit index; {@code previous} is null if it says nothing of the log. */
+    public CompletableFuture<AppendResult> heartbeat(String leader, long term, TermIndex previous, long commit)
+            throws IOException {
+        return send(leader, term, previous, commit);
+    }
+
+    private CompletableFuture<AppendResult> send(
+            String leader, long term, TermIndex previous, long commit, LogEntryProto... entries) throws IOException {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header(leader))
                 .setLeaderTerm(term)
-                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                .setLeaderCommit(commit)
                 .addAllEntries(Arrays.asList(entries));
         if (previous != null) {
             request.setPreviousLog(previous.toProto());
