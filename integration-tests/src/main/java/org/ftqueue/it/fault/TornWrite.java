@@ -81,8 +81,8 @@ final class TornWrite implements Fault {
         try (LogFiller filler = new LogFiller(cluster, random.nextInt(500, 10_000))) {
             filler.awaitLogged(1);
             nodes.forEach(node -> debuggers.put(node, Debugger.attach(cluster, node)));
-            List<Writer> writers = nodes.stream()
-                    .map(node -> new Writer(node, debuggers.get(node)))
+            List<Writer> writers = debuggers.entrySet().stream()
+                    .map(attached -> new Writer(attached.getKey(), attached.getValue()))
                     .toList();
             holdAfterAnAppend(writers);
             cluster.cutPower(nodes);
