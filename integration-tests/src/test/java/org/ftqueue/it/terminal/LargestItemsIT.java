@@ -23,9 +23,11 @@ class LargestItemsIT {
             assertThat(ftq.run("local", "start", "--nodes", "1", "--dir", cluster)
                             .code())
                     .isZero();
-            FtqCommand.Ended filled = ftq.reading(
-                            "queue create big\n" + ("queue push big --file '" + item + "'\n").repeat(HEAP_MEBIBYTES))
-                    .run();
+            Path pushes = Files.writeString(
+                    directory.resolve("pushes"),
+                    "queue create big\n" + ("queue push big --file '" + item + "'\n").repeat(HEAP_MEBIBYTES));
+            FtqCommand.Ended filled =
+                    ftq.script(Files.writeString(directory.resolve("fill"), "ftq -f '" + pushes + "'"));
             assertThat(filled.err()).contains("(NO_SPACE)");
             assertThat(Integer.parseInt(ftq.run("queue", "size", "big").out().strip()))
                     .isGreaterThan(HEAP_MEBIBYTES * 40 / 100);

@@ -227,7 +227,11 @@ final class OutputContract {
                                 "position keys[] id name made until")
                         .after("access key ann"),
                 answering("access disable", "", "", "enabled position requestId"),
-                answering("session list", "", "([0-9]+-[0-9]+\t-(\t[0-9]+){3}\n)*", "position"),
+                answering(
+                        "session list",
+                        "",
+                        "([0-9]+-[0-9]+\t-(\t[0-9]+){3}\n)+",
+                        "position sessions[] id owner idleSeconds answers bytes"),
                 answering("session close", "987654321-0", "0\n", "closed position requestId"));
     }
 

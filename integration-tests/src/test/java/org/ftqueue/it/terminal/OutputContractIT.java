@@ -17,6 +17,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.config.ClusterConfigFile;
+import org.ftqueue.config.NodeConfig;
 import org.ftqueue.it.process.FileTree;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.release.JsonNames;
@@ -82,6 +87,19 @@ class OutputContractIT {
         ftq.done("local", "start", "--dir", three());
         ftq.done("sequencer", "local", "start", "--members", "1", "--dir", group());
         ftq.done("causal", "local", "start", "--data-centres", "2", "--dir", dataCentres());
+        leaveASession(alone());
+        leaveASession(three());
+    }
+
+    /** As a client does that crashes; {@code session list} then has a row. */
+    private static void leaveASession(String cluster) throws IOException {
+        NodeConfig node =
+                ClusterConfigFile.read(Path.of(cluster, "cluster.yaml")).nodes().get(0);
+        try (FtqClient client =
+                FtqClient.connect(ClientOptions.of(List.of(new NodeAddress(node.host(), node.binaryPort()))))) {
+            client.session().join();
+            client.leaveSession().join();
+        }
     }
 
     @AfterAll

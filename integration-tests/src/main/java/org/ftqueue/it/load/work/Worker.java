@@ -95,7 +95,8 @@ final class Worker implements UserThreads.User {
             case 0 -> new Release(lease, 0);
             case 1 -> new Release(lease, random.nextInt(LONGEST_LEASE_MILLIS));
             case 2 -> new Extend(lease, shortLease(random));
-            case 3 -> new Reject(lease);
+            // A rejected dead letter has nowhere to go, and would wait for longer than a run lasts.
+            case 3 -> lease.queueId() == queues.deadLetters() ? new Release(lease, 0) : new Reject(lease);
             default -> done(lease, random);
         };
     }
