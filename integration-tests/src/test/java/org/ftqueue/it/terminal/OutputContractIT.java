@@ -54,6 +54,7 @@ class OutputContractIT {
             Map.entry("applied", "appliedIndex"),
             Map.entry("committed", "committedIndex"),
             Map.entry("heard ms", "lastHeardMillis"),
+            Map.entry("idle s", "idleSeconds"),
             Map.entry("oldest ms", "oldestReadyMillis"),
             Map.entry("pushes/s", "pushesPerSecond"),
             Map.entry("pops/s", "popsPerSecond"),
