@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -40,6 +41,7 @@ import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.Sockets;
+import org.ftqueue.node.Listeners.Stage;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeMetrics;
@@ -86,10 +88,8 @@ public final class FtqNode implements AutoCloseable {
     private final BinaryServer binary;
     private final ClusterOperator operator;
     private final ClusterFounder founder;
-    private final GrpcServer grpc;
-    private final LineServer line;
     private final QueueWatch queues;
-    private final HttpServer http;
+    private final Listeners listeners;
 
     /** Why it ends by itself; null if somebody stops it. */
     private final AtomicReference<NodeStartException> dismissal = new AtomicReference<>();
@@ -218,20 +218,20 @@ public final class FtqNode implements AutoCloseable {
         this.operator =
                 new ClusterOperator(view, engine.changes(), new LevelChange(view, engine, sockets), binary, sockets);
         this.founder = new ClusterFounder(engine, view, config.limits());
-        this.grpc = new GrpcServer(view, router, passwords, keys);
         ChatConnections chats = new ChatConnections(router, replica, passwords, Randomness.system(), clock);
-        this.line = new LineServer(view, chats, keys);
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background);
-        this.http = new HttpServer(
+        HttpServer http = new HttpServer(
                 () -> Health.of(view.state(), patience),
                 metrics::text,
                 () -> queues.console(view.state()),
                 new ConsoleAccess(view, router, keys));
+        this.listeners = new Listeners(sockets, self.bind(), metrics);
+        listeners.add(http, self.httpPort(), Stage.FIRST);
+        listeners.add(binary, OptionalInt.of(self.binaryPort()), Stage.LAST);
+        listeners.add(new GrpcServer(view, router, passwords, keys), self.grpcPort(), Stage.WITH_ENGINE);
+        listeners.add(new LineServer(view, chats, keys), self.linePort(), Stage.WITH_ENGINE);
         metrics.show(view::state, patience);
         metrics.showQueues(queues::counted);
-        metrics.showConnections("binary", binary::connectionCount);
-        metrics.showConnections("grpc", grpc::connectionCount);
-        metrics.showConnections("line", line::connectionCount);
         sockets.tls()
                 .ifPresent(tls -> metrics.showCertificate(() -> tls.identity().end()));
         engine.onLeadershipChange(this::leadershipChanged);
@@ -245,14 +245,11 @@ public final class FtqNode implements AutoCloseable {
 
     private void open(StartupMembershipCheck startupCheck) throws IOException {
         founder.asked(startupCheck);
-        // First, because reading a long log takes a while, and whoever watches must not take that for a dead node.
-        if (self.httpPort().isPresent()) {
-            http.listen(sockets.tls(), self.bind(), self.httpPort().getAsInt());
-        }
+        listeners.open(Stage.FIRST);
         boolean founding = identity.isFounding();
         if (founding) {
             // The others ask this node while it asks them.
-            binary.listen(sockets, self.bind(), self.binaryPort());
+            listeners.open(Stage.LAST);
             startupCheck.awaitFounders();
         } else {
             startupCheck.requireSameCluster(identity.get());
@@ -264,16 +261,8 @@ public final class FtqNode implements AutoCloseable {
         }
         engine.start();
         compareAddresses();
-        if (self.grpcPort().isPresent()) {
-            grpc.listen(sockets, self.bind(), self.grpcPort().getAsInt());
-        }
-        if (self.linePort().isPresent()) {
-            line.listen(sockets, self.bind(), self.linePort().getAsInt());
-        }
-        if (!founding) {
-            // Last, because clients go to a node that they can reach.
-            binary.listen(sockets, self.bind(), self.binaryPort());
-        }
+        listeners.open(Stage.WITH_ENGINE);
+        listeners.open(Stage.LAST);
         view.portsAreOpen();
         queues.begin();
         events.started(config.name(), self.endpoints());
@@ -390,11 +379,8 @@ public final class FtqNode implements AutoCloseable {
     }
 
     private void closeInOrder() {
-        http.close();
+        listeners.close();
         queues.close();
-        binary.close();
-        grpc.close();
-        line.close();
         passwords.close();
         copies.close();
         try (lock;

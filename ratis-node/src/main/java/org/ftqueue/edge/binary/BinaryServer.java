@@ -5,12 +5,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.edge.ClusterChanges;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Sockets;
 
 /** Listens for clients and for nodes that forward for theirs; one {@link BinaryConnection} each. */
-public final class BinaryServer implements AutoCloseable {
+public final class BinaryServer implements Listener {
     private final NodeDirectory node;
     private final RequestRouter router;
     private final ClusterChanges changes;
@@ -26,12 +27,18 @@ public final class BinaryServer implements AutoCloseable {
         this.keys = keys;
     }
 
-    /** @throws IOException if the address cannot be bound, with a message that names it */
+    @Override
+    public String protocol() {
+        return "binary";
+    }
+
+    @Override
     public void listen(Sockets sockets, String host, int port) throws IOException {
         listener = sockets.listen(host, port, () -> new BinaryConnection(node, router, changes, keys, connections));
     }
 
     /** How many clients and forwarding nodes are connected. Any thread. */
+    @Override
     public int connectionCount() {
         return connections.size();
     }

@@ -15,6 +15,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.chat.PasswordThread;
@@ -27,7 +28,7 @@ import org.ftqueue.env.Sockets;
  * <p>Bounded: a connection has {@link #MAX_CALLS} calls open, each with a message of {@link #MAX_MESSAGE_BYTES}; a call
  * whose response the client does not read stays open.
  */
-public final class GrpcServer implements AutoCloseable {
+public final class GrpcServer implements Listener {
     /** Room for the largest push, and then some, so that one that is a little too large is refused with a reason. */
     static final int MAX_MESSAGE_BYTES = 2 << 20;
 
@@ -66,7 +67,12 @@ public final class GrpcServer implements AutoCloseable {
         this.requests = new OpenRequests(router);
     }
 
-    /** @throws IOException if the address cannot be bound, with a message that names it */
+    @Override
+    public String protocol() {
+        return "grpc";
+    }
+
+    @Override
     public void listen(Sockets sockets, String host, int port) throws IOException {
         Calls calls = new Calls(node.local(), requests, sockets::nextThread);
         queues = new QueuesService(node, calls);
@@ -106,6 +112,7 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /** How many clients are connected. Any thread. */
+    @Override
     public int connectionCount() {
         return connections.get();
     }

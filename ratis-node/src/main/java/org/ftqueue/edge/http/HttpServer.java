@@ -1,26 +1,26 @@
 package org.ftqueue.edge.http;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.LinkedHashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.ftqueue.edge.Listener;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.observe.Health;
-import org.ftqueue.tls.Tls;
 
 /**
  * Answers GET on {@code /livez}, {@code /readyz} and {@code /metrics}, and serves the console, with threads of its own, apart from
  * those that serve clients. A slow or malicious caller costs neither the node nor other watchers anything: there are {@link #MAX_CONNECTIONS},
  * and for another one the one goes that has said nothing for longest.
  */
-public final class HttpServer implements AutoCloseable {
+public final class HttpServer implements Listener {
     /** Each may hold a page that its client does not read. */
     static final int MAX_CONNECTIONS = 64;
 
@@ -31,7 +31,7 @@ public final class HttpServer implements AutoCloseable {
     private final AtomicInteger threads = new AtomicInteger();
 
     /** Those that were heard last come last. Confined to the one event thread. */
-    private final Set<HttpConnection> connections = new LinkedHashSet<>();
+    private final Set<HttpConnection> connections = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private ExecutorService makers;
     private Sockets sockets;
@@ -49,13 +49,25 @@ public final class HttpServer implements AutoCloseable {
         this.items = items;
     }
 
-    /**
-     * @param tls how callers are served, who need no certificate of their own; empty for plain HTTP
-     * @throws IOException if the address cannot be bound, with a message that names it
-     */
-    public void listen(Optional<Tls> tls, String host, int port) throws IOException {
+    @Override
+    public String protocol() {
+        return "http";
+    }
+
+    @Override
+    public boolean servesClients() {
+        return false;
+    }
+
+    @Override
+    public int connectionCount() {
+        return connections.size();
+    }
+
+    @Override
+    public void listen(Sockets shared, String host, int port) throws IOException {
         makers = Executors.newFixedThreadPool(THREADS, this::thread);
-        sockets = Sockets.forClient(1, "http-io").with(tls);
+        sockets = Sockets.forClient(1, "http-io").with(shared.tls());
         listening = sockets.listenToEveryone(host, port, () -> new HttpConnection(this));
     }
 

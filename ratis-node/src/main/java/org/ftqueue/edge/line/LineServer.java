@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.chat.ChatConnections;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 
 /** Listens for people and programs that chat in lines; one {@link LineConnection} each. */
-public final class LineServer implements AutoCloseable {
+public final class LineServer implements Listener {
     /** Most connections at once; each may hold a line and what was not read of the answers. */
     static final int MAX_CONNECTIONS = 1_000;
 
@@ -30,7 +31,12 @@ public final class LineServer implements AutoCloseable {
         this.keys = keys;
     }
 
-    /** @throws IOException if the address cannot be bound, with a message that names it */
+    @Override
+    public String protocol() {
+        return "line";
+    }
+
+    @Override
     public void listen(Sockets sockets, String host, int port) throws IOException {
         thread = sockets.nextThread();
         listener = sockets.listenHalfOpen(host, port, () -> new LineConnection(node, chats, keys, connections));
@@ -47,6 +53,7 @@ public final class LineServer implements AutoCloseable {
     }
 
     /** Any thread. */
+    @Override
     public int connectionCount() {
         return connections.size();
     }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
+import org.ftqueue.env.Sockets;
 import org.ftqueue.observe.Health;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +37,7 @@ class HttpServerTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Socket> stalled = new ArrayList<>();
+    private final Sockets sockets = Sockets.forClient(1, "test");
     private volatile boolean broken;
     private HttpServer server;
     private int port;
@@ -48,7 +50,7 @@ class HttpServerTest {
                 this::metrics,
                 () -> "{}",
                 NO_ITEMS);
-        server.listen(Optional.empty(), HOST, port);
+        server.listen(sockets, HOST, port);
     }
 
     private String metrics() {
@@ -64,6 +66,7 @@ class HttpServerTest {
             socket.close();
         }
         server.close();
+        sockets.close();
     }
 
     private HttpResponse<String> ask(String method, String path) throws Exception {
@@ -180,7 +183,7 @@ class HttpServerTest {
     void aTakenPortIsNamed() throws IOException {
         try (HttpServer second =
                 new HttpServer(() -> new Health(List.of(), List.of(), ROOM), () -> "", () -> "", NO_ITEMS)) {
-            assertThatThrownBy(() -> second.listen(Optional.empty(), HOST, port))
+            assertThatThrownBy(() -> second.listen(sockets, HOST, port))
                     .isInstanceOf(IOException.class)
                     .hasMessage("cannot listen on 127.0.0.1:" + port + ": Address already in use");
         }
@@ -190,6 +193,6 @@ class HttpServerTest {
     void aClosedPortIsFreeAgain() throws IOException {
         server.close();
         server.close();
-        server.listen(Optional.empty(), HOST, port);
+        server.listen(sockets, HOST, port);
     }
 }
