@@ -2,6 +2,7 @@ package org.ftqueue.statemachine;
 
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -16,10 +17,8 @@ import org.ftqueue.wire.WireException;
  *
  * <p>A leader of FTQueue 0.2.0 orders these requests without knowing them. Below level 3 they therefore get exactly the answer
  * that its replicas give.
- *
- * @param known whether the cluster is at level 3 or above
  */
-record SessionAdmin(SessionTable sessions, boolean known, Position at, long stampNanos, Permissions caller) {
+record SessionAdmin(SessionTable sessions, Level level, Position at, long stampNanos, Permissions caller) {
 
     /** Executes a {@link AccessCommand.CloseSessions}. */
     Outcome close(Envelope request) {
@@ -27,7 +26,7 @@ record SessionAdmin(SessionTable sessions, boolean known, Position at, long stam
         if (refusal != null) {
             return refusal;
         }
-        if (!known) {
+        if (!level.isAtLeast(Level.THIRD)) {
             return malformed(CommandLevels.unknown(request));
         }
         try {
@@ -47,7 +46,7 @@ record SessionAdmin(SessionTable sessions, boolean known, Position at, long stam
 
     /** Answers a {@link AccessCommand.Query.Sessions}. */
     Outcome list(Envelope request) {
-        if (!known) {
+        if (!level.isAtLeast(Level.THIRD)) {
             return malformed(CommandLevels.unknown(request));
         }
         Outcome refusal = caller.adminRefusal(at);

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -306,8 +307,9 @@ final class SessionTable {
 
     // ---- snapshots
 
-    /** @param owners whether sessions have any: not at the first level */
-    StateMachine.Frozen freeze(boolean owners) {
+    /** Sessions have owners from level 2 on. */
+    StateMachine.Frozen freeze(Level level) {
+        boolean owners = level.isAtLeast(Level.SECOND);
         Collection<Session> frozen = sessions.freeze().values();
         return out -> {
             out.writeInt(frozen.size());
@@ -332,7 +334,8 @@ final class SessionTable {
         }
     }
 
-    void restore(DataInputStream in, boolean owners) throws IOException {
+    void restore(DataInputStream in, Level level) throws IOException {
+        boolean owners = level.isAtLeast(Level.SECOND);
         sessions.clear();
         index.clear();
         // Each admin may have its reserve beyond the limit.

@@ -1,12 +1,9 @@
 package org.ftqueue.statemachine;
 
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.security.DigestOutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -15,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import java.util.zip.CheckedOutputStream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
@@ -34,7 +30,6 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
-import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.wire.AccessCodec;
@@ -55,16 +50,6 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     /** As if it had never been ordered: the node that has the client sends it again, with its caller. */
     private static final Outcome NO_CALLER =
             Outcome.rejected(Reason.NO_LEADER, "access control begins just now; ask again");
-
-    private static final int MAGIC = 0x46545153; // "FTQS"
-
-    /** What a cluster at the first level has: nodes of the first release read and write it. */
-    private static final int FIRST_FORMAT = 2;
-
-    /** Behind the number of every later format stands the level, so that a version that cannot read it can name one that can. */
-    private static final int LEVEL_FORMAT = 3;
-
-    private static final int MAX_LEVEL_BYTES = 3 + Level.MAX_SINCE_BYTES;
 
     /** More entries than a cluster writes in thirty years. */
     private static final long ERA = 1_000_000_000_000L;
@@ -166,7 +151,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private SessionAdmin sessionAdmin(Position at, Optional<Identity> caller) {
-        return new SessionAdmin(sessions, evictsSessions(), at, stampNanos, access.permissions(caller));
+        return new SessionAdmin(sessions, level, at, stampNanos, access.permissions(caller));
     }
 
     /** Whether it was on its way while access control was enabled, so that nobody knows any more who sent it. */
@@ -306,8 +291,8 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             return refused;
         }
         byte[] chainSoFar = chain.value();
-        Content content = content();
-        digests.accept(() -> new Digest(at, chainSoFar, content.digest()));
+        Frozen content = freeze();
+        digests.accept(() -> new Digest(at, chainSoFar, content.contentDigest()));
         return new Outcome.Applied(at, NOTHING);
     }
 
@@ -413,134 +398,31 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public Frozen freeze() {
-        return new FrozenHost(index, chain.value(), content());
-    }
-
-    private Content content() {
-        boolean first = !level.isAbove(Level.FIRST);
-        return new Content(
-                level,
-                stampNanos,
-                clusterId,
-                sessions.freeze(!first),
-                queues.freeze(),
-                chat.freeze(),
-                first ? out -> {} : access.freeze());
-    }
-
-    /** Everything that replicas must agree on at equal positions. */
-    private record Content(
-            Level level,
-            long stampNanos,
-            UUID clusterId,
-            StateMachine.Frozen sessions,
-            StateMachine.Frozen queues,
-            StateMachine.Frozen chat,
-            StateMachine.Frozen access) {
-
-        void writeTo(DataOutputStream out) throws IOException {
-            out.writeLong(stampNanos);
-            out.writeLong(clusterId.getMostSignificantBits());
-            out.writeLong(clusterId.getLeastSignificantBits());
-            writePartsTo(out);
+        List<StateMachine.Frozen> parts =
+                new ArrayList<>(List.of(sessions.freeze(level), queues.freeze(), chat.freeze()));
+        if (level.isAtLeast(Level.SECOND)) {
+            parts.add(access.freeze());
         }
-
-        private void writePartsTo(DataOutputStream out) throws IOException {
-            sessions.writeTo(out);
-            queues.writeTo(out);
-            chat.writeTo(out);
-            access.writeTo(out);
-        }
-
-        /** Without the cluster's id: what is restored into a new cluster has the digest that it had in the old one. */
-        byte[] digest() {
-            DigestOutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), DigestChain.sha256());
-            try (DataOutputStream data = new DataOutputStream(new BufferedOutputStream(out))) {
-                if (level.isAbove(Level.FIRST)) {
-                    data.write(LevelCodec.encode(level));
-                }
-                data.writeLong(stampNanos);
-                writePartsTo(data);
-            } catch (IOException e) {
-                throw new IllegalStateException("nothing is written to a file here", e);
-            }
-            return out.getMessageDigest().digest();
-        }
-    }
-
-    private record FrozenHost(long index, byte[] chain, Content content) implements Frozen {
-        @Override
-        public long stampNanos() {
-            return content.stampNanos();
-        }
-
-        @Override
-        public byte[] contentDigest() {
-            return content.digest();
-        }
-
-        @Override
-        public void writeTo(OutputStream target) throws IOException {
-            CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
-            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked));
-            out.writeInt(MAGIC);
-            if (content.level().isAbove(Level.FIRST)) {
-                out.writeInt(LEVEL_FORMAT);
-                SnapshotFormat.writeBytes(out, LevelCodec.encode(content.level()));
-            } else {
-                out.writeInt(FIRST_FORMAT);
-            }
-            out.writeLong(index);
-            out.write(chain);
-            content.writeTo(out);
-            out.flush();
-            out.writeLong(checked.getChecksum().getValue());
-            out.flush();
-        }
-    }
-
-    /** Of a snapshot, behind its first number. */
-    private static Level readLevel(DataInputStream in) throws IOException {
-        int format = in.readInt();
-        if (format == FIRST_FORMAT) {
-            return Level.FIRST;
-        }
-        if (format < LEVEL_FORMAT) {
-            throw new IOException("snapshot has format " + format + ", which no release wrote");
-        }
-        Level level;
-        try {
-            level = LevelCodec.decode(SnapshotFormat.readBytes(in, "level", MAX_LEVEL_BYTES));
-        } catch (WireException e) {
-            throw new IOException("snapshot is damaged: " + e.getMessage());
-        }
-        if (format > LEVEL_FORMAT || level.isAbove(Level.NEWEST)) {
-            throw NewerVersionException.of("the snapshot", level);
-        }
-        return level;
+        return new HostSnapshot(index, chain.value(), level, stampNanos, clusterId, parts);
     }
 
     @Override
     public void restore(InputStream snapshot) throws IOException {
         CheckedInputStream checked = new CheckedInputStream(snapshot, new CRC32C());
         DataInputStream in = new DataInputStream(checked);
-        if (in.readInt() != MAGIC) {
-            throw new IOException("not a snapshot of FTQueue");
-        }
-        level = readLevel(in);
+        level = HostSnapshot.readLevel(in);
         queues.setLevel(level);
         index = in.readLong();
         chain = DigestChain.of(in.readNBytes(Digest.BYTES));
         stampNanos = in.readLong();
         clusterId = new UUID(in.readLong(), in.readLong());
-        boolean first = !level.isAbove(Level.FIRST);
-        sessions.restore(in, !first);
+        sessions.restore(in, level);
         queues.restore(in);
         chat.restore(in);
-        if (first) {
-            access.clear();
-        } else {
+        if (level.isAtLeast(Level.SECOND)) {
             access.restore(in);
+        } else {
+            access.clear();
         }
         long expected = checked.getChecksum().getValue();
         if (in.readLong() != expected) {

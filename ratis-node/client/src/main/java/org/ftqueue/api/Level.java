@@ -44,6 +44,11 @@ public record Level(int number, String since) {
         return number > other.number;
     }
 
+    /** Returns whether this level can do all that the other one can. */
+    public boolean isAtLeast(Level other) {
+        return number >= other.number;
+    }
+
     /** The lower of both. */
     public Level orLower(Level other) {
         return isAbove(other) ? other : this;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.statemachine.machine.ItemLog;
@@ -17,9 +18,9 @@ import org.ftqueue.statemachine.machine.StateMachine;
 /**
  * The queue machine's part of a snapshot.
  *
- * @param tracking whether there is more of a queue than its items: not at the first level
+ * @param level at level 1 a queue has only its items
  */
-record QueueSnapshot(boolean tracking, QueueLimits limits, int lastId, Collection<Queue> queues)
+record QueueSnapshot(Level level, QueueLimits limits, int lastId, Collection<Queue> queues)
         implements StateMachine.Frozen {
 
     /** What stands before the queues. */
@@ -38,7 +39,7 @@ record QueueSnapshot(boolean tracking, QueueLimits limits, int lastId, Collectio
             out.writeLong(queue.pushed());
             out.writeLong(queue.popped());
             queue.fresh().items().writeTo(out);
-            if (tracking) {
+            if (level.isAtLeast(Level.SECOND)) {
                 queue.fresh().writeNumbersTo(out);
                 queue.tracked().writeTo(out);
                 queue.keys().writeTo(out);
@@ -49,13 +50,13 @@ record QueueSnapshot(boolean tracking, QueueLimits limits, int lastId, Collectio
         }
     }
 
-    static Header read(DataInputStream in, boolean tracking, Totals totals, Consumer<Queue> queues) throws IOException {
+    static Header read(DataInputStream in, Level level, Totals totals, Consumer<Queue> queues) throws IOException {
         try {
             QueueLimits limits = new QueueLimits(in.readInt(), in.readLong(), in.readLong());
             int lastId = in.readInt();
             int count = SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
-                queues.accept(queue(in, tracking, totals));
+                queues.accept(queue(in, level, totals));
             }
             return new Header(limits, lastId);
         } catch (IllegalArgumentException e) {
@@ -63,12 +64,12 @@ record QueueSnapshot(boolean tracking, QueueLimits limits, int lastId, Collectio
         }
     }
 
-    private static Queue queue(DataInputStream in, boolean tracking, Totals totals) throws IOException {
+    private static Queue queue(DataInputStream in, Level level, Totals totals) throws IOException {
         int id = in.readInt();
         Label label = Label.ofUtf8(SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES));
         long pushed = in.readLong();
         long popped = in.readLong();
-        if (!tracking) {
+        if (!level.isAtLeast(Level.SECOND)) {
             FreshItems fresh = new FreshItems(ItemLog.read(in, Item.MAX_BYTES), pushed);
             Queue.Content content = new Queue.Content(fresh, new TrackedItems(), new PushKeys());
             return new Queue(id, label, QueueOptions.DEFAULT, totals, content, pushed, popped);

@@ -458,7 +458,7 @@ public final class QueueStateMachine implements StateMachine {
     @Override
     public Frozen freeze() {
         return new QueueSnapshot(
-                queues.isAt(Level.SECOND),
+                queues.level(),
                 queues.limits(),
                 queues.lastId(),
                 queues.listing(nowNanos, traffic).queues().values());
@@ -469,7 +469,7 @@ public final class QueueStateMachine implements StateMachine {
         queues.clear();
         deliveries.schedule().clear();
         pushes.keyEnds().clear();
-        QueueSnapshot.Header header = QueueSnapshot.read(in, queues.isAt(Level.SECOND), queues.totals(), queue -> {
+        QueueSnapshot.Header header = QueueSnapshot.read(in, queues.level(), queues.totals(), queue -> {
             queues.restore(queue);
             deliveries.schedule().note(queue);
             pushes.schedule(queue);

@@ -92,9 +92,13 @@ final class QueueTable {
         return lastId;
     }
 
+    Level level() {
+        return level;
+    }
+
     /** Whether the cluster is at this level or above. */
     boolean isAt(Level least) {
-        return !least.isAbove(level);
+        return level.isAtLeast(least);
     }
 
     /** Bytes of heap that all queues take. */
