@@ -1,7 +1,7 @@
 package org.ftqueue.edge;
 
 import java.io.IOException;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 
 /** A server for one protocol on one port. The node opens it at most once, and closes it before the state behind it. */
 public interface Listener extends AutoCloseable {
@@ -15,7 +15,7 @@ public interface Listener extends AutoCloseable {
      * @param sockets the node's event threads and its TLS settings; the listener must not close them
      * @throws IOException if the address cannot be bound, with a message that names it
      */
-    void listen(Sockets sockets, String host, int port) throws IOException;
+    void listen(ServerSockets sockets, String host, int port) throws IOException;
 
     /** Returns the number of open connections. Any thread. */
     int connectionCount();

@@ -40,7 +40,7 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.node.Listeners.Stage;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Health;
@@ -78,7 +78,7 @@ public final class FtqNode implements AutoCloseable {
     private final NodeMetrics metrics;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Integer> stopped = new CompletableFuture<>();
-    private final Sockets sockets;
+    private final ServerSockets sockets;
     private final EventThread timer;
     private final ExecutorService background = Executors.newSingleThreadExecutor(DaemonThreads.named("background"));
     private final PasswordThread passwords = new PasswordThread(new PasswordHashing(Randomness.system()));
@@ -124,11 +124,11 @@ public final class FtqNode implements AutoCloseable {
         EventLog events = new EventLog(id);
         Optional<Tls> tls = config.tls().map(file -> tls(config.name(), id, file, events));
         DirectoryLock lock = DirectoryLock.take(directory);
-        Sockets sockets = Sockets.forNode(EVENT_THREADS, "edge").with(tls);
+        ServerSockets sockets = ServerSockets.forNode(EVENT_THREADS, "edge").with(tls);
         FtqNode node = null;
         try {
             // Ratis would end the process.
-            Sockets.requireFree(self.bind(), self.raftPort());
+            ServerSockets.requireFree(self.bind(), self.raftPort());
             StartupMembershipCheck startupCheck = new StartupMembershipCheck(
                     config, self, PeerDiscovery.of(config, id, sockets), Clock.system(), line -> {
                         events.notice(line);
@@ -166,7 +166,7 @@ public final class FtqNode implements AutoCloseable {
             NodeConfig self,
             OwnIdentity identity,
             DirectoryLock lock,
-            Sockets sockets,
+            ServerSockets sockets,
             EventLog events)
             throws IOException {
         this.config = config;
@@ -320,7 +320,7 @@ public final class FtqNode implements AutoCloseable {
     }
 
     /** Leaves nothing of a node behind that did not start. */
-    private static void release(FtqNode node, DirectoryLock lock, Sockets sockets) {
+    private static void release(FtqNode node, DirectoryLock lock, ServerSockets sockets) {
         try {
             if (node != null) {
                 node.close();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.ftqueue.edge.Listener;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.NodeMetrics;
 
 /** The listeners of a node, each with its port and the stage of the start at which it opens. Filled and opened by one thread. */
@@ -26,14 +26,14 @@ final class Listeners implements AutoCloseable {
 
     private record Entry(Listener listener, OptionalInt port, Stage stage) {}
 
-    private final Sockets sockets;
+    private final ServerSockets sockets;
     private final String host;
     private final NodeMetrics metrics;
     private final List<Entry> entries = new ArrayList<>();
     private final Set<Stage> opened = EnumSet.noneOf(Stage.class);
 
     /** Creates an empty list whose listeners will bind {@code host}. */
-    Listeners(Sockets sockets, String host, NodeMetrics metrics) {
+    Listeners(ServerSockets sockets, String host, NodeMetrics metrics) {
         this.sockets = sockets;
         this.host = host;
         this.metrics = metrics;

@@ -23,7 +23,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 
 /**
  * The ceiling that FTQueue is held against: Ratis with the same settings, and before it the barest front end that
@@ -55,7 +55,7 @@ final class BareNode {
                 .build();
         server.start();
         BareFrontEnd frontEnd = new BareFrontEnd(server, group.getGroupId());
-        Sockets.forNode(1, "edge").listen("127.0.0.1", clientPort + self, frontEnd::connection);
+        ServerSockets.forNode(1, "edge").listen("127.0.0.1", clientPort + self, frontEnd::connection);
         Thread.currentThread().join();
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.env.Connection;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.env.Sockets;
 
 /**
@@ -17,7 +18,7 @@ final class EchoTarget implements Target {
     private static final byte[] REQUEST = new byte[75];
     private static final byte[] ANSWER = new byte[38];
 
-    private final Sockets server = Sockets.forNode(1, "echo-server");
+    private final ServerSockets server = ServerSockets.forNode(1, "echo-server");
     private final Sockets client = Sockets.forClient(1, "echo-client");
     private final List<End> callers = new ArrayList<>();
 

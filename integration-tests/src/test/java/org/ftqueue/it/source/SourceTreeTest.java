@@ -86,9 +86,13 @@ class SourceTreeTest {
     @Test
     void everyPackageSaysWhatItIsFor() {
         assertThat(MAIN.stream().map(Path::getParent).distinct()).isNotEmpty().allSatisfy(directory -> {
-            Path described = directory.resolve("package-info.java");
-            assertThat(described).exists();
-            assertThat(read(described)).first().asString().startsWith("/**");
+            // A package that spans modules is described in one of them.
+            String file = directory.resolve("package-info.java").toString().replaceFirst(".*/src/main/", "src/main/");
+            assertThat(MODULES.stream().map(module -> module.resolve(file)).filter(Files::exists))
+                    .as(file)
+                    .singleElement()
+                    .satisfies(described ->
+                            assertThat(read(described)).first().asString().startsWith("/**"));
         });
     }
 

@@ -10,13 +10,17 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
-import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import java.util.Optional;
 import org.ftqueue.tls.Caller;
 
 /** A Netty channel as a {@link Connection}. */
 final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connection {
     static final long CLOSE_MILLIS = 1_000;
+    static final long HANDSHAKE_MILLIS = 10_000;
+
+    /** Set by a server on a connection whose caller was admitted without a certificate, to show an access key. */
+    static final AttributeKey<Runnable> ON_IDENTIFIED = AttributeKey.valueOf("onIdentified");
 
     private final Channel channel;
     private final Handler handler;
@@ -46,28 +50,11 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
         caller = known;
     }
 
-    /** What stands before it in a server with TLS. */
-    SecuredPort securedBy(Sockets sockets, boolean certified) {
-        return new SecuredPort(sockets, certified) {
-            @Override
-            protected boolean takesKeys() {
-                return handler.takesKeys();
-            }
-
-            @Override
-            protected void admitted(ChannelHandlerContext context, Caller known) {
-                identify(known);
-                context.fireChannelActive();
-                context.pipeline().remove(this);
-            }
-
-            @Override
-            protected void refused(ChannelHandlerContext context, String why) {
-                refused = true;
-                identify(context.pipeline().get(SslHandler.class) == null ? Caller.PLAIN : Caller.ANONYMOUS);
-                handler.refused(ChannelBridge.this, why);
-            }
-        };
+    /** In place of becoming active, in a server: the handler tells the caller why it is not admitted. */
+    void refuse(Caller unknown, String why) {
+        refused = true;
+        identify(unknown);
+        handler.refused(this, why);
     }
 
     /** Before it becomes active, in a client. */
@@ -88,7 +75,15 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
 
     @Override
     public void identified() {
-        SecuredPort.identified(channel);
+        identified(channel);
+    }
+
+    /** Runs the channel's {@link #ON_IDENTIFIED}, once. Any thread. */
+    static void identified(Channel channel) {
+        Runnable task = channel.attr(ON_IDENTIFIED).getAndSet(null);
+        if (task != null) {
+            task.run();
+        }
     }
 
     @Override

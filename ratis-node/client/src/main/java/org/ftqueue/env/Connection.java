@@ -77,7 +77,7 @@ public interface Connection {
 
         void congestion(boolean congested);
 
-        /** The peer sends nothing more but may still read; only where {@link Sockets#listenHalfOpen} listens. */
+        /** The peer sends nothing more but may still read; only where {@code ServerSockets.listenHalfOpen} listens. */
         default void inputEnded() {}
 
         /**

@@ -26,7 +26,7 @@ final class SecuredLink extends ChannelInboundHandlerAdapter {
 
     void addTo(Channel channel) {
         security = new SslHandler(TlsEngines.toNode(tls, channel.alloc()));
-        security.setHandshakeTimeoutMillis(SecuredPort.HANDSHAKE_MILLIS);
+        security.setHandshakeTimeoutMillis(ChannelBridge.HANDSHAKE_MILLIS);
         security.setCloseNotifyFlushTimeoutMillis(ChannelBridge.CLOSE_MILLIS);
         channel.pipeline().addLast(new Listener(), security, this, bridge);
     }

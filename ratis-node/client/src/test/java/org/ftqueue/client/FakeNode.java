@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.ClusterChange;
@@ -25,8 +26,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Connection;
-import org.ftqueue.env.Sockets;
-import org.ftqueue.tls.Tls;
+import org.ftqueue.env.PlainPort;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
@@ -47,7 +47,12 @@ final class FakeNode implements AutoCloseable {
     /** Answers the n-th numbered request that arrives, counted from 1; empty for silence. */
     interface Script extends BiFunction<Integer, Envelope, Optional<Outcome>> {}
 
-    private final Sockets sockets;
+    /** Opens the port of a fake node, and returns what closes it with all its connections. */
+    interface Port {
+        Runnable open(String host, int port, Supplier<Connection.Handler> handlers) throws IOException;
+    }
+
+    private final Runnable closing;
     private final List<Envelope> received = new CopyOnWriteArrayList<>();
     private final BlockingQueue<ClientFrame> watches = new LinkedBlockingQueue<>();
     private final NodeAddress address;
@@ -67,17 +72,16 @@ final class FakeNode implements AutoCloseable {
         this(Optional.empty(), leader, script);
     }
 
-    /** @param tls as whom it speaks TLS */
-    FakeNode(Optional<Tls> tls, Optional<NodeAddress> leader, Script script) throws IOException {
-        this(freeAddress(), tls, leader, script);
+    /** @param port empty for one without TLS */
+    FakeNode(Optional<Port> port, Optional<NodeAddress> leader, Script script) throws IOException {
+        this(freeAddress(), port, leader, script);
     }
 
-    FakeNode(NodeAddress own, Optional<Tls> tls, Optional<NodeAddress> leader, Script script) throws IOException {
-        sockets = Sockets.forNode(1, "fake-node").with(tls);
+    FakeNode(NodeAddress own, Optional<Port> port, Optional<NodeAddress> leader, Script script) throws IOException {
         address = own;
         this.leaderAddress = leader.orElse(address).toString();
         this.script = script;
-        sockets.listen(address.host(), address.port(), Client::new);
+        closing = port.orElse(PlainPort::open).open(address.host(), address.port(), Client::new);
     }
 
     /** Where nobody listens yet. */
@@ -181,7 +185,7 @@ final class FakeNode implements AutoCloseable {
 
     @Override
     public void close() {
-        sockets.close();
+        closing.run();
     }
 
     private final class Client implements Connection.Handler {

@@ -81,7 +81,7 @@ public final class Golden {
                 .toList();
     }
 
-    private static List<String> names(Path directory) {
+    static List<String> names(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(file -> file.endsWith(SUFFIX))

@@ -133,8 +133,7 @@ class GoldenQueueTest {
     }
 
     @Test
-    void aFoundingAndALevelAreTheirGoldenBytes() {
-        assertGolden("founding", new Founding(GoldenFramesTest.CLUSTER, SMALL), Founding::encode, Founding::decode);
+    void aLevelIsItsGoldenBytes() {
         assertGolden("level", new Level(2, "0.2.0"), LevelCodec::encode, LevelCodec::decode);
     }
 

@@ -8,7 +8,7 @@ import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 
 /** Listens for clients and for nodes that forward for theirs; one {@link BinaryConnection} each. */
 public final class BinaryServer implements Listener {
@@ -17,7 +17,7 @@ public final class BinaryServer implements Listener {
     private final ClusterChanges changes;
     private final KeyCheck keys;
     private final Set<BinaryConnection> connections = ConcurrentHashMap.newKeySet();
-    private Sockets.Listening listener;
+    private ServerSockets.Listening listener;
 
     /** @param changes may need this server */
     public BinaryServer(NodeDirectory node, RequestRouter router, ClusterChanges changes, KeyCheck keys) {
@@ -33,7 +33,7 @@ public final class BinaryServer implements Listener {
     }
 
     @Override
-    public void listen(Sockets sockets, String host, int port) throws IOException {
+    public void listen(ServerSockets sockets, String host, int port) throws IOException {
         listener = sockets.listen(host, port, () -> new BinaryConnection(node, router, changes, keys, connections));
     }
 

@@ -13,7 +13,7 @@ import io.netty.util.AsciiString;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.env.SecuredPort;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.tls.Caller;
 
 /**
@@ -26,9 +26,9 @@ final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
     /** In which callers without a certificate have to make a call with a good access key. */
     private static final long KEY_SECONDS = 10;
 
-    private final Sockets sockets;
+    private final ServerSockets sockets;
 
-    GrpcPort(Sockets sockets) {
+    GrpcPort(ServerSockets sockets) {
         this.sockets = sockets;
     }
 
@@ -51,7 +51,7 @@ final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
         private final GrpcHttp2ConnectionHandler connection;
         private final boolean optional;
 
-        Negotiation(Sockets sockets, GrpcHttp2ConnectionHandler connection) {
+        Negotiation(ServerSockets sockets, GrpcHttp2ConnectionHandler connection) {
             super(sockets, true, "h2");
             this.connection = connection;
             this.optional = sockets.tls().orElseThrow().isOptional();

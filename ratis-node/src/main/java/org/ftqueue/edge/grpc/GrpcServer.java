@@ -19,11 +19,11 @@ import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.chat.PasswordThread;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 
 /**
  * Listens for gRPC clients, on the event threads that all servers share. Only this class and {@link GrpcPort} know Netty
- * as {@link Sockets} does, because gRPC takes its event threads in that form.
+ * as {@link ServerSockets} does, because gRPC takes its event threads in that form.
  *
  * <p>Bounded: a connection has {@link #MAX_CALLS} calls open, each with a message of {@link #MAX_MESSAGE_BYTES}; a call
  * whose response the client does not read stays open.
@@ -73,7 +73,7 @@ public final class GrpcServer implements Listener {
     }
 
     @Override
-    public void listen(Sockets sockets, String host, int port) throws IOException {
+    public void listen(ServerSockets sockets, String host, int port) throws IOException {
         Calls calls = new Calls(node.local(), requests, sockets::nextThread);
         queues = new QueuesService(node, calls);
         chat = new ChatService(node.local(), calls, passwords);
@@ -81,7 +81,7 @@ public final class GrpcServer implements Listener {
                 .bossEventLoopGroup(sockets.eventLoops())
                 .workerEventLoopGroup(sockets.eventLoops())
                 .channelType(sockets.serverType())
-                .withOption(ChannelOption.SO_BACKLOG, Sockets.BACKLOG)
+                .withOption(ChannelOption.SO_BACKLOG, ServerSockets.BACKLOG)
                 // Nothing behind this server blocks, so no other thread is needed.
                 .directExecutor()
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
@@ -107,7 +107,7 @@ public final class GrpcServer implements Listener {
         try {
             server.start();
         } catch (IOException e) {
-            throw Sockets.cannotListen(host, port, e.getCause() == null ? e : e.getCause());
+            throw ServerSockets.cannotListen(host, port, e.getCause() == null ? e : e.getCause());
         }
     }
 

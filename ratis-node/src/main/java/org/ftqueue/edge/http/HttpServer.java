@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.ftqueue.edge.Listener;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health;
 
 /**
@@ -34,8 +34,8 @@ public final class HttpServer implements Listener {
     private final Set<HttpConnection> connections = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private ExecutorService makers;
-    private Sockets sockets;
-    private Sockets.Listening listening;
+    private ServerSockets sockets;
+    private ServerSockets.Listening listening;
 
     /**
      * @param health  looks how the node is
@@ -65,9 +65,9 @@ public final class HttpServer implements Listener {
     }
 
     @Override
-    public void listen(Sockets shared, String host, int port) throws IOException {
+    public void listen(ServerSockets shared, String host, int port) throws IOException {
         makers = Executors.newFixedThreadPool(THREADS, this::thread);
-        sockets = Sockets.forClient(1, "http-io").with(shared.tls());
+        sockets = ServerSockets.portable(1, "http-io").with(shared.tls());
         listening = sockets.listenToEveryone(host, port, () -> new HttpConnection(this));
     }
 

@@ -8,7 +8,7 @@ import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.chat.ChatConnections;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 
 /** Listens for people and programs that chat in lines; one {@link LineConnection} each. */
 public final class LineServer implements Listener {
@@ -21,7 +21,7 @@ public final class LineServer implements Listener {
     private final ChatConnections chats;
     private final KeyCheck keys;
     private final Set<LineConnection> connections = ConcurrentHashMap.newKeySet();
-    private Sockets.Listening listener;
+    private ServerSockets.Listening listener;
     private EventThread thread;
     private volatile boolean closed;
 
@@ -37,7 +37,7 @@ public final class LineServer implements Listener {
     }
 
     @Override
-    public void listen(Sockets sockets, String host, int port) throws IOException {
+    public void listen(ServerSockets sockets, String host, int port) throws IOException {
         thread = sockets.nextThread();
         listener = sockets.listenHalfOpen(host, port, () -> new LineConnection(node, chats, keys, connections));
         sweepLater();

@@ -25,7 +25,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.FakeNode;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Timeout;
 class LeaderLinkTest {
     private static final NodeId STOPPED = new NodeId("n2");
 
-    private final Sockets sockets = Sockets.forNode(1, "link-test");
+    private final ServerSockets sockets = ServerSockets.forNode(1, "link-test");
     private ServerSocket silent;
     private LeaderLinks links;
 

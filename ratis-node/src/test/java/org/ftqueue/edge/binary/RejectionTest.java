@@ -31,7 +31,7 @@ import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.ObservedNode;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Clock;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.statemachine.RandomRequests;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.ClientFrame;
@@ -58,7 +58,7 @@ class RejectionTest {
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
     private static final QueueCommand LARGEST_TAKE = new QueueCommand.Take(List.of(JOBS), QueueCommand.MAX_BATCH, 0);
 
-    private final Sockets sockets = Sockets.forNode(1, "listener");
+    private final ServerSockets sockets = ServerSockets.forNode(1, "listener");
     private final FrameAssembler assembler = new FrameAssembler();
     private final Deque<Outcome> answers = new ArrayDeque<>();
     private ObservedNode node;

@@ -23,7 +23,7 @@ import org.ftqueue.edge.chat.PasswordThread;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.grpc.v1.ChatGrpc;
 import org.ftqueue.grpc.v1.Command;
 import org.ftqueue.grpc.v1.Queue;
@@ -45,7 +45,7 @@ final class GrpcTestServer implements AutoCloseable {
     final FakeNode node;
     final PasswordThread passwords;
     final GrpcServer grpc;
-    private final Sockets sockets;
+    private final ServerSockets sockets;
     private final List<ManagedChannel> channels = new ArrayList<>();
 
     GrpcTestServer() {
@@ -68,7 +68,7 @@ final class GrpcTestServer implements AutoCloseable {
 
     private GrpcTestServer(FakeNode node, FakeNode keysOf, Randomness salts, Optional<Tls> tls) {
         this.node = node;
-        sockets = Sockets.forNode(2, "server").with(tls);
+        sockets = ServerSockets.forNode(2, "server").with(tls);
         passwords = new PasswordThread(new PasswordHashing(salts, ITERATIONS));
         KeyCheck keys = new KeyCheck(keysOf, keysOf.router(Clock.system(), sockets.nextThread()));
         grpc = new GrpcServer(node, node.router(Clock.system(), sockets.nextThread()), passwords, keys);

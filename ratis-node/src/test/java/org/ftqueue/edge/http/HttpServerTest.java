@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,7 @@ class HttpServerTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Socket> stalled = new ArrayList<>();
-    private final Sockets sockets = Sockets.forClient(1, "test");
+    private final ServerSockets sockets = ServerSockets.portable(1, "test");
     private volatile boolean broken;
     private HttpServer server;
     private int port;

@@ -3,7 +3,6 @@ package org.ftqueue.wire.datagram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,19 +167,6 @@ class GoldenDatagramsTest {
 
     private static void put(String name, Header header, Packet packet) {
         DATAGRAMS.put("datagrams/" + name, new Datagram(header, packet));
-    }
-
-    /** What stands in the order instead of requests. */
-    @Test
-    void aChangeOfMembersIsAsDocumented() {
-        MemberChange joins = new MemberChange(1, 4, FIRST, new ReplyAddress(0, 0xFFFF7F000001L, 9_003));
-        assertThat(HexFormat.of().formatHex(joins.encode()))
-                .isEqualTo("ffff" + "0000000000000001" + "04" + "a0a0a0a0a0a0a0a0" + "00000000000000000000ffff7f000001"
-                        + "232b");
-        assertThat(MemberChange.decode(joins.encode())).isEqualTo(joins);
-        byte[] ofNobody = joins.encode();
-        ofNobody[10] = 0;
-        assertThat(MemberChange.decode(ofNobody)).isNull();
     }
 
     private static Header member(int id, long nextDelivered) {

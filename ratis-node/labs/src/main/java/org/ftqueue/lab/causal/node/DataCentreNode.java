@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.env.Clock;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.lab.causal.log.LogException;
 import org.ftqueue.lab.causal.log.LogFile;
 import org.ftqueue.lab.causal.log.LogOwner;
@@ -27,9 +27,9 @@ public final class DataCentreNode implements AutoCloseable {
     public static final int EXIT_HALTED = 74;
 
     private final CausalLog log;
-    private final Sockets sockets;
+    private final ServerSockets sockets;
     private final DataCentre dataCentre;
-    private final Sockets.Listening listening;
+    private final ServerSockets.Listening listening;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CompletableFuture<Integer> stopped = new CompletableFuture<>();
 
@@ -89,7 +89,7 @@ public final class DataCentreNode implements AutoCloseable {
             WriteLog writes)
             throws IOException {
         this.log = log;
-        this.sockets = Sockets.forNode(1, "data-centre-" + self.id());
+        this.sockets = ServerSockets.forNode(1, "data-centre-" + self.id());
         Clock clock = Clock.system();
         RunRecord record = recorded ? RunRecord.open(directory, clock, log::say) : RunRecord.none();
         try {

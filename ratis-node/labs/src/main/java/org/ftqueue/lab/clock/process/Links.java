@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.env.Sockets;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.Message;
 
@@ -24,15 +24,15 @@ final class Links implements AutoCloseable {
     private final int self;
     private final int machines;
     private final Consumer<Message> inbox;
-    private final Sockets sockets;
+    private final ServerSockets sockets;
     private final EventThread thread;
-    private final Sockets.Listening listening;
+    private final ServerSockets.Listening listening;
     private final CompletableFuture<Void> complete = new CompletableFuture<>();
     private final Set<Integer> heard = new TreeSet<>();
     private final List<Connection> outgoing = new ArrayList<>();
     private int opened;
 
-    private Links(int self, int machines, int port, Consumer<Message> inbox, Sockets sockets) throws IOException {
+    private Links(int self, int machines, int port, Consumer<Message> inbox, ServerSockets sockets) throws IOException {
         this.self = self;
         this.machines = machines;
         this.inbox = inbox;
@@ -52,7 +52,7 @@ final class Links implements AutoCloseable {
      */
     static Links listen(int self, int machines, int port, Consumer<Message> inbox) throws IOException {
         // One thread: what happens to connections needs no locks then.
-        Sockets sockets = Sockets.forClient(1, "network");
+        ServerSockets sockets = ServerSockets.portable(1, "network");
         try {
             return new Links(self, machines, port, inbox, sockets);
         } catch (IOException e) {

@@ -28,17 +28,19 @@ class SocketsTest {
     private final Sockets sockets = Sockets.forClient(1, "test", new NameResolver(service));
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
     private final InetAddress host = InetAddress.getLoopbackAddress();
-    private Sockets.Listening listening;
+    private final ServerSockets server = ServerSockets.portable(1, "server");
+    private ServerSockets.Listening listening;
 
     @BeforeEach
     void listen() throws IOException {
-        listening = sockets.listen(host.getHostAddress(), 0, () -> new Reporter("accepted"));
+        listening = server.listen(host.getHostAddress(), 0, () -> new Reporter("accepted"));
     }
 
     @AfterEach
     void close() {
         listening.close();
         sockets.close();
+        server.close();
     }
 
     private final class Reporter implements Connection.Handler {
@@ -89,6 +91,7 @@ class SocketsTest {
     @Test
     void aPortMayBeClosedWhileItsThreadsEndAndAfterwards() throws Exception {
         sockets.close();
+        server.close();
         for (int i = 0; i < 100; i++) {
             listening.close();
             TimeUnit.MILLISECONDS.sleep(1);

@@ -40,10 +40,10 @@ class SecuredSocketsTest {
     private Path directory;
 
     private final List<String> log = new CopyOnWriteArrayList<>();
-    private final Sockets threads = Sockets.forNode(1, "server");
+    private final ServerSockets threads = ServerSockets.forNode(1, "server");
     private final Sockets clients = Sockets.forClient(1, "client");
-    private Sockets required;
-    private Sockets optional;
+    private ServerSockets required;
+    private ServerSockets optional;
 
     @BeforeEach
     void start() throws IOException {
@@ -145,7 +145,7 @@ class SecuredSocketsTest {
         return clients.with(Optional.of(Tls.ofClient(identity.in(directory))));
     }
 
-    private int listen(Sockets server) throws IOException {
+    private int listen(ServerSockets server) throws IOException {
         return server.listenHalfOpen(HOST.getHostAddress(), 0, Echo::new).port();
     }
 
@@ -225,7 +225,7 @@ class SecuredSocketsTest {
 
     @Test
     void aClientHearsOnceThatNobodyIsThereOrThatTheNodeHasGone() throws Exception {
-        Sockets.Listening closed = required.listen(HOST.getHostAddress(), 0, Echo::new);
+        ServerSockets.Listening closed = required.listen(HOST.getHostAddress(), 0, Echo::new);
         int port = closed.port();
         closed.close();
         Listener client = connect(as(TestIdentities.BILLING), port);

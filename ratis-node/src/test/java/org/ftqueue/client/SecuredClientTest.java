@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
+import org.ftqueue.env.ServerSockets;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,14 @@ class SecuredClientTest extends ClientFixture {
     private Path directory;
 
     private FakeNode node(TestIdentities identity, Optional<NodeAddress> leader) throws IOException {
+        FakeNode.Port secured = (host, port, handlers) -> {
+            Tls tls = Tls.ofClient(identity.in(directory));
+            ServerSockets sockets = ServerSockets.forNode(1, "fake-node").with(Optional.of(tls));
+            sockets.listen(host, port, handlers);
+            return sockets::close;
+        };
         return opening(new FakeNode(
-                Optional.of(Tls.ofClient(identity.in(directory))),
+                Optional.of(secured),
                 leader,
                 (count, request) -> Optional.of(new Outcome.Applied(FakeNode.SESSION, new byte[8]))));
     }

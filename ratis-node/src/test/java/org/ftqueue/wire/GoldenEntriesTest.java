@@ -16,6 +16,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -74,6 +75,15 @@ class GoldenEntriesTest {
         assertThat(read.stampNanos()).isEqualTo(entry.stampNanos());
         assertThat(read.envelopes()).usingRecursiveComparison().isEqualTo(entry.envelopes());
         assertThat(read.crc()).isEqualTo(new WireReader(golden, golden.length - 4, 4).i32("crc"));
+    }
+
+    @Test
+    void aFoundingIsItsGoldenBytes() {
+        Golden.assertGolden(
+                "founding",
+                new Founding(GoldenFramesTest.CLUSTER, GoldenQueueTest.SMALL),
+                Founding::encode,
+                Founding::decode);
     }
 
     private static Envelope command(long number, long through, QueueCommand command) {

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -88,8 +89,8 @@ class EveryDecoderTest {
             samples.addAll(decoder.golden());
         }
         // DamagedDatagramsTest damages all golden datagrams; some payloads are samples here as well.
-        samples.removeAll(Golden.datagrams());
-        assertThat(samples).containsExactlyElementsOf(Golden.names());
+        samples.removeIf(name -> name.startsWith("datagrams/"));
+        assertThat(samples).containsExactlyElementsOf(Golden.names(Path.of("client/src/test/resources/golden")));
     }
 
     static Stream<Class<?>> vocabularies() {

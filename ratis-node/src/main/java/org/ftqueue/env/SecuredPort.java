@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.util.AttributeKey;
 import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -22,11 +21,6 @@ import org.ftqueue.tls.Tls;
  * does this connection cost more than its socket, and {@link Handshakes} bounds how many such there are.
  */
 public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
-    static final long HANDSHAKE_MILLIS = 10_000;
-
-    /** Of a connection whose caller was let in to say who it is. */
-    private static final AttributeKey<Handshakes.Begun> STRANGER = AttributeKey.valueOf("stranger");
-
     private final Tls tls;
     private final Handshakes handshakes;
     private final boolean certified;
@@ -44,7 +38,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
      * @param certified whether callers need a certificate
      * @param protocols spoken here, for callers that ask in the handshake; none to leave that open
      */
-    protected SecuredPort(Sockets sockets, boolean certified, String... protocols) {
+    protected SecuredPort(ServerSockets sockets, boolean certified, String... protocols) {
         this.tls = sockets.tls().orElseThrow();
         this.handshakes = sockets.handshakes();
         this.certified = certified;
@@ -58,10 +52,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
 
     /** To be called when a caller without a certificate has shown a good access key. Any thread. */
     public static void identified(Channel channel) {
-        Handshakes.Begun stranger = channel.attr(STRANGER).getAndSet(null);
-        if (stranger != null) {
-            stranger.end();
-        }
+        ChannelBridge.identified(channel);
     }
 
     /** Takes the place of this handler; what the caller has sent follows. */
@@ -72,8 +63,8 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        silence = Optional.of(
-                context.executor().schedule(() -> silent(context), HANDSHAKE_MILLIS, TimeUnit.MILLISECONDS));
+        silence = Optional.of(context.executor()
+                .schedule(() -> silent(context), ChannelBridge.HANDSHAKE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** Whoever speaks TLS begins at once; a person at a port that takes lines may think first. */
@@ -120,7 +111,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
             return;
         }
         SslHandler handler = new SslHandler(engine(channel));
-        handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+        handler.setHandshakeTimeoutMillis(ChannelBridge.HANDSHAKE_MILLIS);
         handler.setCloseNotifyFlushTimeoutMillis(ChannelBridge.CLOSE_MILLIS);
         security = Optional.of(handler);
         silence.ifPresent(timer -> timer.cancel(false));
@@ -174,7 +165,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
         if (known) {
             begun.ifPresent(Handshakes.Begun::end);
         } else if (begun.isPresent()) {
-            context.channel().attr(STRANGER).set(begun.get());
+            context.channel().attr(ChannelBridge.ON_IDENTIFIED).set(begun.get()::end);
             context.channel().closeFuture().addListener(closed -> identified(context.channel()));
         }
     }
