@@ -14,7 +14,6 @@ import org.ftqueue.it.process.Distribution;
  * measurement and at the end a table of medians (minimum to maximum) with ratios.
  */
 public final class Compare {
-    private static final int FIRST_PORT = 14_100;
     private static final int WARM_UP_OUTSTANDING = 1024;
     private static final double PAUSE_SECONDS = 1;
 
@@ -49,7 +48,6 @@ public final class Compare {
     private static Map<String, Callable<MeasuredSystem>> systems(Distribution distribution) {
         Map<String, Callable<MeasuredSystem>> systems = new LinkedHashMap<>();
         systems.put(FtqSystem.NAME, () -> new FtqSystem(distribution));
-        systems.put("bare front end", () -> new BareSystem(distribution, FIRST_PORT));
         for (Peer peer : Peer.installed(Peer.ZOOKEEPER, Peer.ETCD, Peer.RABBITMQ, Peer.NATS)) {
             systems.put(peer.toString(), () -> peer.start(distribution));
         }
