@@ -20,7 +20,7 @@ final class ConfigWarnings {
     private final List<String> warnings = new ArrayList<>();
 
     /** A node, member or data centre. */
-    private record Server(String name, String host, String bind) {}
+    record Server(String name, String host, String bind) {}
 
     private ConfigWarnings(List<Setting> settings) {
         this.settings = settings;
@@ -60,13 +60,11 @@ final class ConfigWarnings {
         return List.copyOf(found.warnings);
     }
 
-    static List<String> of(EffectiveCausal effective) {
-        List<Server> dataCentres = effective.config().dataCentres().stream()
-                .map(each -> new Server("data centre " + each.id(), each.host(), each.bind()))
-                .toList();
-        ConfigWarnings found = new ConfigWarnings(effective.settings());
-        found.unreachable(dataCentres, "data centres");
-        found.exposed(dataCentres, "'causal start' wants --insecure");
+    /** Returns the warnings that apply to the addresses of any kind of server. */
+    static List<String> ofAddresses(List<Server> servers, String plural, String needed) {
+        ConfigWarnings found = new ConfigWarnings(List.of());
+        found.unreachable(servers, plural);
+        found.exposed(servers, needed);
         return List.copyOf(found.warnings);
     }
 

@@ -1,6 +1,5 @@
 package org.ftqueue.config;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -15,7 +14,6 @@ import org.ftqueue.api.NodeId;
  * @param parse empty for a text that is not one of them
  */
 record ValueType<T>(String says, String unit, Function<String, Optional<T>> parse) {
-    private static final int MAX_KEY_BYTES = 255;
     private static final Pattern PATH = Pattern.compile("[^\\x00]+");
     private static final Pattern CLUSTER_NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
     private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,252})");
@@ -63,23 +61,6 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     static ValueType<Integer> memberId() {
         ValueType<Integer> number = whole(0, GroupConfig.MAX_MEMBERS - 1, "");
         return new ValueType<>("a member id: 0, 1, 2 and so on", "", number.parse);
-    }
-
-    static ValueType<Integer> dataCentreId() {
-        ValueType<Integer> number = whole(1, CausalConfig.MAX_DATA_CENTRES, "");
-        return new ValueType<>("the id of a data centre: 1, 2, 3 and so on", "", number.parse);
-    }
-
-    static ValueType<LinkDelay> linkDelay() {
-        return parsedBy("a delay up to an hour such as 250ms, 5s or 1s..5s", LinkDelay::parse);
-    }
-
-    static ValueType<String> storeKey() {
-        return new ValueType<>(
-                "a key of 1 to 255 bytes",
-                "",
-                text -> Optional.of(text)
-                        .filter(key -> !key.isEmpty() && key.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES));
     }
 
     static ValueType<TlsConfig.Mode> tlsMode() {
@@ -130,7 +111,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
                         .findFirst());
     }
 
-    private static <T> ValueType<T> parsedBy(String says, Function<String, T> parser) {
+    static <T> ValueType<T> parsedBy(String says, Function<String, T> parser) {
         return new ValueType<>(says, "", text -> {
             try {
                 return Optional.of(parser.apply(text));

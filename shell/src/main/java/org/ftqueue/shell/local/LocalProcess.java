@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.config.CausalConfigFile;
 import org.ftqueue.config.Overrides;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
@@ -98,7 +99,9 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("FTQ_PROFILE", "local");
         // What is meant for another cluster must not reach this one: its file alone says where its data and ports are.
-        builder.environment().keySet().removeIf(Overrides::isVariable);
+        builder.environment()
+                .keySet()
+                .removeIf(name -> Overrides.isVariable(name) || CausalConfigFile.isVariable(name));
         Process process = builder.start();
         Files.writeString(pidFile, process.pid() + "\n");
         return process;

@@ -85,11 +85,11 @@ class CausalConfigFileTest {
 
     @Test
     void theShippedFileIsGood() {
-        Path shipped = Path.of("../conf/causal-3.yaml");
+        Path shipped = Path.of("../../conf/causal-3.yaml");
         assertThat(CausalConfigFile.describesDataCentres(shipped)).isTrue();
         assertThat(CausalConfigFile.read(shipped).delay(1, 3)).hasToString("5s");
         assertThat(GroupConfigFile.describesGroup(shipped)).isFalse();
-        assertThat(CausalConfigFile.describesDataCentres(Path.of("../conf/raft-3.yaml")))
+        assertThat(CausalConfigFile.describesDataCentres(Path.of("../../conf/raft-3.yaml")))
                 .isFalse();
     }
 

@@ -38,6 +38,11 @@ public final class CausalConfigFile {
         return CausalKeys.FILE.isOf(file.toString(), ConfigText.read(file));
     }
 
+    /** Returns whether an environment variable overrides a key of such a file, or is a misspelling of one. */
+    public static boolean isVariable(String name) {
+        return Overrides.isVariable(CausalKeys.FILE, name);
+    }
+
     static EffectiveCausal parse(String file, String yaml, Overrides overrides) {
         return new CausalRecords(Settings.parse(CausalKeys.FILE, file, yaml, overrides)).make();
     }

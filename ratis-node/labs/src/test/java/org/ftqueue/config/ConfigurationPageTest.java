@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables in {@code docs/configuration.md} are those of the declaration, and the examples there and elsewhere are good. */
 class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/configuration.md");
     private static final String BEGIN = "<!-- %s: written by ConfigurationPageTest -->\n";
     private static final String END = "<!-- end of %s -->\n";
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
@@ -23,7 +23,8 @@ class ConfigurationPageTest {
 
     private static final List<String> OF_ANY_PROCESS = List.of("host", "bind");
 
-    private static final String REWRITE = "mvn -q test -pl ratis-node -Dtest=ConfigurationPageTest -Dftq.write=true";
+    private static final String REWRITE =
+            "mvn -q test -pl ratis-node/labs -am -Dtest=ConfigurationPageTest -Dftq.write=true";
 
     @Test
     void theTablesAreTheDeclarations() throws Exception {
@@ -50,7 +51,7 @@ class ConfigurationPageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/configuration.md", "docs/operating.md"})
+    @ValueSource(strings = {"../docs/configuration.md", "../docs/operating.md"})
     void theExamplesOfAPageAreGood(Path page) throws Exception {
         Matcher example = YAML.matcher(Files.readString(page));
         int examples = 0;

@@ -4,11 +4,14 @@ import static org.ftqueue.config.ConfigKey.follows;
 import static org.ftqueue.config.ConfigKey.otherwise;
 import static org.ftqueue.config.ConfigKey.required;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.config.ConfigKey.Section;
 
 /** The declaration of all keys of the file of a run of causal data centres, as {@link ConfigKeys} is for a cluster's. */
 final class CausalKeys {
+    private static final int MAX_KEY_BYTES = 255;
 
     static final ConfigKey<String> RUN = required(
             Section.TOP,
@@ -23,10 +26,7 @@ final class CausalKeys {
             "What the random delays are drawn from; the same seed draws the same ones.");
 
     static final ConfigKey<Integer> ID = required(
-            Section.DATA_CENTRES,
-            "id",
-            ValueType.dataCentreId(),
-            "Which data centre this entry is: 1, 2, 3, … without a gap.");
+            Section.DATA_CENTRES, "id", dataCentreId(), "Which data centre this entry is: 1, 2, 3, … without a gap.");
     static final ConfigKey<String> HOST = otherwise(
             Section.DATA_CENTRES,
             "host",
@@ -46,14 +46,14 @@ final class CausalKeys {
     static final ConfigKey<LinkDelay> DELAY = follows(
             Section.LINKS,
             "FROM->TO",
-            ValueType.linkDelay(),
+            linkDelay(),
             "0s",
             "How long what is written in data centre FROM is held back before it goes to data centre TO. A range draws"
                     + " a delay for each message; none overtakes another.");
     static final ConfigKey<String> PREREQUISITE = follows(
             Section.PREREQUISITES,
             "KEY",
-            ValueType.storeKey(),
+            storeKey(),
             "none",
             "The key that must have a value before a write of KEY is shown, in every data centre.");
 
@@ -64,4 +64,21 @@ final class CausalKeys {
     static final NumberedEntries DATA_CENTRES = new NumberedEntries(FILE.entry(), 1, ID, HOST, BIND, PORT);
 
     private CausalKeys() {}
+
+    private static ValueType<Integer> dataCentreId() {
+        ValueType<Integer> number = ValueType.whole(1, CausalConfig.MAX_DATA_CENTRES, "");
+        return new ValueType<>("the id of a data centre: 1, 2, 3 and so on", "", number.parse());
+    }
+
+    private static ValueType<LinkDelay> linkDelay() {
+        return ValueType.parsedBy("a delay up to an hour such as 250ms, 5s or 1s..5s", LinkDelay::parse);
+    }
+
+    private static ValueType<String> storeKey() {
+        return new ValueType<>(
+                "a key of 1 to 255 bytes",
+                "",
+                text -> Optional.of(text)
+                        .filter(key -> !key.isEmpty() && key.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES));
+    }
 }

@@ -14,6 +14,9 @@ public record EffectiveCausal(CausalConfig config, List<Setting> settings) {
 
     /** What is allowed and probably not meant, a line each. */
     public List<String> warnings() {
-        return ConfigWarnings.of(this);
+        List<ConfigWarnings.Server> dataCentres = config.dataCentres().stream()
+                .map(each -> new ConfigWarnings.Server("data centre " + each.id(), each.host(), each.bind()))
+                .toList();
+        return ConfigWarnings.ofAddresses(dataCentres, "data centres", "'causal start' wants --insecure");
     }
 }
