@@ -33,11 +33,12 @@ final class HostileRequests implements HostilePeer {
             inputs.add(() -> expectEnd(octets("GET /livez" + version + "\r\n\r\n")));
         }
         for (String length : List.of("0", "-1", "2147483647", "9223372036854775808", "x", "5\r\nContent-Length: 6")) {
-            inputs.add(() -> expectEnd(octets("POST /livez HTTP/1.1\r\nContent-Length: " + length + "\r\n\r\nhello")));
+            inputs.add(() -> expectEnd(
+                    octets("POST /livez HTTP/1.1\r\nHost: x\r\nContent-Length: " + length + "\r\n\r\nhello")));
         }
         for (String chunk : List.of("-1", "7fffffff", "ffffffffffffffff", "x", "", "5;" + "y".repeat(10_000))) {
-            inputs.add(() -> expectEnd(
-                    octets("POST /livez HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n" + chunk + "\r\nhello\r\n")));
+            inputs.add(() -> expectEnd(octets("POST /livez HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
+                    + chunk + "\r\nhello\r\n")));
         }
         inputs.add(() -> expectEnd(octets("GET /" + "x".repeat(100_000) + " HTTP/1.1\r\n\r\n")));
         inputs.add(() -> expectEnd(octets("GET /livez HTTP/1.1\r\n" + "A: b\r\n".repeat(10_000) + "\r\n")));

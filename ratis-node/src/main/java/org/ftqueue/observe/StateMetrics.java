@@ -2,28 +2,27 @@ package org.ftqueue.observe;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
-import org.ftqueue.observe.RaftFigures.LogSync;
 
 /** Where a node stands, as metrics: all of one answer come from one look. Not thread-safe. */
 final class StateMetrics {
     private static final List<String> ROLES = List.of("leader", "follower", "candidate", "none");
 
-    private final MeterRegistry registry;
+    private final PrometheusMeterRegistry registry;
     private final MultiGauge leader;
     private final MultiGauge lag;
     private final MultiGauge lastHeard;
     private NodeState now;
 
-    StateMetrics(MeterRegistry registry, NodeState first, Duration patience) {
+    StateMetrics(PrometheusMeterRegistry registry, NodeState first, Duration patience) {
         this.registry = registry;
         this.now = first;
         NodeStatus node = first.status();
@@ -118,17 +117,8 @@ final class StateMetrics {
                         metrics -> metrics.now.raft().logSync().count())
                 .description("How often written entries were brought to stable storage")
                 .register(registry);
-        logSync("0.5", LogSync::medianSeconds);
-        logSync("0.99", LogSync::p99Seconds);
-        logSync("1", LogSync::maxSeconds);
-    }
-
-    private void logSync(String quantile, ToDoubleFunction<LogSync> seconds) {
-        gauge(
-                "ftqueue_raft_log_sync_seconds",
-                "How long that took; the last five minutes weigh most",
-                Tags.of("quantile", quantile),
-                at -> seconds.applyAsDouble(at.raft().logSync()));
+        registry.getPrometheusRegistry()
+                .register(new LogSyncMetric(() -> now.raft().logSync()));
     }
 
     private void gauge(String name, String description, ToDoubleFunction<NodeState> value) {

@@ -65,7 +65,7 @@ class ReleasedNamesTest {
         Releases.check("commands.txt", CommandNames.of(FtqRoot.tree(environment)), CommandNames::keeps);
     }
 
-    /** Labels may be added: a query that does not name them goes on. */
+    /** Labels may be added: a query that does not name them goes on. An untyped metric has the same series as a gauge. */
     @Test
     void metrics() throws IOException {
         SortedMap<String, String> now = new TreeMap<>();
@@ -80,8 +80,8 @@ class ReleasedNamesTest {
         Releases.check(
                 "metrics.txt",
                 now,
-                (name, before, all) ->
-                        all.containsKey(name) && words(all.get(name)).containsAll(words(before)));
+                (name, before, all) -> all.containsKey(name)
+                        && words(all.get(name).replace("untyped", "gauge")).containsAll(words(before)));
     }
 
     /** What could be left out still can; what had to be there need not be any more. */

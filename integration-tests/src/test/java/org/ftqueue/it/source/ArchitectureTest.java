@@ -111,6 +111,7 @@ class ArchitectureTest {
                             "com.google.common.util.concurrent.",
                             "io.netty.",
                             GENERATED)),
+            Map.entry("edge.http", List.of("io.netty.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
             Map.entry("config", List.of("org.snakeyaml.")),
             Map.entry("observe", List.of("org.slf4j.", "io.micrometer.", "io.prometheus.metrics.model.")),
@@ -187,14 +188,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEnvironmentAndTheGrpcPortKnowNetty() {
+    void onlyTheEnvironmentTheGrpcPortAndTheHttpCodecKnowNetty() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("org.ftqueue.env..")
                 .and()
                 .doNotHaveSimpleName("GrpcServer")
                 .and()
-                .haveNameNotMatching(".*\\.GrpcPort(\\$.*)?")
+                .haveNameNotMatching(".*\\.(GrpcPort|HttpCodec)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.netty..", "org.apache.ratis.thirdparty.io.netty.."));

@@ -42,7 +42,8 @@ public final class ConsoleAccess {
     void answer(HttpRequest request, Connection connection, Consumer<Page> answer) {
         String path = request.path();
         if (!request.method().equals(ItemPages.methodOf(path))) {
-            answer.accept(Page.plain(Page.METHOD_NOT_ALLOWED, path + " takes " + ItemPages.methodOf(path) + " only\n"));
+            answer.accept(Page.wrongMethod(
+                    ItemPages.methodOf(path), path + " takes " + ItemPages.methodOf(path) + " only\n"));
         } else if (request.field(FIELD).isEmpty()) {
             answer.accept(Page.plain(Page.FORBIDDEN, "this is for the console; programs use a client\n"));
         } else {
@@ -56,7 +57,7 @@ public final class ConsoleAccess {
         if (authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             withKey(authorization.substring(BEARER.length()), request, connection, answer);
         } else if (connection.caller().equals(Caller.ANONYMOUS) && !node.takesPlainConnections()) {
-            answer.accept(Page.plain(Page.UNAUTHORIZED, "Items are shown to those who have an access key."));
+            answer.accept(Page.unauthorized("Items are shown to those who have an access key."));
         } else if (!OWN_MACHINE.matcher(origin.address()).find()) {
             answer.accept(
                     Page.plain(
@@ -90,7 +91,10 @@ public final class ConsoleAccess {
                         RejectedException why = (RejectedException) failure;
                         keys.refused(origin, why);
                         boolean definite = why.reason() == Reason.ACCESS_DENIED;
-                        answer.accept(Page.plain(definite ? Page.UNAUTHORIZED : Page.UNAVAILABLE, why.getMessage()));
+                        answer.accept(
+                                definite
+                                        ? Page.unauthorized(why.getMessage())
+                                        : Page.plain(Page.UNAVAILABLE, why.getMessage()));
                     }
                 }));
     }

@@ -1,46 +1,52 @@
 package org.ftqueue.edge.http;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.ftqueue.env.Connection;
+import org.ftqueue.env.EventThread;
 
 /** One client, whose requests are answered one after the other. Confined to the connection's thread. */
 final class HttpConnection implements Connection.Handler {
-    /** Of a request, without its body. */
-    static final int MAX_REQUEST_BYTES = 16_384;
-
     /** A client that is slow takes a page in parts. */
     private static final int PART_BYTES = 16_384;
 
     private static final long LOOK_MILLIS = 100;
 
     /** A browser runs and loads nothing but the files of this port, and takes each for what it is said to be. */
-    private static final String BROWSER_RULES =
-            "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src 'self';"
-                    + " connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\r\n"
-                    + "X-Content-Type-Options: nosniff\r\n"
-                    + "Referrer-Policy: no-referrer\r\n";
+    private static final Map<String, String> BROWSER_RULES = Map.of(
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+            "X-Content-Type-Options",
+            "nosniff",
+            "Referrer-Policy",
+            "no-referrer",
+            "Cache-Control",
+            "no-store");
 
-    private final HttpServer server;
+    private final HttpConnections all;
+    private final HttpLimits limits;
+    private final HttpConnections.Responder responder;
+    private final HttpCodec codec;
     private Connection connection;
-    private byte[] bytes = new byte[1_024];
-    private int count;
+    private EventThread.Timer timeout = () -> {};
     private boolean answering;
-
-    /** What the page that was asked for can be asked with. */
-    private String methods = "";
-
     private boolean inputEnded;
     private boolean closing;
 
-    HttpConnection(HttpServer server) {
-        this.server = server;
+    HttpConnection(HttpConnections all, HttpLimits limits, HttpConnections.Responder responder) {
+        this.all = all;
+        this.limits = limits;
+        this.responder = responder;
+        this.codec = new HttpCodec(limits.bodyBytes());
     }
 
     @Override
     public void opened(Connection opened) {
         connection = opened;
-        server.heard(this);
+        all.heard(this);
+        restartTimeout();
     }
 
     @Override
@@ -54,12 +60,13 @@ final class HttpConnection implements Connection.Handler {
         if (closing) {
             return;
         }
-        server.heard(this);
-        if (bytes.length < count + more.count()) {
-            bytes = Arrays.copyOf(bytes, count + more.count());
+        all.heard(this);
+        if (codec.heldBytes() == 0 && !answering) {
+            restartTimeout();
         }
-        more.copyTo(bytes, count);
-        count += more.count();
+        byte[] bytes = new byte[more.count()];
+        more.copyTo(bytes, 0);
+        codec.add(bytes);
         work();
     }
 
@@ -82,7 +89,8 @@ final class HttpConnection implements Connection.Handler {
     @Override
     public void closed() {
         closing = true;
-        server.gone(this);
+        timeout.cancel();
+        all.closed(this);
     }
 
     /** Whether a page is made for it. */
@@ -90,43 +98,43 @@ final class HttpConnection implements Connection.Handler {
         return answering;
     }
 
-    private void work() {
-        if (!answering && !closing && !connection.congested()) {
-            int length = HttpRequest.length(bytes, count);
-            if (Math.max(length, length == 0 ? count : 0) > MAX_REQUEST_BYTES) {
-                refuse(Page.HEADERS_TOO_LARGE, "a request has at most " + MAX_REQUEST_BYTES + " bytes before its body");
-            } else if (length > 0) {
-                answer(length);
-            } else if (inputEnded) {
-                hangUp();
-            }
-        }
-        connection.unfinished(answering || closing ? 0 : count);
-        connection.read(!answering && !closing && !connection.congested());
+    private boolean takesRequest() {
+        return !answering && !closing && !connection.congested();
     }
 
-    private void answer(int length) {
-        HttpRequest request;
-        try {
-            request = HttpRequest.parse(bytes, length);
-        } catch (IllegalArgumentException e) {
-            refuse(Page.BAD_REQUEST, e.getMessage());
-            return;
+    private void work() {
+        while (takesRequest()) {
+            HttpCodec.Step step = codec.next();
+            if (step instanceof HttpCodec.Complete complete) {
+                answer(complete.request());
+            } else if (step instanceof HttpCodec.Refused refusal) {
+                refuse(refusal.status(), refusal.why());
+            } else if (step instanceof HttpCodec.AwaitsContinue) {
+                send(codec.encodeHead(Page.CONTINUE, Map.of()));
+            } else if (inputEnded) {
+                hangUp();
+            } else {
+                break;
+            }
         }
-        System.arraycopy(bytes, length, bytes, 0, count - length);
-        count -= length;
+        connection.unfinished(answering || closing ? 0 : codec.heldBytes());
+        connection.read(takesRequest());
+    }
+
+    private void answer(HttpRequest request) {
         answering = true;
-        methods = ItemPages.has(request.path()) ? ItemPages.methodOf(request.path()) : "GET, HEAD";
-        server.make(
-                request,
-                connection,
-                page -> connection.thread().execute(() -> {
-                    answering = false;
-                    if (!closing) {
-                        send(page, request.last(), request.method().equals("HEAD"));
-                        work();
-                    }
-                }));
+        timeout.cancel();
+        responder.respond(request, connection, page -> connection.thread().execute(() -> answered(request, page)));
+    }
+
+    private void answered(HttpRequest request, Page page) {
+        if (!closing) {
+            restartTimeout();
+            // Sending can report congestion, which must not start the next request before this answer is whole.
+            send(page, request.last(), request.method().equals("HEAD"));
+            answering = false;
+            work();
+        }
     }
 
     private void refuse(int status, String why) {
@@ -137,15 +145,16 @@ final class HttpConnection implements Connection.Handler {
 
     private void send(Page page, boolean last, boolean withoutBody) {
         byte[] body = page.text().getBytes(StandardCharsets.UTF_8);
-        String head = "HTTP/1.1 " + page.status() + " " + page.reason() + "\r\n"
-                + "Content-Type: " + page.contentType() + "\r\n"
-                + "Content-Length: " + body.length + "\r\n"
-                + "Cache-Control: no-store\r\n"
-                + BROWSER_RULES
-                + (page.status() == Page.METHOD_NOT_ALLOWED ? "Allow: " + methods + "\r\n" : "")
-                + (last ? "Connection: close\r\n" : "")
-                + "\r\n";
-        send(head.getBytes(StandardCharsets.US_ASCII));
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("Content-Type", page.contentType());
+        fields.put("Content-Length", Integer.toString(body.length));
+        fields.putAll(BROWSER_RULES);
+        fields.putAll(page.fields());
+        if (last) {
+            closing = true;
+            fields.put("Connection", "close");
+        }
+        send(codec.encodeHead(page.status(), fields));
         if (!withoutBody) {
             send(body);
         }
@@ -154,9 +163,9 @@ final class HttpConnection implements Connection.Handler {
         }
     }
 
-    private void send(byte[] all) {
-        for (int at = 0; at < all.length; at += PART_BYTES) {
-            connection.send(all, at, Math.min(PART_BYTES, all.length - at));
+    private void send(byte[] bytes) {
+        for (int at = 0; at < bytes.length; at += PART_BYTES) {
+            connection.send(bytes, at, Math.min(PART_BYTES, bytes.length - at));
         }
     }
 
@@ -165,7 +174,7 @@ final class HttpConnection implements Connection.Handler {
         closeOnceSent();
     }
 
-    /** A page may take its time on a thin line. If the client reads nothing, others will want its place. */
+    /** A page may take its time on a thin line, until the timeout. */
     private void closeOnceSent() {
         if (connection.unsentBytes() == 0) {
             connection.close();
@@ -174,10 +183,24 @@ final class HttpConnection implements Connection.Handler {
         }
     }
 
+    private void restartTimeout() {
+        timeout.cancel();
+        timeout = connection.thread().schedule(limits.idleMillis(), this::timedOut);
+    }
+
+    private void timedOut() {
+        drop(Page.REQUEST_TIMEOUT, "a request must be complete within " + limits.idleMillis() / 1_000 + " s");
+    }
+
     /** There are too many connections, and this one was silent for longest. */
-    void makeRoom() {
-        if (count > 0) {
-            refuse(Page.UNAVAILABLE, "there are " + HttpServer.MAX_CONNECTIONS + " newer connections");
+    void evict() {
+        drop(Page.UNAVAILABLE, "there are " + limits.connections() + " newer connections");
+    }
+
+    /** Closes without waiting for a slow reader. Only a client that has begun a request is told why. */
+    private void drop(int status, String why) {
+        if (codec.heldBytes() > 0 && !answering) {
+            refuse(status, why);
         }
         closing = true;
         connection.close();

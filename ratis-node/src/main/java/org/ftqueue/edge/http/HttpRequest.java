@@ -2,80 +2,52 @@ package org.ftqueue.edge.http;
 
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
- * What stands before the body of a request of HTTP/1; no page here wants a body.
+ * A complete request that {@link HttpCodec} has checked.
  *
- * @param last   whether the connection ends after the answer: the client wants that, or a body follows, which is not read
- * @param fields by their names in small letters
+ * @param last   whether the client wants the connection to end after the answer
+ * @param fields header fields by their lower-case names; repeated ones are joined with commas
+ * @param body   read-only; empty if there is none
  */
-record HttpRequest(String method, URI target, boolean last, Map<String, String> fields) {
-    private static final String LINE = "[A-Za-z]+ \\S+ HTTP/1\\.[0-9]";
+record HttpRequest(String method, URI target, boolean last, Map<String, String> fields, ByteBuffer body) {
 
-    /** How many of the bytes are the lines up to the first empty one, it included; 0 if that has not come. */
-    static int length(byte[] bytes, int count) {
-        for (int at = 1; at < count; at++) {
-            if (bytes[at] == '\n'
-                    && (bytes[at - 1] == '\n' || at > 1 && bytes[at - 1] == '\r' && bytes[at - 2] == '\n')) {
-                return at + 1;
-            }
-        }
-        return 0;
-    }
-
-    /** @throws IllegalArgumentException if the lines are no request, with the reason */
-    static HttpRequest parse(byte[] bytes, int length) {
-        String[] lines = new String(bytes, 0, length, StandardCharsets.ISO_8859_1)
-                .strip()
-                .split("\r?\n");
-        if (!lines[0].matches(LINE)) {
-            throw new IllegalArgumentException("a request begins like this: GET /livez HTTP/1.1");
-        }
-        String[] words = lines[0].split(" ");
-        Map<String, String> fields = new HashMap<>();
-        for (int i = 1; i < lines.length; i++) {
-            int colon = lines[i].indexOf(':');
-            if (colon > 0) {
-                fields.merge(
-                        lines[i].substring(0, colon).strip().toLowerCase(Locale.ROOT),
-                        lines[i].substring(colon + 1).strip(),
-                        (before, more) -> before + ", " + more);
-            }
-        }
-        boolean last = words[2].equals("HTTP/1.0")
-                || fields.containsKey("transfer-encoding")
-                || !fields.getOrDefault("content-length", "0").equals("0")
-                || fields.getOrDefault("connection", "")
-                        .toLowerCase(Locale.ROOT)
-                        .contains("close");
-        return new HttpRequest(words[0], URI.create(words[1]), last, fields);
-    }
-
+    /** Returns the decoded path of the target; empty if it has none. */
     String path() {
         return target.getPath() == null ? "" : target.getPath();
     }
 
-    /** What stands behind the name in a line of its own; empty if nothing does. */
+    /** Returns the host and port that the client asked for (RFC 9112, 3.2.2); empty if it named none. */
+    String host() {
+        return target.isAbsolute() && target.getRawAuthority() != null ? target.getRawAuthority() : field("host");
+    }
+
+    /** Returns the value of the header field with this lower-case name; empty if there is none. */
     String field(String name) {
         return fields.getOrDefault(name, "");
     }
 
     /**
-     * What the target says behind its question mark.
+     * Returns a query parameter, decoded.
      *
-     * @throws IllegalArgumentException if it does not name it
+     * @throws IllegalArgumentException if the target does not have it
      */
     String parameter(String name) {
         String query = target.getRawQuery() == null ? "" : target.getRawQuery();
-        for (String pair : query.split("&")) {
+        for (String pair : query.split("&", -1)) {
             if (pair.startsWith(name + "=")) {
                 return URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8);
             }
         }
         throw new IllegalArgumentException("the request names no " + name);
+    }
+
+    /** Omits the query, the fields and the body, which can hold secrets. */
+    @Override
+    public String toString() {
+        return method + " " + path();
     }
 }

@@ -1,9 +1,6 @@
 package org.ftqueue.edge.http;
 
 import java.io.IOException;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,21 +14,21 @@ import org.ftqueue.observe.Health;
 
 /**
  * Answers GET on {@code /livez}, {@code /readyz} and {@code /metrics}, and serves the console, with threads of its own, apart from
- * those that serve clients. A slow or malicious caller costs neither the node nor other watchers anything: there are {@link #MAX_CONNECTIONS},
- * and for another one the one goes that has said nothing for longest.
+ * those that serve clients. A slow or malicious caller costs neither the node nor other watchers anything: see {@link #LIMITS}.
  */
 public final class HttpServer implements Listener {
-    /** Each may hold a page that its client does not read. */
-    static final int MAX_CONNECTIONS = 64;
+    /**
+     * Each connection may hold a page that its client does not read. No page needs a body. The idle time is above the usual
+     * scrape intervals, so that Prometheus keeps its connection.
+     */
+    static final HttpLimits LIMITS = new HttpLimits(64, 16_384, 120_000);
 
     private static final int THREADS = 2;
 
     private final Pages pages;
     private final ConsoleAccess items;
     private final AtomicInteger threads = new AtomicInteger();
-
-    /** Those that were heard last come last. Confined to the one event thread. */
-    private final Set<HttpConnection> connections = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final HttpConnections connections = new HttpConnections(LIMITS, this::respond);
 
     private ExecutorService makers;
     private ServerSockets sockets;
@@ -61,40 +58,21 @@ public final class HttpServer implements Listener {
 
     @Override
     public int connectionCount() {
-        return connections.size();
+        return connections.count();
     }
 
     @Override
     public void listen(ServerSockets shared, String host, int port) throws IOException {
         makers = Executors.newFixedThreadPool(THREADS, this::thread);
         sockets = ServerSockets.portable(1, "http-io").with(shared.tls());
-        listening = sockets.listenToEveryone(host, port, () -> new HttpConnection(this));
+        listening = sockets.listenToEveryone(host, port, connections::accept);
     }
 
     private Thread thread(Runnable task) {
         return DaemonThreads.unstarted("http-" + threads.incrementAndGet(), task);
     }
 
-    /** The connection is new, or has said something. */
-    void heard(HttpConnection connection) {
-        connections.remove(connection);
-        if (connections.size() >= MAX_CONNECTIONS) {
-            HttpConnection silent = connections.stream()
-                    .filter(other -> !other.isAnswering())
-                    .findFirst()
-                    .orElseGet(() -> connections.iterator().next());
-            connections.remove(silent);
-            silent.makeRoom();
-        }
-        connections.add(connection);
-    }
-
-    void gone(HttpConnection connection) {
-        connections.remove(connection);
-    }
-
-    /** @param answer called once, on any thread */
-    void make(HttpRequest request, Connection connection, Consumer<Page> answer) {
+    private void respond(HttpRequest request, Connection connection, Consumer<Page> answer) {
         if (ItemPages.has(request.path())) {
             items.answer(request, connection, answer);
         } else {

@@ -1,7 +1,14 @@
 package org.ftqueue.edge.http;
 
-/** One answer. */
-record Page(int status, String contentType, String text) {
+import java.util.Map;
+
+/**
+ * One answer.
+ *
+ * @param fields header fields that belong to this status
+ */
+record Page(int status, String contentType, String text, Map<String, String> fields) {
+    static final int CONTINUE = 100;
     static final int OK = 200;
     static final int BAD_REQUEST = 400;
     static final int UNAUTHORIZED = 401;
@@ -10,28 +17,29 @@ record Page(int status, String contentType, String text) {
     static final int METHOD_NOT_ALLOWED = 405;
     static final int REQUEST_TIMEOUT = 408;
     static final int CONFLICT = 409;
+    static final int CONTENT_TOO_LARGE = 413;
+    static final int URI_TOO_LONG = 414;
     static final int HEADERS_TOO_LARGE = 431;
     static final int MISTAKE = 500;
     static final int UNAVAILABLE = 503;
 
-    static Page plain(int status, String text) {
-        return new Page(status, "text/plain; charset=utf-8", text);
+    private static final String PLAIN = "text/plain; charset=utf-8";
+
+    Page(int status, String contentType, String text) {
+        this(status, contentType, text, Map.of());
     }
 
-    /** The status in words. */
-    String reason() {
-        return switch (status) {
-            case OK -> "OK";
-            case BAD_REQUEST -> "Bad Request";
-            case UNAUTHORIZED -> "Unauthorized";
-            case FORBIDDEN -> "Forbidden";
-            case NOT_FOUND -> "Not Found";
-            case METHOD_NOT_ALLOWED -> "Method Not Allowed";
-            case REQUEST_TIMEOUT -> "Request Timeout";
-            case CONFLICT -> "Conflict";
-            case HEADERS_TOO_LARGE -> "Request Header Fields Too Large";
-            case UNAVAILABLE -> "Service Unavailable";
-            default -> "Internal Server Error";
-        };
+    static Page plain(int status, String text) {
+        return new Page(status, PLAIN, text);
+    }
+
+    /** Returns a 401 with the challenge that RFC 9110, 15.5.2 demands. */
+    static Page unauthorized(String text) {
+        return new Page(UNAUTHORIZED, PLAIN, text, Map.of("WWW-Authenticate", "Bearer realm=\"ftqueue\""));
+    }
+
+    /** Returns a 405 that lists the {@code allowed} methods. */
+    static Page wrongMethod(String allowed, String text) {
+        return new Page(METHOD_NOT_ALLOWED, PLAIN, text, Map.of("Allow", allowed));
     }
 }

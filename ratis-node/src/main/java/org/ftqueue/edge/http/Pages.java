@@ -54,7 +54,7 @@ final class Pages {
                     Page.NOT_FOUND, "nothing is here; there are /livez, /readyz and /metrics, and / for a browser\n");
         }
         if (!method.equals("GET") && !method.equals("HEAD")) {
-            return Page.plain(Page.METHOD_NOT_ALLOWED, path + " can be read with GET only, not " + method + "\n");
+            return Page.wrongMethod("GET, HEAD", path + " can be read with GET only, not " + method + "\n");
         }
         Page file = FILES.get(path);
         return file == null ? pages.get(path).apply(target) : file;

@@ -59,9 +59,11 @@ class ConsoleAccessTest {
 
     private Page ask(String method, String target, String fields) {
         byte[] request =
-                (method + " " + target + " HTTP/1.1\r\n" + fields + "\r\n").getBytes(StandardCharsets.US_ASCII);
+                (method + " " + target + " HTTP/1.0\r\n" + fields + "\r\n").getBytes(StandardCharsets.US_ASCII);
         List<Page> answers = new ArrayList<>();
-        console.answer(HttpRequest.parse(request, request.length), connection, answers::add);
+        HttpCodec codec = new HttpCodec(0);
+        codec.add(request);
+        console.answer(((HttpCodec.Complete) codec.next()).request(), connection, answers::add);
         thread.pass(Duration.ofSeconds(20));
         assertThat(answers).hasSize(1);
         return answers.get(0);

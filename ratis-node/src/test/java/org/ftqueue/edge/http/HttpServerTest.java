@@ -119,7 +119,7 @@ class HttpServerTest {
     /** More of them than there may be connections, with requests that never end and answers that nobody takes. */
     @Test
     void thoseWhoStallKeepNobodyWaiting() throws Exception {
-        for (int i = 0; i < 2 * HttpServer.MAX_CONNECTIONS; i++) {
+        for (int i = 0; i < 2 * HttpServer.LIMITS.connections(); i++) {
             stall("GET /liv");
             stall("GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".repeat(20));
             if (i % 16 == 0) {
@@ -144,9 +144,9 @@ class HttpServerTest {
                         "400 Bad Request",
                         "GET /%zz HTTP/1.1\r\n\r\n",
                         "400 Bad Request",
-                        "GET /" + "x".repeat(HttpConnection.MAX_REQUEST_BYTES),
-                        "431 Request Header Fields Too Large",
-                        "POST /livez HTTP/1.1\r\nContent-Length: 5\r\n\r\nhello",
+                        "GET /" + "x".repeat(HttpLimits.HEAD_BYTES),
+                        "414 Request-URI Too Long",
+                        "POST /livez HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nhello",
                         "405 Method Not Allowed")
                 .forEach((request, status) -> assertThat(answer(request)).startsWith("HTTP/1.1 " + status + "\r\n"));
     }
@@ -155,7 +155,7 @@ class HttpServerTest {
     @Test
     void aClientMayEndItsInputAndStillRead() {
         assertThat(answer("GET /livez HTTP/1.0\n\n")).endsWith("\r\n\r\nok\n");
-        assertThat(answer("GET /metrics HTTP/1.1\r\n\r\n".repeat(3))).hasSizeGreaterThan(3 << 20);
+        assertThat(answer("GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3))).hasSizeGreaterThan(3 << 20);
     }
 
     /** All that comes until the server hangs up. */

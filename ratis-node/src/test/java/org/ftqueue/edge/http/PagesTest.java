@@ -93,7 +93,7 @@ class PagesTest {
     @ValueSource(strings = {"POST", "PUT", "DELETE", "OPTIONS", "get"})
     void nothingCanBeChanged(String method) {
         assertThat(pages.answer(method, URI.create("/metrics")))
-                .isEqualTo(Page.plain(405, "/metrics can be read with GET only, not " + method + "\n"));
+                .isEqualTo(Page.wrongMethod("GET, HEAD", "/metrics can be read with GET only, not " + method + "\n"));
         assertThat(pages.answer("HEAD", URI.create("/metrics")).status()).isEqualTo(200);
     }
 }

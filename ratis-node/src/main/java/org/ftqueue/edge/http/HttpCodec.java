@@ -1,0 +1,213 @@
+package org.ftqueue.edge.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Netty's HTTP/1 codec for one connection, with the checks that RFC 9112 leaves to the server. It runs in an embedded channel, so that
+ * TLS, back-pressure and the memory budgets stay those of {@link org.ftqueue.env.Connection}. Its buffers are on the heap, so it needs
+ * no closing. A refusal never repeats the input, which can hold a secret. Not thread-safe.
+ */
+final class HttpCodec {
+    private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
+
+    /** The characters of a host and its port (RFC 3986, 3.2.2). */
+    private static final Pattern HOST = Pattern.compile("[\\w.~%!$&'()*+,;=:\\[\\]-]*");
+
+    private static final String SYNTAX = "this is not a valid HTTP/1.1 request; one begins like 'GET /livez HTTP/1.1',"
+            + " its header lines are like 'Name: value', and a body has one Content-Length or is chunked";
+
+    /** What the received bytes amount to. */
+    sealed interface Step {}
+
+    /** More bytes are needed. */
+    record Incomplete() implements Step {}
+
+    /** The client waits for status 100 before it sends the body. */
+    record AwaitsContinue() implements Step {}
+
+    /** A request has arrived whole. */
+    record Complete(HttpRequest request) implements Step {}
+
+    /** The bytes are no acceptable request. The connection must end after this answer. */
+    record Refused(int status, String why) implements Step {}
+
+    private final int maxBodyBytes;
+    private final OneRequestDecoder decoder = new OneRequestDecoder();
+    private final EmbeddedChannel channel = new EmbeddedChannel(decoder, new HttpResponseEncoder());
+
+    /** The request whose body is being read; null between requests. */
+    private @Nullable HttpRequest head;
+
+    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+
+    /** Creates a codec that refuses a body of more than {@code maxBodyBytes}. */
+    HttpCodec(int maxBodyBytes) {
+        this.maxBodyBytes = maxBodyBytes;
+        channel.config().setAllocator(HEAP);
+    }
+
+    /** Stops after each request, so that pipelined ones stay bytes until their turn. */
+    private static final class OneRequestDecoder extends HttpRequestDecoder {
+        private boolean stopped;
+        private long consumedBytes;
+
+        OneRequestDecoder() {
+            super(new HttpDecoderConfig()
+                    .setMaxInitialLineLength(HttpLimits.HEAD_BYTES)
+                    .setMaxHeaderSize(HttpLimits.HEAD_BYTES)
+                    // People who type into nc end their lines with LF alone. Lines of chunks still need CRLF.
+                    .setStrictLineParsing(false));
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+            if (!stopped) {
+                int before = in.readableBytes();
+                super.decode(context, in, out);
+                consumedBytes += before - in.readableBytes();
+                stopped = out.stream().anyMatch(LastHttpContent.class::isInstance);
+            }
+        }
+
+        /** Decoded bytes count up to the size of the longest head: beyond it they are body, or were dropped. */
+        int heldBytes() {
+            return (int) Math.min(consumedBytes, 2L * HttpLimits.HEAD_BYTES) + actualReadableBytes();
+        }
+    }
+
+    /** Takes over bytes that have arrived. */
+    void add(byte[] bytes) {
+        channel.writeInbound(Unpooled.wrappedBuffer(bytes));
+    }
+
+    /** Returns about how many bytes are kept for requests that {@link #next} has not returned; 0 exactly if none are. */
+    int heldBytes() {
+        return decoder.heldBytes() + body.size();
+    }
+
+    /** Decodes as far as the next step. Must not be called again after {@link Refused}. */
+    Step next() {
+        channel.writeInbound(Unpooled.EMPTY_BUFFER);
+        for (HttpObject part = channel.readInbound(); part != null; part = channel.readInbound()) {
+            Step step = read(part);
+            if (!(step instanceof Incomplete)) {
+                return step;
+            }
+        }
+        return new Incomplete();
+    }
+
+    private Step read(HttpObject part) {
+        Throwable failure = part.decoderResult().cause();
+        if (failure instanceof TooLongHttpLineException && head == null) {
+            return new Refused(Page.URI_TOO_LONG, "a request line has at most " + HttpLimits.HEAD_BYTES + " bytes");
+        } else if (failure instanceof TooLongHttpHeaderException) {
+            return new Refused(
+                    Page.HEADERS_TOO_LARGE, "the header fields have at most " + HttpLimits.HEAD_BYTES + " bytes");
+        } else if (failure != null) {
+            return new Refused(Page.BAD_REQUEST, SYNTAX);
+        }
+        return part instanceof HttpContent content
+                ? readContent(content)
+                : readHead((io.netty.handler.codec.http.HttpRequest) part);
+    }
+
+    private Step readHead(io.netty.handler.codec.http.HttpRequest message) {
+        HttpVersion version = message.protocolVersion();
+        if (!version.protocolName().equals("HTTP") || version.majorVersion() != 1) {
+            return new Refused(Page.BAD_REQUEST, SYNTAX);
+        }
+        boolean old = version.minorVersion() == 0;
+        List<String> hosts = message.headers().getAll(HttpHeaderNames.HOST);
+        if (hosts.isEmpty()
+                ? !old
+                : hosts.size() > 1 || !HOST.matcher(hosts.get(0)).matches()) {
+            return new Refused(Page.BAD_REQUEST, "a request has exactly one Host field, like 'Host: localhost:7301'");
+        }
+        Map<String, String> fields = new HashMap<>();
+        for (Map.Entry<String, String> field : message.headers()) {
+            fields.merge(field.getKey().toLowerCase(Locale.ROOT), field.getValue(), (one, more) -> one + ", " + more);
+        }
+        if (!fields.getOrDefault("transfer-encoding", "chunked").equalsIgnoreCase("chunked")) {
+            return new Refused(Page.BAD_REQUEST, "the only supported Transfer-Encoding is chunked");
+        }
+        if (HttpUtil.getContentLength(message, 0L) > maxBodyBytes) {
+            return bodyTooLarge();
+        }
+        try {
+            boolean last = old || !HttpUtil.isKeepAlive(message);
+            head = new HttpRequest(
+                    message.method().name(), new URI(message.uri()), last, fields, ByteBuffer.allocate(0));
+        } catch (URISyntaxException e) {
+            return new Refused(Page.BAD_REQUEST, "the target is not a valid URI; percent-encode special characters");
+        }
+        return HttpUtil.is100ContinueExpected(message) ? new AwaitsContinue() : new Incomplete();
+    }
+
+    private Step readContent(HttpContent content) {
+        byte[] bytes = ByteBufUtil.getBytes(content.content());
+        content.release();
+        if (bytes.length > maxBodyBytes - body.size()) {
+            return bodyTooLarge();
+        }
+        body.writeBytes(bytes);
+        if (!(content instanceof LastHttpContent)) {
+            return new Incomplete();
+        }
+        HttpRequest begun = Objects.requireNonNull(head);
+        ByteBuffer whole = ByteBuffer.wrap(body.toByteArray()).asReadOnlyBuffer();
+        head = null;
+        body = new ByteArrayOutputStream(0);
+        decoder.stopped = false;
+        decoder.consumedBytes = 0;
+        return new Complete(new HttpRequest(begun.method(), begun.target(), begun.last(), begun.fields(), whole));
+    }
+
+    private Refused bodyTooLarge() {
+        return new Refused(Page.CONTENT_TOO_LARGE, "the body of a request has at most " + maxBodyBytes + " bytes");
+    }
+
+    /** Returns the status line and the header fields of a response, with the empty line after them. */
+    byte[] encodeHead(int status, Map<String, String> fields) {
+        DefaultHttpResponse response =
+                new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
+        fields.forEach(response.headers()::set);
+        channel.writeOutbound(response, LastHttpContent.EMPTY_LAST_CONTENT);
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+            encoded.writeBytes(ByteBufUtil.getBytes(part));
+            part.release();
+        }
+        return encoded.toByteArray();
+    }
+}
