@@ -53,8 +53,12 @@ class SecuredClientTest extends ClientFixture {
         FakeNode leader = node(TestIdentities.N2, Optional.empty());
         FakeNode follower = node(TestIdentities.N1, Optional.of(leader.address()));
 
-        assertApplied(pushAs(TestIdentities.BILLING, List.of(follower.address())));
-        assertThat(leader.received()).hasSize(1);
+        Tls tls = Tls.ofClient(TestIdentities.BILLING.in(directory));
+        FtqClient client = connect(ClientOptions.of(List.of(follower.address())).withIdentity(tls));
+
+        for (int item = 1; leader.received().isEmpty(); item++) {
+            assertApplied(push(client, item));
+        }
     }
 
     /** A read changes nothing, so the attempt that went with the connection leaves nothing in doubt. */

@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -40,15 +39,16 @@ public final class ClusterAdmin {
     private final Clock clock = Clock.system();
     private final long deadlineNanos;
     private final ClusterProbe probe;
-    private final Set<NodeAddress> known;
 
-    /** Where each node answered last; through a tunnel that is not the address that the cluster has for it. */
+    /** The reported address of every node that was heard of so far. */
+    private final Map<NodeAddress, NodeId> known = new LinkedHashMap<>();
+
+    /** How each node was reached last; behind a proxy that is through another node. */
     private final Map<NodeId, NodeAddress> answeredAt = new HashMap<>();
 
     /** @param deadline for everything that this object is asked */
     public ClusterAdmin(List<NodeAddress> nodes, Duration deadline) {
         this.probe = new ClusterProbe(nodes, PROBE_TIMEOUT);
-        this.known = new LinkedHashSet<>(nodes);
         this.deadlineNanos = clock.monotonicNanos() + deadline.toNanos();
     }
 
@@ -71,19 +71,31 @@ public final class ClusterAdmin {
      * @throws RejectedException    if it belongs to the cluster already, or does not know yet who it is
      */
     public Member waitingAt(NodeAddress address, Membership members) throws InterruptedException {
-        Optional<NodeStatus> status = answer(NodeProbe.status(address, PROBE_TIMEOUT));
-        Optional<Membership> membership = answer(NodeProbe.membership(address, PROBE_TIMEOUT));
-        while (status.isEmpty() || membership.isEmpty() || isStarting(status.get())) {
-            pause("no node answers at " + address);
-            status = answer(NodeProbe.status(address, PROBE_TIMEOUT));
-            membership = answer(NodeProbe.membership(address, PROBE_TIMEOUT));
+        while (true) {
+            String why = "no node answers at " + address;
+            try {
+                NodeProbe.Report report = probe.find(address).join();
+                Membership membership =
+                        NodeProbe.membership(report.address(), PROBE_TIMEOUT).join();
+                if (!isStarting(report.status())) {
+                    return waiting(address, report.status(), membership, members);
+                }
+            } catch (CompletionException silent) {
+                if (silent.getCause() instanceof RejectedException refusal) {
+                    why += ": " + refusal.getMessage();
+                }
+            }
+            pause(why);
         }
-        NodeId id = status.get().id();
-        Member there = membership.get().member(id).orElse(null);
+    }
+
+    private static Member waiting(NodeAddress address, NodeStatus status, Membership itsOwn, Membership members) {
+        NodeId id = status.id();
+        Member there = itsOwn.member(id).orElse(null);
         if (members.members().contains(there)) {
             throw new RejectedException(Reason.NOT_JOINING, id + " at " + address + " is a member already");
         }
-        if (there == null || !status.get().state().equals(NodeStatus.WAITING)) {
+        if (there == null || !status.state().equals(NodeStatus.WAITING)) {
             throw new RejectedException(
                     Reason.NOT_JOINING,
                     id + " at " + address + " does not wait to be added; 'ftq node start --join' lets it");
@@ -173,12 +185,14 @@ public final class ClusterAdmin {
     public void drain(Member node, boolean drained) throws InterruptedException {
         ClusterChange change = new ClusterChange.Drain(node.id(), drained);
         while (true) {
-            if (!answeredAt.containsKey(node.id())) {
-                leaderStatus(false);
-            }
+            answeredAt.clear();
+            probe.ask();
             Outcome outcome = address(node.id(), node.endpoints())
                     .map(address -> ChangeRequest.send(address, change, left()).join())
-                    .orElse(Outcome.rejected(Reason.NO_LEADER, "no node of the cluster answers"));
+                    .orElse(Outcome.rejected(
+                            Reason.NO_LEADER,
+                            node.id() + " does not answer at "
+                                    + node.endpoints().binary()));
             if (outcome instanceof Outcome.Applied) {
                 return;
             }
@@ -215,15 +229,13 @@ public final class ClusterAdmin {
         while (true) {
             List<NodeStatus> answers = new ArrayList<>();
             answeredAt.clear();
-            probe.ask(known)
-                    .forEach((address, answer) -> answer.filter(status -> probe.mayBeOurs(status.clusterId()))
-                            .ifPresent(status -> {
-                                answers.add(status);
-                                answeredAt.putIfAbsent(status.id(), address);
-                                status.peers()
-                                        .forEach(peer -> known.add(
-                                                probe.reported(peer.endpoints().binary())));
-                            }));
+            probe.ask()
+                    .values()
+                    .forEach(answer -> answer.filter(status -> probe.mayBeOurs(status.clusterId()))
+                            .ifPresent(answers::add));
+            answers.addAll(reach(known));
+            answers.forEach(status -> status.peers()
+                    .forEach(peer -> known.put(probe.reported(peer.endpoints().binary()), peer.id())));
             Optional<NodeStatus> best = answers.stream()
                     .filter(status -> status.leader().isPresent())
                     .max(Comparator.comparingLong(NodeStatus::term));
@@ -242,10 +254,24 @@ public final class ClusterAdmin {
         }
     }
 
-    /** Where only a node of this cluster takes a request; empty while the cluster's id is not known. */
+    /** Asks these nodes, and remembers the way to those that answer. */
+    private List<NodeStatus> reach(Map<NodeAddress, NodeId> nodes) {
+        List<NodeStatus> answers = new ArrayList<>();
+        probe.reach(nodes)
+                .forEach((address, answer) -> answer.filter(status -> probe.mayBeOurs(status.clusterId()))
+                        .ifPresent(status -> {
+                            answers.add(status);
+                            answeredAt.putIfAbsent(status.id(), address);
+                        }));
+        return answers;
+    }
+
+    /** Where only this node of this cluster takes a request; empty if it does not answer, or the cluster's id is not known. */
     private Optional<NodeAddress> address(NodeId node, Endpoints endpoints) {
-        return probe.clusterId()
-                .map(id -> probe.pinned(answeredAt.getOrDefault(node, probe.reported(endpoints.binary()))));
+        if (!answeredAt.containsKey(node)) {
+            reach(Map.of(probe.reported(endpoints.binary()), node));
+        }
+        return probe.clusterId().map(id -> answeredAt.get(node)).map(probe::pinned);
     }
 
     // ---- time

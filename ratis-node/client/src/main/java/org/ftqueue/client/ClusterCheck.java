@@ -57,7 +57,7 @@ final class ClusterCheck {
             if (!configured.contains(node) || !welcome.cluster().equals(name)) {
                 foreign.put(node, mismatch.get() + " (" + name + "), which this client reached first");
                 return Optional.ofNullable(foreign.get(node));
-            } else if (!failed.containsAll(known)) {
+            } else if (!allFailed(known)) {
                 return mismatch;
             }
             System.getLogger(FtqClient.class.getName())
@@ -83,6 +83,11 @@ final class ClusterCheck {
         failed.add(node);
     }
 
+    /** Tells whether none of these addresses has served since the last one did, and each was tried. */
+    boolean allFailed(List<NodeAddress> known) {
+        return failed.containsAll(known);
+    }
+
     /** Explains the first configured address at which another cluster answers; empty if there is none. */
     Optional<String> foreignConfigured() {
         return configured.stream()
@@ -92,7 +97,7 @@ final class ClusterCheck {
 
     /** Tells whether every configured address leads to another cluster, and no other known address serves. */
     boolean isOutOfReach(List<NodeAddress> known) {
-        return foreign.keySet().containsAll(configured) && failed.containsAll(known);
+        return foreign.keySet().containsAll(configured) && allFailed(known);
     }
 
     /** Says why a node is not known to belong to the expected cluster; empty if it is, or if any cluster will do. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
@@ -17,14 +16,17 @@ import org.ftqueue.wire.StatusCodec;
 /**
  * Keeps a connection to the node that leads, or to one that forwards to it: tries the known nodes in turn, learns from
  * each who belongs to the cluster and who leads, and moves there once nothing is on the way. {@link ClusterCheck} says which
- * nodes may be used. Confined to one thread.
+ * nodes may be used, and {@link KnownNodes} which addresses can be reached. Confined to one thread.
  */
-final class LeaderRoute implements Route, NodeLink.Listener {
+final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener {
     private static final long FIRST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
     /** An election takes about half of it. */
     private static final long LOST_MILLIS = 500;
+
+    /** For the checks of other addresses, before the client returns to the one that has just failed it. */
+    private static final long HEAD_START_MILLIS = 50;
 
     private static final Randomness CHANCE = Randomness.system();
 
@@ -38,9 +40,7 @@ final class LeaderRoute implements Route, NodeLink.Listener {
     private final EventThread thread;
     private final Listener listener;
     private final ClusterCheck cluster;
-
-    /** Nodes to try, those that belong to the cluster by the latest news first. */
-    private List<NodeAddress> nodes;
+    private final KnownNodes nodes;
 
     private NodeLink link;
     private boolean ready;
@@ -69,8 +69,8 @@ final class LeaderRoute implements Route, NodeLink.Listener {
         this.options = options;
         this.thread = thread;
         this.listener = listener;
-        this.nodes = options.nodes();
-        this.cluster = new ClusterCheck(nodes);
+        this.nodes = new KnownNodes(options, thread, this);
+        this.cluster = new ClusterCheck(options.nodes());
     }
 
     @Override
@@ -86,29 +86,13 @@ final class LeaderRoute implements Route, NodeLink.Listener {
             address = next();
         }
         moveTo = null;
-        NodeLink opening = NodeLink.connect(ClientThreads.SOCKETS, thread, address, options.name(), this);
-        link = opening;
-        leaveUnlessHeard(opening);
+        link = NodeLink.connect(ClientThreads.SOCKETS, thread, address, options.name(), this);
+        link.dropIfSilent(options.attemptTimeout());
     }
 
     private NodeAddress next() {
-        return nodes.get(nextNode++ % nodes.size());
-    }
-
-    /** A stopped process still accepts connections: its kernel does. Nothing was sent, so no other silence shows it. */
-    private void leaveUnlessHeard(NodeLink opening) {
-        // A busy thread may not have read yet what has come by now, so it does that first.
-        thread.schedule(
-                options.attemptTimeout().toMillis(),
-                () -> thread.schedule(1, () -> {
-                    if (link == opening && !ready) {
-                        if (opening.takeHeard()) {
-                            leaveUnlessHeard(opening);
-                        } else {
-                            leave(opening.address() + " does not answer");
-                        }
-                    }
-                }));
+        List<NodeAddress> usable = nodes.usable();
+        return usable.get(nextNode++ % usable.size());
     }
 
     @Override
@@ -158,6 +142,7 @@ final class LeaderRoute implements Route, NodeLink.Listener {
     @Override
     public void close() {
         closed = true;
+        nodes.forget();
         leave("the client was closed");
     }
 
@@ -191,6 +176,7 @@ final class LeaderRoute implements Route, NodeLink.Listener {
             unreachable.clear();
         }
         unreachable.remove(link.address());
+        nodes.served(link.address());
         leader = now;
         explore();
         listener.ready();
@@ -232,10 +218,10 @@ final class LeaderRoute implements Route, NodeLink.Listener {
 
     private void welcomed(NodeFrame.Welcome welcome) {
         Optional<UUID> before = cluster.id();
-        cluster.refusal(link.address(), welcome, nodes).ifPresent(link::drop);
+        cluster.refusal(link.address(), welcome, nodes.all()).ifPresent(link::drop);
         if (!cluster.id().equals(before)) {
             // Members and terms of one cluster mean nothing in another.
-            nodes = options.nodes();
+            nodes.forget();
             leader = null;
             before.ifPresent(former -> listener.replaced());
         }
@@ -248,14 +234,37 @@ final class LeaderRoute implements Route, NodeLink.Listener {
                 && !leader.address().isEmpty()) {
             NodeAddress address = link.address().another(leader.address());
             boolean away = !address.equals(link.address()) && !unreachable.contains(address) && !address.equals(lost);
-            moveTo = away ? address : null;
+            moveTo = away && nodes.isUsable(address) ? address : null;
+            if (away) {
+                nodes.check(address, cluster.id().get());
+            }
+        }
+    }
+
+    @Override
+    public void reached(NodeAddress address) {
+        if (ready) {
+            follow();
+            moveIfQuiet();
+        } else if (moveTo == null && (link == null || !nodes.isReached(link.address()))) {
+            moveTo = address;
+            leave("another node answers");
+        }
+    }
+
+    @Override
+    public void notReached(NodeAddress address) {
+        unreachable.add(address);
+        if (!ready) {
+            cluster.failed(address);
         }
     }
 
     /** The clients of a dead leader spread over the other nodes, one of which leads next and need not forward to itself. */
     private void lose(NodeAddress address) {
         lost = address;
-        nextNode = nodes.indexOf(address) + 1 + CHANCE.below(Math.max(1, nodes.size() - 1));
+        List<NodeAddress> usable = nodes.usable();
+        nextNode = usable.indexOf(address) + 1 + CHANCE.below(Math.max(1, usable.size() - 1));
         thread.schedule(LOST_MILLIS, () -> {
             lost = address.equals(lost) ? null : lost;
             if (ready) {
@@ -267,13 +276,9 @@ final class LeaderRoute implements Route, NodeLink.Listener {
 
     private void learn(Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
-            nodes = Stream.concat(
-                            StatusCodec.decodeMembership(applied.reply()).members().stream()
-                                    .map(member -> link.address()
-                                            .another(member.endpoints().binary())),
-                            options.nodes().stream())
-                    .distinct()
-                    .toList();
+            nodes.report(StatusCodec.decodeMembership(applied.reply()).members().stream()
+                    .map(member -> link.address().another(member.endpoints().binary()))
+                    .toList());
         }
     }
 
@@ -294,30 +299,48 @@ final class LeaderRoute implements Route, NodeLink.Listener {
 
     @Override
     public void down(String why) {
-        if (!ready) {
-            unreachable.add(link.address());
-            cluster.failed(link.address());
-            listener.unreachable(
-                    "no node serves; " + cluster.foreignConfigured().orElse(why));
-            if (link.denied() && denying.add(link.address()) && denying.containsAll(nodes)) {
-                denying.clear();
-                listener.denied(Reason.ACCESS_DENIED, why);
-            } else if (cluster.isOutOfReach(nodes)) {
-                listener.denied(
-                        Reason.WRONG_CLUSTER,
-                        cluster.foreignConfigured().orElseThrow()
-                                + "; check the address, or start the client again to use that cluster");
-            }
-        } else if (moveTo == null && !closed) {
-            lose(link.address());
+        NodeAddress address = link.address();
+        boolean failed = moveTo == null;
+        if (failed) {
+            nodes.failed(address);
+        }
+        if (failed && !ready) {
+            notServed(address, why);
+        } else if (failed && !closed) {
+            lose(address);
         }
         link = null;
         ready = false;
         askingForId = false;
         listener.lost();
-        if (!closed) {
-            long pause = Math.min(FIRST_PAUSE_MILLIS << Math.min(failures, 6), LONGEST_PAUSE_MILLIS);
-            thread.schedule(failures++ == 0 ? 0 : pause, this::open);
+        if (closed) {
+            return;
+        }
+        long pause = failures == 0 ? 0 : Math.min(FIRST_PAUSE_MILLIS << Math.min(failures, 6), LONGEST_PAUSE_MILLIS);
+        failures++;
+        if (failed) {
+            cluster.id().ifPresent(id -> nodes.all().forEach(other -> nodes.check(other, id)));
+            boolean alone = nodes.isChecking() && List.of(address).containsAll(nodes.usable());
+            pause = alone ? Math.max(pause, HEAD_START_MILLIS) : pause;
+        }
+        thread.schedule(pause, this::open);
+    }
+
+    private void notServed(NodeAddress address, String why) {
+        unreachable.add(address);
+        cluster.failed(address);
+        listener.unreachable("no node serves; " + cluster.foreignConfigured().orElse(why));
+        if (link.denied()) {
+            denying.add(address);
+        }
+        if (link.denied() && denying.containsAll(nodes.usable()) && cluster.allFailed(nodes.all())) {
+            denying.clear();
+            listener.denied(Reason.ACCESS_DENIED, why);
+        } else if (cluster.isOutOfReach(nodes.all())) {
+            listener.denied(
+                    Reason.WRONG_CLUSTER,
+                    cluster.foreignConfigured().orElseThrow()
+                            + "; check the address, or start the client again to use that cluster");
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ftqueue.api.HostAndPort;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.tls.Tls;
 
 /**
@@ -15,8 +16,10 @@ import org.ftqueue.tls.Tls;
  *
  * @param tls       as whom to connect there; empty for a node that speaks no TLS, and for a group
  * @param clusterId the cluster that a node there must belong to, or else it counts as unreachable; empty for any
+ * @param relay     the node through which the connection goes; empty for a direct one
  */
-public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls> tls, Optional<UUID> clusterId) {
+public record NodeAddress(
+        Protocol protocol, String host, int port, Optional<Tls> tls, Optional<UUID> clusterId, Optional<Relay> relay) {
     private static final String UDP = "udp://";
     private static final String SCHEME = "udp:";
 
@@ -28,12 +31,25 @@ public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls
         UDP
     }
 
+    /**
+     * The way to a node whose own address cannot be reached from here: another node of its cluster passes the bytes on.
+     *
+     * @param entry where any node of the cluster answers, for example a load balancer
+     * @param node  the node that is wanted, if it is known; nothing is relayed if this one answers at the entry
+     */
+    public record Relay(HostAndPort entry, Optional<NodeId> node) {}
+
     public NodeAddress {
         Objects.requireNonNull(protocol, "protocol");
         Objects.requireNonNull(host, "host");
         if (host.isEmpty() || port < 1 || port > 65535) {
             throw notAnAddress(host + ":" + port);
         }
+    }
+
+    /** An address that is connected to directly. */
+    public NodeAddress(Protocol protocol, String host, int port, Optional<Tls> tls, Optional<UUID> clusterId) {
+        this(protocol, host, port, tls, clusterId, Optional.empty());
     }
 
     public NodeAddress(Protocol protocol, String host, int port) {
@@ -49,12 +65,18 @@ public record NodeAddress(Protocol protocol, String host, int port, Optional<Tls
     public NodeAddress as(Optional<Tls> identity) {
         return protocol == Protocol.UDP || identity.equals(tls)
                 ? this
-                : new NodeAddress(protocol, host, port, identity, clusterId);
+                : new NodeAddress(protocol, host, port, identity, clusterId, relay);
     }
 
     /** The same, where only a node of this cluster will do. */
     public NodeAddress inCluster(Optional<UUID> id) {
-        return new NodeAddress(protocol, host, port, tls, id);
+        return new NodeAddress(protocol, host, port, tls, id, relay);
+    }
+
+    /** The same, reached through whichever node answers at the entry. */
+    NodeAddress through(NodeAddress entry, Optional<NodeId> node) {
+        Relay way = new Relay(new HostAndPort(entry.host, entry.port), node);
+        return new NodeAddress(protocol, host, port, tls, clusterId, Optional.of(way));
     }
 
     /** Another node of the same cluster, which is reached in the same way. */

@@ -1,6 +1,9 @@
 package org.ftqueue.client;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.ftqueue.api.ClusterChange;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
@@ -21,10 +24,12 @@ import org.ftqueue.wire.WireWriter;
 
 /**
  * One connection to one node: says hello, sends frames, hands over what comes. With a node of an earlier version it speaks as
- * that one does, and answers itself what that one would not understand. Confined to one thread.
+ * that one does, and answers itself what that one would not understand. An address with a {@link NodeAddress.Relay} is reached
+ * through another node, of which the listener hears no frame. Confined to one thread.
  */
 final class NodeLink implements Connection.Handler {
     private static final int CONNECT_MILLIS = 1_000;
+    private static final long RELAY_CORRELATION = 1;
 
     /** What happens on the link; on its thread. */
     interface Listener {
@@ -33,6 +38,9 @@ final class NodeLink implements Connection.Handler {
 
         /** The frames of one burst were handed over. */
         void burstEnded();
+
+        /** The node in between has connected; the handshake with the wanted node begins. */
+        default void relayed() {}
 
         /** Once: the link cannot be used (any more). */
         void down(String why);
@@ -47,6 +55,10 @@ final class NodeLink implements Connection.Handler {
     private final WireWriter out = new WireWriter(0);
     private Connection connection;
     private int version = FrameCodec.VERSION;
+
+    /** Spoken with a node that is to relay, which may be of another release. */
+    private int entryVersion = FrameCodec.VERSION;
+
     private NodeLevels levels = NodeLevels.FIRST;
 
     /** The node closes this connection and gets another one, in its version. */
@@ -57,6 +69,12 @@ final class NodeLink implements Connection.Handler {
 
     /** The node has said something since somebody asked. */
     private boolean heard;
+
+    /** Present while the peer is the node that is to relay. */
+    private Optional<NodeAddress.Relay> entering = Optional.empty();
+
+    /** The wanted node has said who leads, which ends its greeting. */
+    private boolean greeted;
 
     private boolean down;
     private String whyDown;
@@ -77,9 +95,34 @@ final class NodeLink implements Connection.Handler {
     }
 
     private void connect() {
+        entering = address.relay();
+        HostAndPort first =
+                entering.map(NodeAddress.Relay::entry).orElseGet(() -> new HostAndPort(address.host(), address.port()));
+        secured().connect(thread, first.host(), first.port(), CONNECT_MILLIS, this);
+    }
+
+    private Sockets secured() {
         // A node's own sockets are secured as that node.
-        Sockets secured = address.tls().isPresent() ? sockets.with(address.tls()) : sockets;
-        secured.connect(thread, address.host(), address.port(), CONNECT_MILLIS, this);
+        return address.tls().isPresent() ? sockets.with(address.tls()) : sockets;
+    }
+
+    /**
+     * Closes the link if the node is silent for this long before it has greeted. A stopped process still accepts connections: its
+     * kernel does.
+     */
+    void dropIfSilent(Duration timeout) {
+        // A busy thread may not have read yet what has come by now, so it does that first.
+        thread.schedule(
+                timeout.toMillis(),
+                () -> thread.schedule(1, () -> {
+                    if (!down && !greeted) {
+                        if (takeHeard()) {
+                            dropIfSilent(timeout);
+                        } else {
+                            drop(address + " does not answer");
+                        }
+                    }
+                }));
     }
 
     NodeAddress address() {
@@ -146,11 +189,15 @@ final class NodeLink implements Connection.Handler {
         whyDown = "the connection to " + address + " broke";
         // With a key there is TLS, and the node has proved that it is one. The first version of the protocol knows
         // none.
-        String key = version == FrameCodec.FIRST_VERSION
+        String key = spoken() == FrameCodec.FIRST_VERSION
                 ? ""
                 : address.tls().flatMap(Tls::key).map(AccessKey::text).orElse("");
-        send(new ClientFrame.Hello(version, false, address.clusterId(), name, key));
+        send(new ClientFrame.Hello(spoken(), false, address.clusterId(), name, key));
         flush();
+    }
+
+    private int spoken() {
+        return entering.isPresent() ? entryVersion : version;
     }
 
     @Override
@@ -202,8 +249,9 @@ final class NodeLink implements Connection.Handler {
         NodeFrame frame = FrameCodec.decodeNode(in);
         if (frame instanceof NodeFrame.Goodbye goodbye
                 && goodbye.reason() == Reason.UNSUPPORTED_VERSION
-                && version > FrameCodec.FIRST_VERSION) {
+                && spoken() > FrameCodec.FIRST_VERSION) {
             again = true;
+            entryVersion = entering.isPresent() ? FrameCodec.FIRST_VERSION : entryVersion;
             version = FrameCodec.FIRST_VERSION;
             connection.close();
         } else if (frame instanceof NodeFrame.Goodbye goodbye && isDenial(goodbye.reason())) {
@@ -211,11 +259,40 @@ final class NodeLink implements Connection.Handler {
             drop(address + ": " + goodbye.hint());
         } else if (frame instanceof NodeFrame.Goodbye goodbye) {
             drop(address + " closed the connection: " + goodbye.reason() + ": " + goodbye.hint());
+        } else if (entering.isPresent() && !isWanted(frame, entering.get())) {
+            enter(frame, entering.get().entry());
         } else {
+            entering = Optional.empty();
+            greeted |= frame instanceof NodeFrame.Leader;
             if (frame instanceof NodeFrame.Welcome welcome) {
                 levels = welcome.levels();
             }
             listener.frame(frame);
+        }
+    }
+
+    private static boolean isWanted(NodeFrame frame, NodeAddress.Relay relay) {
+        return frame instanceof NodeFrame.Welcome welcome && relay.node().equals(Optional.of(welcome.node()));
+    }
+
+    /** Takes a frame of the node that is to relay. */
+    private void enter(NodeFrame frame, HostAndPort entry) {
+        if (frame instanceof NodeFrame.Welcome welcome) {
+            Level newest = welcome.levels().node();
+            if (newest.isAbove(Level.SECOND)) {
+                send(new ClientFrame.Relay(RELAY_CORRELATION, new HostAndPort(address.host(), address.port())));
+                flush();
+            } else {
+                drop(welcome.node() + " at " + entry + " runs FTQueue " + newest.since() + ", which cannot relay to "
+                        + address);
+            }
+        } else if (frame instanceof NodeFrame.Answer answer && answer.outcome() instanceof Outcome.Rejected refusal) {
+            denied = isDenial(refusal.reason());
+            drop(entry + " does not relay to " + address + ": " + refusal.hint());
+        } else if (frame instanceof NodeFrame.Answer) {
+            entering = Optional.empty();
+            listener.relayed();
+            secured().connectInside(connection, this);
         }
     }
 

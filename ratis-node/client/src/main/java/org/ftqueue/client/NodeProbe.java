@@ -43,12 +43,12 @@ public final class NodeProbe {
     }
 
     /** @param clusterId from the welcome, which has it also while a restarted node has not applied its log */
-    record Report(Optional<UUID> clusterId, NodeStatus status) {}
+    record Report(NodeAddress address, Optional<UUID> clusterId, NodeStatus status) {}
 
     static CompletableFuture<Report> report(NodeAddress node, Duration timeout) {
         return ask(ClientThreads.SOCKETS, node, timeout, new ClientFrame.AskStatus(CORRELATION), (welcome, reply) -> {
             NodeStatus status = StatusCodec.decodeStatus(reply);
-            return new Report(welcome.clusterId().or(status::clusterId), status);
+            return new Report(node, welcome.clusterId().or(status::clusterId), status);
         });
     }
 
@@ -91,11 +91,9 @@ public final class NodeProbe {
         CompletableFuture<T> result = new CompletableFuture<>();
         EventThread thread = sockets.nextThread();
         thread.execute(() -> {
-            Asking<T> asking = new Asking<>(question, decode, result);
+            Asking<T> asking = new Asking<>(question, decode, result, thread, timeout);
             asking.link = NodeLink.connect(sockets, thread, node, "ftq probe", asking);
-            thread.schedule(
-                    timeout.toMillis(),
-                    () -> asking.link.drop(node + " did not answer in " + timeout.toMillis() + " ms"));
+            asking.startTimer();
         });
         return result;
     }
@@ -104,13 +102,36 @@ public final class NodeProbe {
         private final ClientFrame question;
         private final BiFunction<NodeFrame.Welcome, byte[], T> decode;
         private final CompletableFuture<T> result;
+        private final EventThread thread;
+        private final Duration timeout;
+        private EventThread.Timer timer;
         private NodeLink link;
         private NodeFrame.Welcome welcome;
 
-        Asking(ClientFrame question, BiFunction<NodeFrame.Welcome, byte[], T> decode, CompletableFuture<T> result) {
+        Asking(
+                ClientFrame question,
+                BiFunction<NodeFrame.Welcome, byte[], T> decode,
+                CompletableFuture<T> result,
+                EventThread thread,
+                Duration timeout) {
             this.question = question;
             this.decode = decode;
             this.result = result;
+            this.thread = thread;
+            this.timeout = timeout;
+        }
+
+        void startTimer() {
+            timer = thread.schedule(
+                    timeout.toMillis(),
+                    () -> link.drop(link.address() + " did not answer in " + timeout.toMillis() + " ms"));
+        }
+
+        /** Each of the two nodes has the whole time. */
+        @Override
+        public void relayed() {
+            timer.cancel();
+            startTimer();
         }
 
         @Override

@@ -57,6 +57,14 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
         handler.refused(this, why);
     }
 
+    /** Takes this bridge out of its channel, whose bytes are another's from now on; {@link #close} still closes the channel. */
+    Channel detach() {
+        active = false;
+        output.end();
+        channel.pipeline().remove(this);
+        return channel;
+    }
+
     /** Before it becomes active, in a client. */
     void heard() {
         handler.heard();

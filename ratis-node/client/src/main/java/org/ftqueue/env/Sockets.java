@@ -138,6 +138,22 @@ public class Sockets implements AutoCloseable {
         });
     }
 
+    /**
+     * Starts a new connection inside one whose peer relays all further bytes, with a TLS handshake of its own if these sockets are
+     * secured. The handler hears {@code opened} or {@code closed}; that of the outer connection hears nothing more. Call it on the
+     * connection's thread.
+     */
+    public void connectInside(Connection outer, Connection.Handler handler) {
+        Channel channel = ((ChannelBridge) outer).detach();
+        ChannelBridge bridge = new ChannelBridge(channel, handler);
+        if (tls.isPresent()) {
+            new SecuredLink(tls.get(), bridge, handler::closed).addTo(channel);
+        } else {
+            channel.pipeline().addLast(bridge);
+            bridge.channelActive(channel.pipeline().context(bridge));
+        }
+    }
+
     private void connectToNext(
             Bootstrap connecting, String host, Iterator<InetAddress> addresses, int port, Runnable failed) {
         if (!addresses.hasNext()) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueRef;
@@ -82,4 +83,7 @@ public sealed interface ClientFrame {
 
     /** Reads the next part of the copy, from this byte on. */
     record ReadCopy(long correlation, long offset) implements ClientFrame {}
+
+    /** Asks the node to connect to the binary port of another node, and from its answer on to copy all bytes between the two. */
+    record Relay(long correlation, HostAndPort address) implements ClientFrame {}
 }

@@ -3,6 +3,7 @@ package org.ftqueue.wire;
 import java.util.Optional;
 import java.util.UUID;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.NodeId;
@@ -48,6 +49,7 @@ public final class FrameCodec {
     private static final int CHANGE = 0x0C;
     private static final int ASK_COPY = 0x10;
     private static final int READ_COPY = 0x11;
+    private static final int RELAY = 0x12;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -107,6 +109,8 @@ public final class FrameCodec {
             header(out, ASK_COPY).u64(ask.correlation()).u64(ask.index());
         } else if (frame instanceof ClientFrame.ReadCopy read) {
             header(out, READ_COPY).u64(read.correlation()).u64(read.offset());
+        } else if (frame instanceof ClientFrame.Relay relay) {
+            header(out, RELAY).u64(relay.correlation()).text8(relay.address().toString());
         }
         end(out, mark);
     }
@@ -136,8 +140,17 @@ public final class FrameCodec {
             case CANCEL_WATCH -> new ClientFrame.CancelWatch(in.i64("correlation"));
             case ASK_COPY -> new ClientFrame.AskCopy(in.i64("correlation"), in.count64("index"));
             case READ_COPY -> new ClientFrame.ReadCopy(in.i64("correlation"), in.count64("offset"));
+            case RELAY -> new ClientFrame.Relay(in.i64("correlation"), address(in));
             default -> throw new WireException("frame type " + type + " is not one that a client sends");
         };
+    }
+
+    private static HostAndPort address(WireReader in) {
+        try {
+            return HostAndPort.parse(in.text8("address"));
+        } catch (IllegalArgumentException e) {
+            throw new WireException("the address of a relay is not host:port");
+        }
     }
 
     private static ClientFrame.Hello hello(WireReader in) {

@@ -6,18 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
-import org.awaitility.Awaitility;
 import org.ftqueue.api.ClusterChange;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UnavailableException;
-import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.QueueCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,20 +49,20 @@ class AnotherClusterTest extends ClientFixture {
     void aClientStaysWithTheNodeThatItCanReach() throws IOException {
         FakeNode stranger = stranger();
         FakeNode tunnel = node(Optional.of(stranger));
-        tunnel.report(stranger.address(), stranger().address(), FakeNode.freeAddress());
+        FakeNode member = stranger();
+        tunnel.report(stranger.address(), member.address(), FakeNode.freeAddress());
         FtqClient client = client(tunnel);
         assertApplied(push(client, 1));
         assertApplied(push(client, 2));
         assertThat(stranger.received()).isEmpty();
 
-        // It knows all members by now, and tries each of them when it has left for the leader of the next term.
-        tunnel.push(new NodeFrame.Leader(
-                2, Optional.of(new NodeId("n1")), stranger.address().toString()));
-        int greeted = tunnel.greeted();
-        for (int item = 3; tunnel.greeted() == greeted; item++) {
-            assertApplied(push(client, item));
-        }
+        // It knows all members by now, and looks for each of them when its connection breaks.
+        tunnel.drop();
+        tunnel.awaitGreeted(2);
+        member.awaitGreeted(1);
+        assertApplied(push(client, 3));
 
+        assertThat(member.received()).isEmpty();
         assertThat(stranger.received()).isEmpty();
     }
 
@@ -89,7 +89,7 @@ class AnotherClusterTest extends ClientFixture {
 
         node.belongTo("laptop", OTHER_ID);
         node.drop();
-        awaitGreeted(node, 2);
+        node.awaitGreeted(2);
 
         Outcome.Rejected refusal = assertRejected(push(client, 2));
         assertThat(refusal.reason()).isEqualTo(Reason.WRONG_CLUSTER);
@@ -112,7 +112,7 @@ class AnotherClusterTest extends ClientFixture {
 
         node.belongTo(FakeNode.CLUSTER, OTHER_ID);
         node.drop();
-        awaitGreeted(node, 2);
+        node.awaitGreeted(2);
 
         assertApplied(push(client, 2));
         assertThat(warnings).singleElement().asString().contains(OTHER_ID.orElseThrow() + " instead of", "restored");
@@ -130,10 +130,10 @@ class AnotherClusterTest extends ClientFixture {
         FtqClient client = client(tunnel);
         assertApplied(push(client, 1));
 
-        tunnel.deny("the tunnel is closed");
-        tunnel.drop();
+        tunnel.close();
+        namesake.awaitGreeted(1);
         var unsent = push(client, 2);
-        awaitGreeted(namesake, 3);
+        namesake.awaitGreeted(4);
 
         assertThat(unsent).isNotDone();
         assertThat(namesake.received()).isEmpty();
@@ -145,11 +145,14 @@ class AnotherClusterTest extends ClientFixture {
         FakeNode peer = node(Optional.empty());
         FakeNode stranger = stranger();
         ClusterProbe probe = new ClusterProbe(List.of(tunnel.address()), TIMEOUT);
+        tunnel.beNode(new NodeId("n2"));
+        tunnel.beOfLevel(Level.SECOND);
+        NodeId leader = new NodeId("n1");
 
-        assertThat(probe.ask(List.of(stranger.address(), peer.address(), tunnel.address()))
-                        .values())
-                .extracting(Optional::isPresent)
-                .containsExactly(false, true, true);
+        assertThat(probe.ask().get(tunnel.address())).isPresent();
+        assertThat(probe.reach(Map.of(stranger.address(), leader, peer.address(), leader)))
+                .containsEntry(stranger.address(), Optional.empty())
+                .hasEntrySatisfying(peer.address(), answer -> assertThat(answer).isPresent());
     }
 
     @Test
@@ -170,6 +173,7 @@ class AnotherClusterTest extends ClientFixture {
         FakeNode tunnel = node(Optional.empty());
         tunnel.report(stranger.address(), FakeNode.freeAddress());
         tunnel.beNode(new NodeId("n2"));
+        tunnel.beOfLevel(Level.SECOND);
 
         assertThatThrownBy(new ClusterAdmin(List.of(tunnel.address()), Duration.ofMillis(500))::upgrade)
                 .isInstanceOf(UnavailableException.class);
@@ -179,9 +183,5 @@ class AnotherClusterTest extends ClientFixture {
                 .asString()
                 .contains("belongs to cluster laptop");
         assertThat(stranger.changes()).isEmpty();
-    }
-
-    private static void awaitGreeted(FakeNode node, int times) {
-        Awaitility.await().atMost(TIMEOUT).until(() -> node.greeted() >= times);
     }
 }

@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,12 +11,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
@@ -42,7 +46,6 @@ final class FakeNode implements AutoCloseable {
     static final String CLUSTER = "fake";
     static final Optional<UUID> CLUSTER_ID = Optional.of(new UUID(7, 7));
     private static final NodeId LEADER = new NodeId("n1");
-    private static final NodeLevels LEVELS = new NodeLevels(Level.NEWEST, Level.NEWEST);
 
     /** Answers the n-th numbered request that arrives, counted from 1; empty for silence. */
     interface Script extends BiFunction<Integer, Envelope, Optional<Outcome>> {}
@@ -66,6 +69,8 @@ final class FakeNode implements AutoCloseable {
     private volatile String cluster = CLUSTER;
     private volatile Optional<UUID> clusterId = CLUSTER_ID;
     private volatile List<Member> members = List.of();
+    private volatile NodeLevels levels = new NodeLevels(Level.NEWEST, Level.NEWEST);
+    private volatile Function<HostAndPort, Connection.Handler> relays;
 
     /** @param leader whom it calls the leader; empty for itself */
     FakeNode(Optional<NodeAddress> leader, Script script) throws IOException {
@@ -119,6 +124,21 @@ final class FakeNode implements AutoCloseable {
                 .toList();
     }
 
+    /** From now on it is of the release that knows no higher level. */
+    void beOfLevel(Level newest) {
+        levels = new NodeLevels(newest, newest);
+    }
+
+    /** From now on it relays, by handing the client's connection to what this makes for the address. */
+    void relayWith(Function<HostAndPort, Connection.Handler> newRelays) {
+        relays = newRelays;
+    }
+
+    /** Returns when it has welcomed so many connections. */
+    void awaitGreeted(int times) {
+        Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> greeted() >= times);
+    }
+
     /** How many connections it has welcomed. */
     int greeted() {
         return greeted.get();
@@ -153,7 +173,7 @@ final class FakeNode implements AutoCloseable {
                 0,
                 0,
                 peers,
-                LEVELS);
+                levels);
     }
 
     /** Numbered requests in the order in which they arrived. */
@@ -191,6 +211,7 @@ final class FakeNode implements AutoCloseable {
     private final class Client implements Connection.Handler {
         private final FrameAssembler assembler = new FrameAssembler();
         private Connection connection;
+        private Connection.Handler relay;
 
         @Override
         public void opened(Connection opened) {
@@ -207,6 +228,10 @@ final class FakeNode implements AutoCloseable {
 
         @Override
         public void received(Connection.Received bytes) {
+            if (relay != null) {
+                relay.received(bytes);
+                return;
+            }
             byte[] target = assembler.room(bytes.count());
             bytes.copyTo(target, assembler.writeAt());
             assembler.added(bytes.count());
@@ -218,7 +243,7 @@ final class FakeNode implements AutoCloseable {
             if (denial != null) {
                 refused(connection, denial);
             } else if (frame instanceof ClientFrame.Hello) {
-                send(new NodeFrame.Welcome(FrameCodec.VERSION, id, clusterId, cluster, LEVELS));
+                send(new NodeFrame.Welcome(FrameCodec.VERSION, id, clusterId, cluster, levels));
                 send(new NodeFrame.Leader(1, Optional.of(new NodeId("n1")), leaderAddress));
                 greeted.incrementAndGet();
             } else if (frame instanceof ClientFrame.AskStatus ask) {
@@ -227,6 +252,10 @@ final class FakeNode implements AutoCloseable {
                 reply(
                         ask.correlation(),
                         StatusCodec.encode(new Membership(new UUID(0, 1), 0, false, members, Set.of())));
+            } else if (frame instanceof ClientFrame.Relay asked) {
+                relay = relays.apply(asked.address());
+                relay.opened(connection);
+                reply(asked.correlation(), new byte[0]);
             } else if (frame instanceof ClientFrame.Change change) {
                 changes.add(change.change());
                 reply(change.correlation(), LevelCodec.encode(Level.NEWEST));
@@ -262,6 +291,10 @@ final class FakeNode implements AutoCloseable {
         public void congestion(boolean congested) {}
 
         @Override
-        public void closed() {}
+        public void closed() {
+            if (relay != null) {
+                relay.closed();
+            }
+        }
     }
 }

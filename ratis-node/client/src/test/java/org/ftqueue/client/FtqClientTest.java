@@ -120,9 +120,20 @@ class FtqClientTest extends ClientFixture {
     @Test
     void movesToTheLeaderThatANodeNames() throws Exception {
         FakeNode leader = node(APPLIES);
+        FakeNode follower = opening(new FakeNode(Optional.of(leader.address()), APPLIES));
+        FtqClient client = client(follower);
+
+        for (int i = 1; leader.received().isEmpty(); i++) {
+            assertApplied(push(client, i));
+        }
+    }
+
+    @Test
+    void sendsNothingToAFollowerIfTheLeadersAddressIsConfigured() throws Exception {
+        FakeNode leader = node(APPLIES);
         FakeNode follower = opening(new FakeNode(Optional.of(leader.address()), SILENT));
 
-        assertApplied(push(client(follower), 1));
+        assertApplied(push(connect(options(List.of(follower.address(), leader.address()))), 1));
 
         assertThat(follower.received()).isEmpty();
         assertThat(leader.received()).hasSize(1);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Item;
@@ -76,6 +77,7 @@ class GoldenFramesTest {
         frames.put("ask-digest", new ClientFrame.AskDigest(9, 9));
         frames.put("ask-copy", new ClientFrame.AskCopy(11, 303));
         frames.put("read-copy", new ClientFrame.ReadCopy(12, 262_144));
+        frames.put("relay", new ClientFrame.Relay(13, new HostAndPort("n2", 7201)));
         frames.put("watch", new ClientFrame.Watch(10, GoldenChatTest.LOGIN, 3));
         frames.put("cancel-watch", new ClientFrame.CancelWatch(10));
         return frames;

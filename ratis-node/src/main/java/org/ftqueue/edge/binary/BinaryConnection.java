@@ -49,6 +49,7 @@ final class BinaryConnection implements Connection.Handler {
     private final RequestRouter router;
     private final ClusterChanges changes;
     private final KeyCheck keys;
+    private final Relays relays;
     private final Set<BinaryConnection> connections;
 
     private final FrameAssembler assembler = new FrameAssembler();
@@ -74,6 +75,10 @@ final class BinaryConnection implements Connection.Handler {
     private InboxPushes inboxes;
     private StateDownload download;
     private HelloExchange helloExchange;
+
+    /** Null unless the client has asked for one. */
+    private Relay relay;
+
     private boolean welcomed;
     private int version = FrameCodec.FIRST_VERSION;
     private boolean nodeLink;
@@ -89,11 +94,13 @@ final class BinaryConnection implements Connection.Handler {
             RequestRouter router,
             ClusterChanges changes,
             KeyCheck keys,
+            Relays relays,
             Set<BinaryConnection> connections) {
         this.node = node;
         this.router = router;
         this.changes = changes;
         this.keys = keys;
+        this.relays = relays;
         this.connections = connections;
     }
 
@@ -134,6 +141,10 @@ final class BinaryConnection implements Connection.Handler {
         if (closing) {
             return;
         }
+        if (isRelaying()) {
+            relay.fromClient(bytes);
+            return;
+        }
         byte[] target = assembler.room(bytes.count());
         bytes.copyTo(target, assembler.writeAt());
         assembler.added(bytes.count());
@@ -155,6 +166,10 @@ final class BinaryConnection implements Connection.Handler {
 
     @Override
     public void congestion(boolean congested) {
+        if (isRelaying()) {
+            relay.clientCongestion(congested);
+            return;
+        }
         inboxes.congestionChanged();
         readIfRoom();
     }
@@ -167,6 +182,9 @@ final class BinaryConnection implements Connection.Handler {
         awaits.cancelAll();
         inboxes.cancelAll();
         download.end();
+        if (relay != null) {
+            relay.end();
+        }
     }
 
     // ---- frames from the client
@@ -180,6 +198,10 @@ final class BinaryConnection implements Connection.Handler {
             helloExchange.hello(hello);
         } else if (!welcomed) {
             goodbye(Reason.MALFORMED, helloExchange.impatient());
+        } else if (relay != null) {
+            goodbye(Reason.MALFORMED, "the answer to a relay comes before more bytes");
+        } else if (frame instanceof ClientFrame.Relay asked) {
+            relay(asked);
         } else if (isWork(frame) && node.drained()) {
             // Not answered, so that the client asks another node under the same number.
             leaveOnceAnswered();
@@ -244,6 +266,24 @@ final class BinaryConnection implements Connection.Handler {
             }
             reply.accept(outcome);
         });
+    }
+
+    private void relay(ClientFrame.Relay asked) {
+        if (serves || outstanding > 0) {
+            goodbye(Reason.MALFORMED, "a relay needs a connection of its own");
+        } else if (relays.isMember(asked.address()) || isAdmin(asked.correlation(), "relay")) {
+            Runnable connected = () -> {
+                reply(asked.correlation(), new Outcome.Applied(Position.NONE, new byte[0]));
+                flush();
+            };
+            relay = new Relay(connection, asked.address(), connected, this::goodbye);
+            relays.open(relay, origin.identity(), local.adminRefusal() == null);
+        }
+    }
+
+    /** From then on, no frame of this node may get between the bytes of the other. */
+    private boolean isRelaying() {
+        return relay != null && relay.isCopying();
     }
 
     private void staleRead(ClientFrame.StaleRead read) {
@@ -412,7 +452,7 @@ final class BinaryConnection implements Connection.Handler {
     }
 
     private void flush() {
-        if (out.length() > 0 && !closing) {
+        if (out.length() > 0 && !closing && !isRelaying()) {
             connection.send(out.array(), 0, out.length());
         }
         out.release();

@@ -34,7 +34,9 @@ public final class BinaryServer implements Listener {
 
     @Override
     public void listen(ServerSockets sockets, String host, int port) throws IOException {
-        listener = sockets.listen(host, port, () -> new BinaryConnection(node, router, changes, keys, connections));
+        Relays relays = new Relays(sockets, node);
+        listener = sockets.listen(
+                host, port, () -> new BinaryConnection(node, router, changes, keys, relays, connections));
     }
 
     /** How many clients and forwarding nodes are connected. Any thread. */

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.FreePorts;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
@@ -27,6 +29,7 @@ import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.OperationName;
 import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.env.Sockets;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.Caller;
@@ -45,9 +48,11 @@ import org.junit.jupiter.api.io.TempDir;
  * certificate, and half an access key.
  */
 class BinaryAccessTest {
+    private static final Sockets UNUSED = Sockets.forClient(1, "unused");
+
     /** How requests travel, which have rows of their own, and how they are given up. */
     private static final Set<String> ENVELOPES =
-            Set.of("HELLO", "SUBMIT", "FORWARD", "STALE_READ", "CANCEL_AWAIT", "CANCEL_WATCH");
+            Set.of("HELLO", "RELAY", "SUBMIT", "FORWARD", "STALE_READ", "CANCEL_AWAIT", "CANCEL_WATCH");
 
     private static final EveryRequest CREATE =
             new EveryRequest(Machine.QUEUE, false, QueueCodec.encode(new QueueCommand.Create(Label.of("new"))));
@@ -87,6 +92,7 @@ class BinaryAccessTest {
                     router,
                     change -> CompletableFuture.completedFuture(new Outcome.Applied(Position.NONE, new byte[0])),
                     new KeyCheck(node, router),
+                    new Relays(UNUSED, node),
                     new HashSet<>());
             wire.caller = caller;
             connection.opened(wire);
@@ -102,6 +108,14 @@ class BinaryAccessTest {
                     .map(answer -> ((NodeFrame.Answer) answer).outcome())
                     .findFirst();
         }
+    }
+
+    @Test
+    void onlyAnAdminIsRelayedToAnAddressThatNoMemberHas() {
+        Client client = new Client(Caller.client("nobody"), false, "");
+
+        assertThat(client.send(new ClientFrame.Relay(1, new HostAndPort("127.0.0.1", FreePorts.take()))))
+                .hasValueSatisfying(outcome -> assertThat(isDenied(outcome)).isTrue());
     }
 
     /** A way for an envelope of this client. */

@@ -11,6 +11,7 @@ import org.ftqueue.edge.FakeConnection.Bytes;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.env.Sockets;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.wire.ClientFrame;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** How long a connection waits for its hello, what it holds meanwhile, and what it says to those who do not belong here. */
 class BinaryConnectionTest {
+    private static final Sockets UNUSED = Sockets.forClient(1, "unused");
+
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
     private final FakeConnection wire = new FakeConnection(thread);
@@ -36,6 +39,7 @@ class BinaryConnectionTest {
                     throw new AssertionError("nobody changes anything");
                 },
                 new KeyCheck(node, router),
+                new Relays(UNUSED, node),
                 new HashSet<>());
     }
 

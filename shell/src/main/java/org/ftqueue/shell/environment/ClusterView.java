@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +33,10 @@ public record ClusterView(List<Member> members) {
         /** Its id, or the address under which it was asked while its id is not known. */
         public String name() {
             return id.map(NodeId::value).orElse(address.toString());
+        }
+
+        private boolean isAtOwnAddress() {
+            return endpoints.map(Endpoints::binary).equals(Optional.of(address.hostAndPort()));
         }
     }
 
@@ -70,20 +73,21 @@ public record ClusterView(List<Member> members) {
     /** Asks all nodes at the same time; those that the choice does not name are learned from those that it does. */
     public static ClusterView of(ClusterChoice choice, Duration timeout) {
         ClusterProbe probe = new ClusterProbe(choice.nodes(), timeout);
-        Map<NodeAddress, Optional<NodeStatus>> answers = new LinkedHashMap<>();
+        Map<NodeAddress, Optional<NodeStatus>> answers = probe.ask();
         Map<NodeAddress, NodeStatus.Peer> known = new HashMap<>();
-        Set<NodeAddress> next = new LinkedHashSet<>(choice.nodes());
-        while (!next.isEmpty()) {
-            answers.putAll(probe.ask(next));
+        Map<NodeAddress, NodeId> next = new LinkedHashMap<>();
+        do {
+            probe.reach(next).forEach(answers::putIfAbsent);
             next.clear();
             for (Optional<NodeStatus> answer : answers.values()) {
                 for (NodeStatus.Peer peer : answer.map(NodeStatus::peers).orElse(List.of())) {
-                    known.put(probe.reported(peer.endpoints().binary()), peer);
+                    NodeAddress address = probe.reported(peer.endpoints().binary());
+                    if (known.put(address, peer) == null) {
+                        next.put(address, peer.id());
+                    }
                 }
             }
-            next.addAll(known.keySet());
-            next.removeAll(answers.keySet());
-        }
+        } while (!next.isEmpty());
         Optional<NodeStatus> informed = bestInformed(answers.values());
         if (informed.isPresent()) {
             // Who was removed may still answer, and still be known to somebody who was away.
@@ -136,8 +140,11 @@ public record ClusterView(List<Member> members) {
             if (id.isEmpty()) {
                 nameless.add(member);
             } else {
-                // Two addresses of one node (a name and a number) are one row, the one that answers.
-                byId.merge(id.get(), member, (a, b) -> a.status().isPresent() ? a : b);
+                // Two addresses of one node are one row: the one that answers, and its own before a load balancer's.
+                byId.merge(
+                        id.get(),
+                        member,
+                        (a, b) -> a.status().isEmpty() || (b.status().isPresent() && b.isAtOwnAddress()) ? b : a);
             }
         });
         List<Member> members = new ArrayList<>(byId.values());

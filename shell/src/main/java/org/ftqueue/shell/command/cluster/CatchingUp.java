@@ -1,12 +1,11 @@
 package org.ftqueue.shell.command.cluster;
 
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeStatus;
-import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
+import org.ftqueue.client.ClusterProbe;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.invocation.Invocation;
@@ -34,15 +33,11 @@ final class CatchingUp implements AutoCloseable {
     private static void show(Member member, Invocation shell) {
         ClusterView view = shell.view();
         long goal = view.leader().map(NodeStatus::committedIndex).orElse(0L);
-        NodeAddress address = shell.cluster()
-                .nodes()
-                .get(0)
-                .another(member.endpoints().binary())
-                .inCluster(view.clusterId());
+        ClusterProbe probe = new ClusterProbe(shell.cluster().nodes(), Invocation.NODE_PATIENCE);
         try (Progress progress = Progress.bar(
                 member.id() + " catches up", goal, shell.environment().err())) {
             while (true) {
-                progress.reached(Math.min(goal, appliedBy(address)));
+                progress.reached(Math.min(goal, appliedBy(member, probe)));
                 TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MILLIS);
             }
         } catch (InterruptedException end) {
@@ -50,12 +45,12 @@ final class CatchingUp implements AutoCloseable {
         }
     }
 
-    private static long appliedBy(NodeAddress address) {
-        try {
-            return NodeProbe.status(address, Invocation.NODE_PATIENCE).join().appliedIndex();
-        } catch (CompletionException silent) {
-            return 0;
-        }
+    private static long appliedBy(Member member, ClusterProbe probe) {
+        probe.ask();
+        return probe.reach(Map.of(probe.reported(member.endpoints().binary()), member.id())).values().stream()
+                .flatMap(Optional::stream)
+                .mapToLong(NodeStatus::appliedIndex)
+                .sum();
     }
 
     /** Returns when nothing more is drawn. */

@@ -63,7 +63,7 @@ public final class MemberChange {
                 .map(known -> contact.another(known.binaryAddress()))
                 .findFirst()
                 .orElseGet(() -> Invocation.checked(() -> contact.another(node)));
-        return new ClusterAdmin(List.of(address), shell.deadline()).waitingAt(address, before);
+        return new ClusterAdmin(cluster.nodes(), shell.deadline()).waitingAt(address, before);
     }
 
     /** Returns when the one has gone and the other votes. */

@@ -55,7 +55,9 @@ record ReachabilityCheck(Optional<NodeId> toStart, Supplier<ClusterView> look) i
     }
 
     private Finding judge(String subject, NodeAddress address, NodeStatus status) {
-        String found = address + " answers: " + status.role() + ", " + status.state() + ", term " + status.term();
+        String way = address.relay().map(relay -> " through " + relay.entry()).orElse("");
+        String found =
+                address + " answers" + way + ": " + status.role() + ", " + status.state() + ", term " + status.term();
         if (status.state().equals("closed")) {
             return failed(subject, found, "read its log, then restart it");
         }

@@ -138,7 +138,8 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
 
     private NodeParts node(ClusterView.Member member) {
         NodeId id = member.id().orElseThrow();
-        boolean here = LocalPorts.isHere(member.address().host());
+        boolean here = member.address().relay().isEmpty()
+                && LocalPorts.isHere(member.address().host());
         Optional<Path> data = here ? subject.config().map(config -> config.dataOf(id)) : Optional.empty();
         return new NodeParts(id, local, data, () -> here ? pid(member) : elsewhere(id));
     }

@@ -66,7 +66,8 @@ final class Sampler implements AutoCloseable {
             return before.get().view().silent();
         }
         view.members().stream()
-                .filter(member -> member.status().isPresent())
+                .filter(member ->
+                        member.status().isPresent() && member.address().relay().isEmpty())
                 .map(member -> member.address().inCluster(choice.nodes().get(0).clusterId()))
                 .forEach(known::add);
         return view;

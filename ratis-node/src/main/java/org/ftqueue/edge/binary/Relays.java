@@ -1,0 +1,94 @@
+package org.ftqueue.edge.binary;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.ftqueue.api.HostAndPort;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.Reason;
+import org.ftqueue.edge.NodeDirectory;
+import org.ftqueue.env.Sockets;
+
+/** Opens and counts the {@link Relay relays} of a node. A relay leads only to the binary port of a node of this cluster. Thread-safe. */
+final class Relays {
+    static final int MAX_OF_IDENTITY = 64;
+
+    /** Admins are not held to it, so that other clients cannot lock them out. */
+    static final int MAX_RELAYS = 256;
+
+    private static final int CONNECT_MILLIS = 1_000;
+
+    private final Sockets sockets;
+    private final NodeDirectory node;
+    private final Map<Identity, Integer> open = new HashMap<>();
+    private int total;
+
+    /**
+     * Creates the relays of a node.
+     *
+     * @param sockets on whose threads the clients' connections live, secured as this node
+     */
+    Relays(Sockets sockets, NodeDirectory node) {
+        this.sockets = sockets;
+        this.node = node;
+    }
+
+    /** Tells whether this is the binary address of a member, exactly as the cluster reports it. */
+    boolean isMember(HostAndPort address) {
+        return node.membership().members().stream()
+                .anyMatch(member -> member.endpoints().binary().equals(address.toString()));
+    }
+
+    /**
+     * Connects the relay, or makes it fail. Call it on the relay's thread.
+     *
+     * @param admin whether the caller may also reach a node of this cluster that is no member, such as one that waits to be added
+     */
+    void open(Relay relay, Identity caller, boolean admin) {
+        if (!acquire(caller, admin)) {
+            relay.fail(
+                    Reason.BUSY,
+                    "node " + node.self() + " relays at most " + MAX_OF_IDENTITY + " connections for one identity, and "
+                            + MAX_RELAYS + " in all; close some, or try again later");
+            return;
+        }
+        relay.onEnd(() -> release(caller));
+        if (isMember(relay.target())) {
+            connect(relay);
+        } else if (admin) {
+            ClusterGreeting.send(sockets, relay.client().thread(), relay.target(), node.clusterId(), ours -> {
+                if (ours) {
+                    connect(relay);
+                } else {
+                    refuse(relay);
+                }
+            });
+        } else {
+            refuse(relay);
+        }
+    }
+
+    private void refuse(Relay relay) {
+        relay.fail(Reason.WRONG_CLUSTER, "no node of cluster " + node.cluster() + " answers at " + relay.target());
+    }
+
+    private void connect(Relay relay) {
+        HostAndPort target = relay.target();
+        sockets.with(Optional.empty())
+                .connect(relay.client().thread(), target.host(), target.port(), CONNECT_MILLIS, relay);
+    }
+
+    private synchronized boolean acquire(Identity caller, boolean admin) {
+        if (open.getOrDefault(caller, 0) >= MAX_OF_IDENTITY || (total >= MAX_RELAYS && !admin)) {
+            return false;
+        }
+        open.merge(caller, 1, Integer::sum);
+        total++;
+        return true;
+    }
+
+    private synchronized void release(Identity caller) {
+        open.computeIfPresent(caller, (same, count) -> count == 1 ? null : count - 1);
+        total--;
+    }
+}
