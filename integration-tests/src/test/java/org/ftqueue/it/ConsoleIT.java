@@ -8,9 +8,11 @@ import java.util.List;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,19 +56,24 @@ class ConsoleIT {
             client.settle(new QueueCommand.Reject(item.lease())).join();
         }
 
-        try (Browser browser = new Browser("http://" + cluster.httpAddress(cluster.awaitLeader()) + "/")) {
+        NodeId leader = cluster.awaitLeader();
+        String fragment = ConsoleToken.read(cluster.dataOf(leader)).fragment();
+        try (Browser browser = new Browser("http://" + cluster.httpAddress(leader) + "/")) {
             assertThat(browser.run(HELP + """
                     window.hacked = () => { window.wasHacked = true; };
                     window.confirm = () => true;
                     const name = '<img src=x onerror=hacked()>';
                     (await until(() => [...document.querySelectorAll('#queues button')].find(each => each.textContent === name))).click();
-                    const seen = [await press('dead', 'look', 'This is')];
+                    const seen = [await press('dead', 'look', 'Items need')];
+                    location.hash = 'FRAGMENT';
+                    await until(() => !location.hash);
+                    seen.push(await press('dead', 'look', 'This is'));
                     seen.push(await press('dead', 'move', 'Moved back. This is'));
                     await press('dead', 'delete', 'Deleted. queue');
                     seen.push(document.activeElement.id, Boolean(window.wasHacked));
                     return seen;
-                    """))
-                    .isEqualTo(List.of("<script>hacked()</script>", "second", "dead-look", false));
+                    """.replace("FRAGMENT", fragment)))
+                    .isEqualTo(List.of("", "<script>hacked()</script>", "second", "dead-look", false));
         }
 
         assertThat(client.pop(QUEUE, 2).join()).extracting(Item::text).containsExactly("<script>hacked()</script>");

@@ -32,6 +32,7 @@ import org.ftqueue.edge.chat.ChatConnections;
 import org.ftqueue.edge.chat.PasswordThread;
 import org.ftqueue.edge.grpc.GrpcServer;
 import org.ftqueue.edge.http.ConsoleAccess;
+import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.edge.http.HttpServer;
 import org.ftqueue.edge.line.LineServer;
 import org.ftqueue.env.Clock;
@@ -89,6 +90,7 @@ public final class FtqNode implements AutoCloseable {
     private final ClusterOperator operator;
     private final ClusterFounder founder;
     private final QueueWatch queues;
+    private final ConsoleToken consoleToken = ConsoleToken.random(Randomness.system());
     private final Listeners listeners;
 
     /** Why it ends by itself; null if somebody stops it. */
@@ -224,7 +226,7 @@ public final class FtqNode implements AutoCloseable {
                 () -> Health.of(view.state(), patience),
                 metrics::text,
                 () -> queues.console(view.state()),
-                new ConsoleAccess(view, router, keys));
+                new ConsoleAccess(view, router, keys, consoleToken));
         this.listeners = new Listeners(sockets, self.bind(), metrics);
         listeners.add(http, self.httpPort(), Stage.FIRST);
         listeners.add(binary, OptionalInt.of(self.binaryPort()), Stage.LAST);
@@ -256,6 +258,7 @@ public final class FtqNode implements AutoCloseable {
         }
         identity.claimDirectory();
         storage.prepare(events);
+        writeConsoleToken();
         if (!founding && identity.get().clusterId().isEmpty()) {
             identity.recall(storage.stopped());
         }
@@ -267,6 +270,17 @@ public final class FtqNode implements AutoCloseable {
         queues.begin();
         events.started(config.name(), self.endpoints());
         new MembershipMonitor(config, sockets, timer, background, engine, view, identity, events, new End()).begin();
+    }
+
+    /** A full disk must not keep the node from starting: pops are how space is freed. */
+    private void writeConsoleToken() {
+        try {
+            if (self.httpPort().isPresent()) {
+                consoleToken.write(directory);
+            }
+        } catch (IOException e) {
+            events.notice("the console has no token until the next start: " + FileErrors.line(e));
+        }
     }
 
     private void compareAddresses() {

@@ -317,6 +317,11 @@ final class OutputContract {
                         ".*cluster\\.yaml\n",
                         "file cluster nodes warnings verdict"),
                 telling("config example", "", "(?s)#.*\ncluster: .*"),
+                answering(
+                        "console",
+                        "",
+                        "(n[0-9]\thttp://[0-9.:]+/#token=ftqtoken_[0-9a-f]{32}\n)+",
+                        "consoles[] id address hasToken"),
                 answering("doctor", "", "(?s)java\tversion\tok\t.*", "checks[] check subject verdict finding remedy"),
                 answering(
                         "support-dump",

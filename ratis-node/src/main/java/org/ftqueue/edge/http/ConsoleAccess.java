@@ -10,32 +10,61 @@ import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Connection;
+import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Caller;
 
 /**
- * Lets the console ask for items, with the rights of the access key that its reader gave; without one on the own machine of a node that
- * has no certificates. No other web page can ask through the reader's browser: that sends {@link #FIELD} for pages of this port only, and a page that gave its own
- * name the address of this node is known by that name.
+ * Decides who sees what on the HTTP port. Items need an access key, or the node's {@link ConsoleToken} while access control is off.
+ * The peer's address proves nothing, since a reverse proxy connects from loopback. Thread-safe.
  */
 public final class ConsoleAccess {
     /** A browser asks before it sends this for a page from elsewhere, and is told nothing. */
     static final String FIELD = "ftqueue-console";
 
     private static final String BEARER = "bearer ";
+    private static final Pattern PORT = Pattern.compile(":[0-9]*$");
 
-    /** Who may reach this port without a certificate is often everybody who may look at figures. */
-    private static final Pattern OWN_MACHINE = Pattern.compile("^(127\\.|\\[0:0:0:0:0:0:0:1])");
-
-    private static final Pattern ADDRESS = Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?");
+    /** Hosts that no DNS server can point elsewhere. Without a host, the client is not a browser. */
+    private static final Pattern FIXED_HOST = Pattern.compile("|localhost|[0-9.]+|\\[[0-9a-f:.]+]");
 
     private final NodeDirectory node;
     private final KeyCheck keys;
+    private final ConsoleToken token;
     private final ItemPages items;
 
-    public ConsoleAccess(NodeDirectory node, RequestRouter router, KeyCheck keys) {
+    public ConsoleAccess(NodeDirectory node, RequestRouter router, KeyCheck keys, ConsoleToken token) {
         this.node = node;
         this.keys = keys;
+        this.token = token;
         this.items = new ItemPages(router);
+    }
+
+    /**
+     * Returns whether the request can come from a web page whose owner has pointed its host name at this node (DNS rebinding). Such
+     * a page has no token, and over TLS the node's certificate does not fit its name.
+     */
+    boolean mayBeRebound(HttpRequest request, Caller caller) {
+        if (!caller.equals(Caller.PLAIN) || token.matches(secret(request))) {
+            return false;
+        }
+        String host = withoutPort(request.host());
+        return !FIXED_HOST.matcher(host).matches()
+                && node.status().peers().stream()
+                        .filter(peer -> peer.id().equals(node.self()))
+                        .flatMap(peer -> peer.endpoints().http().stream())
+                        .noneMatch(own -> withoutPort(own).equals(host));
+    }
+
+    private static String withoutPort(String host) {
+        return PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
+    }
+
+    /** Empty if the request has none. */
+    private static String secret(HttpRequest request) {
+        String authorization = request.field("authorization");
+        return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? authorization.substring(BEARER.length()).strip()
+                : "";
     }
 
     /** @param answer called once, on any thread */
@@ -52,33 +81,22 @@ public final class ConsoleAccess {
     }
 
     private void identify(HttpRequest request, Connection connection, Consumer<Page> answer) {
-        Origin origin = Origin.of(connection);
-        String authorization = request.field("authorization");
-        if (authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            withKey(authorization.substring(BEARER.length()), request, connection, answer);
-        } else if (connection.caller().equals(Caller.ANONYMOUS) && !node.takesPlainConnections()) {
-            answer.accept(Page.unauthorized("Items are shown to those who have an access key."));
-        } else if (!OWN_MACHINE.matcher(origin.address()).find()) {
+        String secret = secret(request);
+        if (secret.startsWith(AccessKey.PREFIX)) {
+            withKey(secret, request, connection, answer);
+        } else if (node.local().adminRefusal() != null) {
+            // The token's holder has no name, and so no right.
+            answer.accept(Page.unauthorized("Access control is on, so items need an access key."));
+        } else if (token.matches(secret)) {
+            ask(request, Origin.of(connection), connection, answer);
+        } else if (secret.isEmpty()) {
             answer.accept(
-                    Page.plain(
-                            Page.FORBIDDEN,
-                            "This cluster has no certificates, so items are shown to a browser on the node's own machine only."));
-        } else if (!isOwn(request.field("host").toLowerCase(Locale.ROOT))) {
-            answer.accept(Page.plain(
-                    Page.FORBIDDEN,
-                    "Open the console under the node's address, or under the name in its configuration."));
+                    Page.unauthorized("Items need this node's token. Open the address that 'ftq console' prints."));
         } else {
-            ask(request, origin, connection, answer);
+            answer.accept(
+                    Page.unauthorized(
+                            "This is not the token of this node, which makes a new one at each start. 'ftq console' prints it."));
         }
-    }
-
-    /** Anybody can give a name of his own the address of this node, and have a page under that name. */
-    private boolean isOwn(String host) {
-        return ADDRESS.matcher(host).matches()
-                || node.status().peers().stream()
-                        .filter(peer -> peer.id().equals(node.self()))
-                        .flatMap(peer -> peer.endpoints().http().stream())
-                        .anyMatch(host::equalsIgnoreCase);
     }
 
     private void withKey(String text, HttpRequest request, Connection connection, Consumer<Page> answer) {

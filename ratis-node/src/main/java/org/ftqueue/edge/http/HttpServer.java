@@ -11,6 +11,7 @@ import org.ftqueue.env.Connection;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health;
+import org.ftqueue.tls.Caller;
 
 /**
  * Answers GET on {@code /livez}, {@code /readyz} and {@code /metrics}, and serves the console, with threads of its own, apart from
@@ -76,13 +77,16 @@ public final class HttpServer implements Listener {
         if (ItemPages.has(request.path())) {
             items.answer(request, connection, answer);
         } else {
-            makers.execute(() -> answer.accept(page(request)));
+            Caller caller = connection.caller();
+            makers.execute(() -> answer.accept(page(request, caller)));
         }
     }
 
-    private Page page(HttpRequest request) {
+    private Page page(HttpRequest request, Caller caller) {
         try {
-            return pages.answer(request.method(), request.target());
+            return Pages.dependsOnHost(request) && items.mayBeRebound(request, caller)
+                    ? pages.answerUnderForeignHost(request.method(), request.target())
+                    : pages.answer(request.method(), request.target());
         } catch (RuntimeException e) {
             return Page.plain(Page.MISTAKE, "this page cannot be made: " + e + "\n");
         }

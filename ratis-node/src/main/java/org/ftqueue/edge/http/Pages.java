@@ -27,6 +27,7 @@ final class Pages {
             "/", file("console.html", "text/html; charset=utf-8"),
             "/console.css", file("console.css", "text/css; charset=utf-8"),
             "/console.js", file("console.js", "text/javascript; charset=utf-8"),
+            "/secret.js", file("secret.js", "text/javascript; charset=utf-8"),
             "/items.js", file("items.js", "text/javascript; charset=utf-8"));
 
     private final Map<String, Function<URI, Page>> pages;
@@ -58,6 +59,25 @@ final class Pages {
         }
         Page file = FILES.get(path);
         return file == null ? pages.get(path).apply(target) : file;
+    }
+
+    /**
+     * Returns whether the answer must be withheld from a web page under a foreign host name. Probes and Prometheus use any name, so
+     * they are told from browsers by Accept-Language: every browser sends that field, and a page cannot remove it.
+     */
+    static boolean dependsOnHost(HttpRequest request) {
+        return request.path().equals("/console.json")
+                || (!FILES.containsKey(request.path()) && request.fields().containsKey("accept-language"));
+    }
+
+    /** Answers without a word about the cluster. Health keeps its status, for probes that look like browsers. */
+    Page answerUnderForeignHost(String method, URI target) {
+        if (target.getPath() == null || !target.getPath().matches("/metrics|/console\\.json")) {
+            int status = answer(method, target).status();
+            return Page.plain(status, status == Page.OK ? "ok\n" : "not ok\n");
+        }
+        return Page.unauthorized(
+                "This is not the node's own host name, so this page needs the token that 'ftq console' prints.\n");
     }
 
     private static boolean verbose(URI target) {

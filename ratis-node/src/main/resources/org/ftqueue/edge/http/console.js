@@ -209,7 +209,14 @@
     const tooLong = new AbortController();
     const patience = setTimeout(() => tooLong.abort(), PATIENCE_MILLIS);
     try {
-      const answer = await fetch('console.json', { signal: tooLong.signal });
+      const answer = await fetch('console.json', { headers: secret.headers(), signal: tooLong.signal });
+      $('token-form').hidden = answer.status !== 401;
+      if (answer.status === 401) {
+        document.body.classList.add('stale');
+        if (!last) say($('standing'), '');
+        problems([{ check: 'token', text: await answer.text() }]);
+        return;
+      }
       if (!answer.ok) throw new Error(await answer.text());
       show(await answer.json());
     } catch (failure) {
@@ -229,5 +236,6 @@
     if (paused) clearTimeout(timer); else ask();
   });
   document.addEventListener('visibilitychange', () => { if (!document.hidden && !paused) ask(); });
+  secret.form('token', ask);
   ask();
 })();

@@ -1,5 +1,5 @@
 'use strict';
-// The part of the console that shows items, and moves or deletes them for those who may. An access key stays in this page.
+// The part of the console that shows items, and moves or deletes them for those who may.
 const items = (() => {
   /** The node gives up before that. */
   const PATIENCE_MILLIS = 30000;
@@ -7,13 +7,11 @@ const items = (() => {
   const $ = id => document.getElementById(id);
   const whole = new Intl.NumberFormat('en');
 
-  let key = '';
-  /** Asks again for what was refused for want of a key, from where the reader was. */
+  /** Asks again for what was refused for want of a token or key, from where the reader was. */
   let again = () => {};
 
   const ask = async (method, path, values) => {
-    const headers = { 'FTQueue-Console': 'yes' };
-    if (key) headers.Authorization = `Bearer ${key}`;
+    const headers = { 'FTQueue-Console': 'yes', ...secret.headers() };
     const tooLong = new AbortController();
     const patience = setTimeout(() => tooLong.abort(), PATIENCE_MILLIS);
     try {
@@ -80,7 +78,7 @@ const items = (() => {
       }
       say(`${before} ${answer.text}`);
       if (answer.status === 401) {
-        key = '';
+        secret.forget();
         const place = document.activeElement;
         again = () => {
           place.focus();
@@ -121,12 +119,6 @@ const items = (() => {
     };
   };
 
-  $('key-form').addEventListener('submit', event => {
-    event.preventDefault();
-    key = $('key').value.trim();
-    $('key').value = '';
-    $('key-form').hidden = true;
-    again();
-  });
+  secret.form('key', () => again());
   return { part };
 })();

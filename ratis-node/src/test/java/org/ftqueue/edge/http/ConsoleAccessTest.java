@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -20,6 +21,7 @@ import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.env.Randomness;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.AccessKey;
@@ -37,6 +39,7 @@ class ConsoleAccessTest {
     private static final String OWN = "ftqueue-console: yes\r\n";
     private static final String DIGEST = "6b86b273ff34fce19d6b804eff5a3f5747ada4eaa22f1d49c01e52ddb7875b4b";
     private static final String OTHER_DIGEST = "0" + DIGEST.substring(1);
+    private static final ConsoleToken TOKEN = ConsoleToken.random(Randomness.seeded(1));
     private static final Outcome NO_SPACE = Outcome.rejected(Reason.NO_SPACE, "the disk is full");
 
     private final VirtualClock clock = new VirtualClock();
@@ -53,17 +56,19 @@ class ConsoleAccessTest {
     void start() throws IOException {
         node = new GuardedNode(directory);
         RequestRouter router = node.router(clock, thread);
-        console = new ConsoleAccess(node, router, new KeyCheck(node, router));
+        console = new ConsoleAccess(node, router, new KeyCheck(node, router), TOKEN);
         connection.caller = Caller.ANONYMOUS;
     }
 
-    private Page ask(String method, String target, String fields) {
-        byte[] request =
-                (method + " " + target + " HTTP/1.0\r\n" + fields + "\r\n").getBytes(StandardCharsets.US_ASCII);
-        List<Page> answers = new ArrayList<>();
+    private static HttpRequest request(String method, String target, String fields) {
         HttpCodec codec = new HttpCodec(0);
-        codec.add(request);
-        console.answer(((HttpCodec.Complete) codec.next()).request(), connection, answers::add);
+        codec.add((method + " " + target + " HTTP/1.0\r\n" + fields + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        return ((HttpCodec.Complete) codec.next()).request();
+    }
+
+    private Page ask(String method, String target, String fields) {
+        List<Page> answers = new ArrayList<>();
+        console.answer(request(method, target, fields), connection, answers::add);
         thread.pass(Duration.ofSeconds(20));
         assertThat(answers).hasSize(1);
         return answers.get(0);
@@ -186,41 +191,54 @@ class ConsoleAccessTest {
         assertThat(first("jobs")).endsWith("\n1");
     }
 
-    @Test
-    void withoutCertificatesItemsStayOnTheNodesOwnMachine() {
-        node.takesPlainConnections = true;
-        for (String peer : List.of("/10.0.0.7:40000", "/192.168.127.1:40000", "/[fe80:0:0:0:0:0:0:1]:40000")) {
-            connection.peer = peer;
-            assertThat(ask("GET", "/item?queue=jobs", OWN + "Host: 127.0.0.1:7301\r\n"))
-                    .isEqualTo(
-                            Page.plain(
-                                    403,
-                                    "This cluster has no certificates, so items are shown to a browser on the node's own machine only."));
-        }
-        for (String peer : List.of("/127.0.0.1:40000", "/[0:0:0:0:0:0:0:1]:40000")) {
-            connection.peer = peer;
-            assertThat(ask("GET", "/item?queue=jobs", OWN + "Host: 127.0.0.1:7301\r\n")
-                            .text())
-                    .contains("needs the right 'read'");
-        }
+    private static String bearer(ConsoleToken token) {
+        return OWN + "Authorization: Bearer " + token.fragment().replace("#token=", "") + "\r\n";
     }
 
-    /** Where nobody needs a key, a page could give its own name the address of this node. */
+    /** A reverse proxy on the node's machine connects from loopback, and may send the node's address as Host. */
+    @ParameterizedTest
+    @CsvSource({
+        "GET,  /item?queue=jobs",
+        "POST, /delete-item?queue=jobs&item=" + DIGEST,
+        "POST, /move-item?queue=jobs&to=q2&item=" + DIGEST,
+        "POST, /move-items?queue=jobs&to=q2"
+    })
+    void withoutAccessControlItemsNeedTheTokenAlsoOnLoopback(String method, String target) {
+        node.change(new AccessCommand.Disable());
+        connection.caller = Caller.PLAIN;
+        String otherNodes = bearer(ConsoleToken.random(Randomness.seeded(2)));
+
+        for (String fields : List.of(OWN, OWN + "Authorization: Bearer\r\n", otherNodes)) {
+            Page answer = ask(method, target, fields + "Host: 127.0.0.1:7301\r\n");
+            assertThat(answer.status()).isEqualTo(401);
+            assertThat(answer.fields()).containsKey("WWW-Authenticate");
+            assertThat(answer.text()).contains("ftq console").doesNotContain(ConsoleToken.PREFIX);
+        }
+
+        connection.peer = "/10.0.0.7:40000";
+        assertThat(ask(method, target, bearer(TOKEN) + "Host: queues.example\r\n")
+                        .status())
+                .isEqualTo(200);
+    }
+
     @Test
-    void withoutAKeyTheNodeIsKnownByItsAddressOnly() {
-        node.takesPlainConnections = true;
-        for (String host : List.of("elsewhere.example:7301", "localhost.example", "1.example", "")) {
-            assertThat(ask("GET", "/item?queue=jobs", OWN + "Host: " + host + "\r\n")
-                            .text())
-                    .as(host)
-                    .startsWith("Open the console under");
-        }
-        for (String host : List.of("127.0.0.1:7301", "LOCALHOST:7301", "[::1]:7301")) {
-            assertThat(ask("GET", "/item?queue=jobs", OWN + "Host: " + host + "\r\n")
-                            .text())
-                    .as("access control is on: %s", host)
-                    .contains("needs the right 'read'");
-        }
+    void withAccessControlTheTokenGivesNothing() {
+        assertThat(ask("GET", "/item?queue=jobs", bearer(TOKEN)))
+                .isEqualTo(Page.unauthorized("Access control is on, so items need an access key."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "elsewhere.example:7301, true", "localhost.example, true", "1.example, true", "127.0.0.1.example, true",
+        "127.0.0.1:7301, false", "LOCALHOST:7301, false", "[::1]:7301, false", "[::1], false"
+    })
+    void onlyANameThatOthersControlCanBeRebound(String host, boolean foreign) {
+        HttpRequest request = request("GET", "/console.json", "Host: " + host + "\r\n");
+
+        assertThat(console.mayBeRebound(request, Caller.PLAIN)).isEqualTo(foreign);
+        assertThat(console.mayBeRebound(request, Caller.ANONYMOUS))
+                .as("over TLS")
+                .isFalse();
     }
 
     @Test

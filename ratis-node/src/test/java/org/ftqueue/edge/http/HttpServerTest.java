@@ -18,20 +18,26 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
+import org.ftqueue.edge.FakeNode;
+import org.ftqueue.env.Randomness;
 import org.ftqueue.env.ServerSockets;
 import org.ftqueue.observe.Health;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 @Slow
 class HttpServerTest {
     private static final String HOST = "127.0.0.1";
 
+    private static final ConsoleToken TOKEN = ConsoleToken.random(Randomness.seeded(1));
+
     /** Nobody asks for any. */
-    private static final ConsoleAccess NO_ITEMS = new ConsoleAccess(null, null, null);
+    private static final ConsoleAccess NO_ITEMS = new ConsoleAccess(new FakeNode(), null, null, TOKEN);
 
     private static final Health.Check ROOM = new Health.Check("room", Optional.empty());
 
@@ -156,6 +162,34 @@ class HttpServerTest {
     void aClientMayEndItsInputAndStillRead() {
         assertThat(answer("GET /livez HTTP/1.0\n\n")).endsWith("\r\n\r\nok\n");
         assertThat(answer("GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3))).hasSizeGreaterThan(3 << 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/console.json,  stranger.example, program, 401, This is not",
+        "/console.json,  stranger.example, browser, 401, This is not",
+        "/console%2Ejson, stranger.example, program, 401, This is not",
+        "http://stranger.example/console.json, localhost, program, 401, This is not",
+        "/console.json,  stranger.example, token,   200, {}",
+        "/console.json,  localhost:7301,   browser, 200, {}",
+        "/metrics,       stranger.example, program, 200, xxx",
+        "/metrics,       stranger.example, browser, 401, This is not",
+        "/metrics,       127.0.0.1:7301,   browser, 200, xxx",
+        "/livez?verbose, stranger.example, program, 200, [+]raft",
+        "/livez?verbose, stranger.example, browser, 200, ok",
+        "/,              stranger.example, browser, 200, <!doctype"
+    })
+    void aForeignHostNameGivesABrowserNothingAndProbesAll(
+            String target, String host, String who, int status, String begins) {
+        String fields = (who.equals("program") ? "" : "Accept-Language:\r\n")
+                + (who.equals("token")
+                        ? "Authorization: Bearer " + TOKEN.fragment().replace("#token=", "") + "\r\n"
+                        : "");
+
+        String answer = answer("GET " + target + " HTTP/1.1\r\nHost: " + host + "\r\n" + fields + "\r\n");
+
+        assertThat(answer).startsWith("HTTP/1.1 " + status).contains("\r\n\r\n" + begins);
+        assertThat(answer.contains("\r\nWWW-Authenticate: Bearer realm=")).isEqualTo(status == 401);
     }
 
     /** All that comes until the server hangs up. */

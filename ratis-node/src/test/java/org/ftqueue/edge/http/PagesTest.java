@@ -78,7 +78,7 @@ class PagesTest {
                 .map(match -> match.group(1))
                 .filter(target -> !target.equals("data:,"))
                 .toList();
-        assertThat(loaded).containsExactlyInAnyOrder("console.css", "console.js", "items.js");
+        assertThat(loaded).containsExactlyInAnyOrder("console.css", "console.js", "items.js", "secret.js");
         assertThat(page).doesNotContain("<style", "<script>", "style=\"").doesNotContainPattern(" on[a-z]+=");
         for (String file : loaded) {
             assertThat(get("/" + file).status()).isEqualTo(200);

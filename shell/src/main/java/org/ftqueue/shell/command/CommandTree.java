@@ -66,6 +66,7 @@ final class CommandTree {
             new TopLevel("demo", DemoCommand.class),
             new TopLevel("status", StatusCommand.class),
             new TopLevel("top", TopCommand.class),
+            new TopLevel("console", ConsoleCommand.class),
             new TopLevel("queue", QueueCommands.class),
             new TopLevel("work", WorkCommand.class),
             new TopLevel("chat", ChatCommands.class),

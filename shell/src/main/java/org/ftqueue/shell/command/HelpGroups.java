@@ -23,7 +23,8 @@ final class HelpGroups {
             new Group("Talk", List.of("chat")),
             new Group("Look at causal consistency", List.of("causal")),
             new Group(
-                    "Look at a cluster", List.of("use", "status", "top", "watch", "cluster", "doctor", "support-dump")),
+                    "Look at a cluster",
+                    List.of("use", "status", "top", "console", "watch", "cluster", "doctor", "support-dump")),
             new Group("Run nodes", List.of("local", "node", "log", "sequencer", "config")),
             new Group("Say who may do what", List.of("cert", "access", "session")),
             new Group("Keep and restore", List.of("backup", "recover")),

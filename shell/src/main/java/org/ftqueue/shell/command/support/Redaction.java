@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.support;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.tls.AccessKey;
 
 /** Takes secrets out of text. Everything that goes into an archive passes here; rather too much is taken than too little. */
@@ -36,10 +37,13 @@ final class Redaction {
     private static final Pattern ACCESS_KEY =
             Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{0,8}_?)([0-9a-f]{1,100})", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern CONSOLE_TOKEN =
+            Pattern.compile("(" + ConsoleToken.PREFIX + ")([0-9a-f]{1,100})", Pattern.CASE_INSENSITIVE);
+
     private static final Pattern KEY = Pattern.compile(
             "(-----BEGIN [A-Z ]*PRIVATE KEY-----)(.*?)(?=-----END|\\z)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
-    private static final List<Pattern> ALL = List.of(KEY, ACCESS_KEY, HEADER, OPTION, ASSIGNED, USER);
+    private static final List<Pattern> ALL = List.of(KEY, ACCESS_KEY, HEADER, OPTION, ASSIGNED, USER, CONSOLE_TOKEN);
 
     private Redaction() {}
 

@@ -24,6 +24,8 @@ class RedactionTest {
                 "https://ann:hunter2@host:1/x          | https://ann:[redacted]@host:1/x",
                 "FTQ_CONNECT=ann:hunter2@h:1           | FTQ_CONNECT=ann:[redacted]@h:1",
                 "FTQ_ACCESS_KEY=ftqkey_1a2b3c4d_0011ff x      | FTQ_ACCESS_KEY=ftqkey_1a2b3c4d_[redacted] x",
+                "http://h:1/#token=ftqtoken_0011ff x   | http://h:1/#token=[redacted] x",
+                "X=ftqtoken_0011ff x                   | X=ftqtoken_[redacted] x",
                 "API_KEY=a$1b                          | API_KEY=[redacted]",
             })
     void secretsAreTakenOut(String text, String expected) {
