@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -15,13 +14,11 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.QueueCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that the node keeps for a caller whose protocol has no request ids: a chat connection, or a click in the console.
- * Opened when it is first needed. Its
+ * A session that the node keeps for a caller whose protocol has no request ids. Opened when it is first needed. Its
  * commands go out one after the other; each is executed at most once, because whatever was turned away for the moment or
  * got no answer is sent again under its number. Confined to its thread; answers come on it.
  *
@@ -34,11 +31,11 @@ public final class NodeSession {
     private static final long RETRY_MILLIS = 100;
 
     private final RequestRouter router;
-    private final Origin origin;
     private final EventThread thread;
     private final Clock clock;
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
 
+    private Origin origin;
     private SessionId id = SessionId.NONE;
     private long next = 1;
     private boolean underWay;
@@ -85,17 +82,18 @@ public final class NodeSession {
         return requests.isEmpty();
     }
 
-    /** Executes a chat command at most once; {@code answer} is called once, after {@link #PATIENCE_MILLIS} at the latest. */
-    public void submit(ChatCommand command, Consumer<Outcome> answer) {
-        submit(Machine.CHAT, ChatCodec.encode(command), answer);
+    /** Sends all further requests with the rights of another caller. If it does not own the session, a new one is opened. */
+    public void continueAs(Origin caller) {
+        origin = caller;
     }
 
-    /** Does the same for a queue command. */
+    /** Executes a queue command, as {@link #submit(Machine, byte[], Consumer)} does. */
     public void submit(QueueCommand command, Consumer<Outcome> answer) {
         submit(Machine.QUEUE, QueueCodec.encode(command), answer);
     }
 
-    private void submit(Machine machine, byte[] command, Consumer<Outcome> answer) {
+    /** Executes an encoded command at most once; {@code answer} is called once, after {@link #PATIENCE_MILLIS} at the latest. */
+    public void submit(Machine machine, byte[] command, Consumer<Outcome> answer) {
         requests.add(new Request(
                 machine, command, clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS), answer));
         checkLater();

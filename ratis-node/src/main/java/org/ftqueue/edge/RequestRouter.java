@@ -129,11 +129,6 @@ public final class RequestRouter {
         return clock;
     }
 
-    /** Orders an envelope of a client that no certificate names. */
-    public void route(Envelope envelope, Consumer<Outcome> answer) {
-        route(envelope, Origin.UNKNOWN, answer);
-    }
-
     /**
      * Orders an envelope of a client of this node.
      *

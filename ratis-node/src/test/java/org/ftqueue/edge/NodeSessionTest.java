@@ -9,11 +9,13 @@ import java.util.Optional;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.LoginId;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
+import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.Test;
 
 class NodeSessionTest {
@@ -38,7 +40,7 @@ class NodeSessionTest {
     }
 
     private void submit() {
-        session.submit(RENEW, answers::add);
+        session.submit(Machine.CHAT, ChatCodec.encode(RENEW), answers::add);
     }
 
     private Envelope last() {

@@ -80,7 +80,7 @@ class RequestRouterTest {
 
     private void route(long... numbers) {
         for (long number : numbers) {
-            router.route(request(number, 1), outcome -> answered(number, outcome));
+            router.route(request(number, 1), Origin.UNKNOWN, outcome -> answered(number, outcome));
         }
     }
 
@@ -258,7 +258,7 @@ class RequestRouterTest {
         byte[] command = ChatCodec.encode(new CreateAccount(forged, Optional.empty()));
         RequestId id = new RequestId(new SessionId(new Position(1, 0)), 1);
         Envelope create = Envelope.command(Machine.CHAT, id, 0, command);
-        router.route(create, outcome -> answered(1, outcome));
+        router.route(create, Origin.UNKNOWN, outcome -> answered(1, outcome));
         router.routeForwarded(create, outcome -> answered(2, outcome));
         assertThat(answers)
                 .containsOnlyKeys(1L, 2L)
@@ -284,7 +284,8 @@ class RequestRouterTest {
     void tooManyWaitingBytesAreBusyUntilTheyLeave() {
         long[] big = LongStream.rangeClosed(1, 64).toArray();
         Arrays.stream(big)
-                .forEach(number -> router.route(request(number, 1 << 20), outcome -> answered(number, outcome)));
+                .forEach(number ->
+                        router.route(request(number, 1 << 20), Origin.UNKNOWN, outcome -> answered(number, outcome)));
         route(65);
         assertThat(((Outcome.Rejected) answers.get(65L)).reason()).isEqualTo(Reason.BUSY);
         engine.leads(OTHER, false);
@@ -317,7 +318,7 @@ class RequestRouterTest {
         router.route(request(1, 1), BILLING, outcome -> answered(1, outcome));
         accessControlled = true;
         router.route(request(2, 1), BILLING, outcome -> answered(2, outcome));
-        router.route(request(3, 1), outcome -> answered(3, outcome));
+        router.route(request(3, 1), Origin.UNKNOWN, outcome -> answered(3, outcome));
         assertThat(engine.submitted)
                 .extracting(each -> each.envelope().caller())
                 .containsExactly(
@@ -328,7 +329,7 @@ class RequestRouterTest {
     void aLeaderHearsFromOtherNodesWhoAsks() {
         engine.leads(OTHER, false);
         router.route(request(1, 1), BILLING, outcome -> answered(1, outcome));
-        router.route(request(2, 1), outcome -> answered(2, outcome));
+        router.route(request(2, 1), Origin.UNKNOWN, outcome -> answered(2, outcome));
         assertThat(forwarded)
                 .extracting(each -> each.envelope().caller())
                 .containsExactly(Optional.of(Identity.client("billing")), Optional.empty());

@@ -19,7 +19,6 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
-import org.ftqueue.edge.NodeSession;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ChatCodec;
@@ -37,8 +36,7 @@ public final class ChatConnection {
     private final ChatConnections shared;
     private final EventThread thread;
     private final Visitor visitor;
-    private final NodeSession session;
-    private final LinearizableReads reads;
+    private final ChatCaller caller;
 
     /** The latest login, whether or not it holds. */
     private Optional<LoginSession> login = Optional.empty();
@@ -59,12 +57,17 @@ public final class ChatConnection {
         void loggedOut(Reason why);
     }
 
-    ChatConnection(ChatConnections shared, EventThread thread, Visitor visitor) {
+    ChatConnection(ChatConnections shared, Origin origin, EventThread thread, Visitor visitor) {
         this.shared = shared;
         this.thread = thread;
         this.visitor = visitor;
-        this.session = new NodeSession(shared.router(), Origin.UNKNOWN, thread);
-        this.reads = new LinearizableReads(shared.router(), thread);
+        this.caller = new ChatCaller(shared, origin, thread);
+    }
+
+    /** Goes on with the rights of an access key that the user has shown. The login stays. */
+    public void continueAs(Origin origin) {
+        caller.continueAs(origin);
+        login.filter(LoginSession::holds).ifPresent(LoginSession::callerChanged);
     }
 
     /** Whether somebody is logged in here, as far as this node knows. */
@@ -79,7 +82,7 @@ public final class ChatConnection {
         hashed(
                 password.map(shared.passwords()::create),
                 answer,
-                stored -> session.submit(new ChatCommand.CreateAccount(name, stored), answer));
+                stored -> caller.submit(new ChatCommand.CreateAccount(name, stored), answer));
     }
 
     /**
@@ -97,7 +100,7 @@ public final class ChatConnection {
             Optional<UserKey> after,
             Predicate<AccountPage.AccountSummary> taker,
             Consumer<Outcome> answer) {
-        reads.read(new Query.ListAccounts(pattern, after, Query.MAX_ROWS), outcome -> {
+        caller.read(new Query.ListAccounts(pattern, after, Query.MAX_ROWS), outcome -> {
             if (closed || !(outcome instanceof Outcome.Applied applied)) {
                 answer.accept(outcome);
                 return;
@@ -119,7 +122,7 @@ public final class ChatConnection {
 
     private void find(
             NamePattern pattern, Optional<UserKey> after, Consumer<Optional<AccountPage.AccountSummary>> answer) {
-        reads.read(new Query.ListAccounts(pattern, after, 1), outcome -> {
+        caller.read(new Query.ListAccounts(pattern, after, 1), outcome -> {
             if (closed || !(outcome instanceof Outcome.Applied applied)) {
                 answer.accept(Optional.empty());
                 return;
@@ -146,7 +149,7 @@ public final class ChatConnection {
      * @param password overwritten
      */
     public void logIn(UserName name, Optional<char[]> password, Consumer<Outcome> answer) {
-        reads.read(new Query.Account(name.key()), outcome -> {
+        caller.read(new Query.Account(name.key()), outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 AccountInfo account = ChatCodec.decodeAccountInfo(applied.reply());
                 hashed(password.map(typed -> hash(account, typed)), answer, hash -> logIn(account.id(), hash, answer));
@@ -170,7 +173,7 @@ public final class ChatConnection {
         long secret = shared.randomness().bits64();
         // If it is the same account, the older login ends by this one.
         login.ifPresent(LoginSession::leaves);
-        session.submit(new ChatCommand.LogIn(accountId, secret, hash), outcome -> {
+        caller.submit(new ChatCommand.LogIn(accountId, secret, hash), outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 loggedIn(new LoginId(accountId, applied.position(), secret), QueueCodec.decodeNumber(applied.reply()));
                 answer.accept(outcome);
@@ -185,13 +188,13 @@ public final class ChatConnection {
         login.filter(LoginSession::holds).ifPresent(before -> {
             before.end();
             if (before.id().accountId() != id.accountId()) {
-                session.submit(new ChatCommand.LogOut(before.id()), ignored -> {});
+                caller.submit(new ChatCommand.LogOut(before.id()), ignored -> {});
             }
         });
-        LoginSession entered = new LoginSession(id, waiting, shared, thread, session, visitor);
+        LoginSession entered = new LoginSession(id, waiting, shared, thread, caller, visitor);
         login = Optional.of(entered);
         if (closed) {
-            session.submit(new ChatCommand.LogOut(id), ignored -> {});
+            caller.submit(new ChatCommand.LogOut(id), ignored -> {});
         } else {
             entered.start();
         }
@@ -237,7 +240,7 @@ public final class ChatConnection {
     }
 
     private void deliverPage(LoginSession user, Consumer<Outcome> answer) {
-        reads.read(new Query.Inbox(user.id(), user.deliveries().shownThrough(), Query.MAX_ROWS), outcome -> {
+        caller.read(new Query.Inbox(user.id(), user.deliveries().shownThrough(), Query.MAX_ROWS), outcome -> {
             if (closed || !(outcome instanceof Outcome.Applied applied)) {
                 answer.accept(outcome);
                 return;
@@ -343,8 +346,8 @@ public final class ChatConnection {
         hashing.ifPresent(hash -> hash.cancel(false));
         login.filter(LoginSession::holds).ifPresent(user -> {
             user.end();
-            session.submit(new ChatCommand.LogOut(user.id()), outcome -> {});
+            caller.submit(new ChatCommand.LogOut(user.id()), outcome -> {});
         });
-        session.close();
+        caller.close();
     }
 }

@@ -1,6 +1,7 @@
 package org.ftqueue.edge.chat;
 
 import org.ftqueue.api.LocalView;
+import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
@@ -15,7 +16,7 @@ public record ChatConnections(
         RequestRouter router, LocalView local, PasswordThread passwords, Randomness randomness, Clock clock) {
 
     /** For one user, who is on a connection of this thread. */
-    public ChatConnection open(EventThread thread, ChatConnection.Visitor visitor) {
-        return new ChatConnection(this, thread, visitor);
+    public ChatConnection open(Origin origin, EventThread thread, ChatConnection.Visitor visitor) {
+        return new ChatConnection(this, origin, thread, visitor);
     }
 }

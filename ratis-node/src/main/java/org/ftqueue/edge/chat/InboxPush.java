@@ -21,7 +21,8 @@ import org.ftqueue.wire.ChatCodec;
  * given at the start.
  */
 public final class InboxPush {
-    private final LocalView local;
+    private static final long RETRY_MILLIS = 100;
+
     private final LoginId login;
     private final EventThread thread;
     private final Receiver receiver;
@@ -30,6 +31,7 @@ public final class InboxPush {
     /** Whether a task to look at the inbox is on its way to the thread; many entries become one look. */
     private final AtomicBoolean lookComing = new AtomicBoolean();
 
+    private LocalView local;
     private LocalView.Watch watch;
     private long pushedThrough;
     private boolean maybeMore;
@@ -69,6 +71,13 @@ public final class InboxPush {
         return push;
     }
 
+    /** Goes on with the view of another caller. */
+    void continueWith(LocalView view) {
+        watch.cancel();
+        local = view;
+        watch = view.watchLogin(login, new Hints());
+    }
+
     /** Goes on after {@link Receiver#message} said false, or after {@link #pause()}. */
     public void resume() {
         paused = false;
@@ -96,11 +105,7 @@ public final class InboxPush {
         @Override
         public void mailArrived() {
             if (lookComing.compareAndSet(false, true)) {
-                thread.execute(() -> {
-                    lookComing.set(false);
-                    maybeMore = true;
-                    push();
-                });
+                thread.execute(InboxPush.this::look);
             }
         }
 
@@ -108,6 +113,12 @@ public final class InboxPush {
         public void loginEnded(Reason why) {
             thread.execute(() -> end(why));
         }
+    }
+
+    private void look() {
+        lookComing.set(false);
+        maybeMore = true;
+        push();
     }
 
     private void push() {
@@ -140,6 +151,13 @@ public final class InboxPush {
             InboxPage read = ChatCodec.decodeInboxPage(applied.reply());
             page.addAll(read.messages());
             maybeMore = read.more();
+        } else if (outcome instanceof Outcome.Rejected rejected
+                && rejected.reason().passing()) {
+            // The node cannot judge the caller's rights yet; the login is not affected.
+            maybeMore = false;
+            if (lookComing.compareAndSet(false, true)) {
+                thread.schedule(RETRY_MILLIS, this::look);
+            }
         } else if (outcome instanceof Outcome.Rejected rejected) {
             // It ended in the meantime, and the word of it is on its way.
             end(rejected.reason());

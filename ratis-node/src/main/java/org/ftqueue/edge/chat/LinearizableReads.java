@@ -6,6 +6,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.edge.NodeSession;
+import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ChatCodec;
@@ -23,25 +24,27 @@ final class LinearizableReads {
     }
 
     /** @param answer called once, after {@link NodeSession#PATIENCE_MILLIS} at the latest */
-    void read(Query query, Consumer<Outcome> answer) {
-        new Reading(Envelope.read(Machine.CHAT, ChatCodec.encode(query)), answer).ask();
+    void read(Query query, Origin origin, Consumer<Outcome> answer) {
+        new Reading(Envelope.read(Machine.CHAT, ChatCodec.encode(query)), origin, answer).ask();
     }
 
     private final class Reading {
         private final Envelope envelope;
+        private final Origin origin;
         private final EventThread.Timer patience;
         private Consumer<Outcome> answer;
         private Outcome last = new Outcome.Unknown("no answer in " + NodeSession.PATIENCE_MILLIS / 1000 + " s");
 
-        private Reading(Envelope envelope, Consumer<Outcome> answer) {
+        private Reading(Envelope envelope, Origin origin, Consumer<Outcome> answer) {
             this.envelope = envelope;
+            this.origin = origin;
             this.answer = answer;
             this.patience = thread.schedule(NodeSession.PATIENCE_MILLIS, () -> end(last));
         }
 
         private void ask() {
             if (answer != null) {
-                router.route(envelope, outcome -> thread.execute(() -> answered(outcome)));
+                router.route(envelope, origin, outcome -> thread.execute(() -> answered(outcome)));
             }
         }
 

@@ -9,7 +9,6 @@ import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
-import org.ftqueue.edge.NodeSession;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.QueueCodec;
 
@@ -24,7 +23,7 @@ final class LoginSession {
     private final LoginId id;
     private final ChatConnections shared;
     private final EventThread thread;
-    private final NodeSession session;
+    private final ChatCaller caller;
     private final ChatConnection.Visitor visitor;
     private final DeliveryCursor cursor;
 
@@ -45,12 +44,12 @@ final class LoginSession {
             long waiting,
             ChatConnections shared,
             EventThread thread,
-            NodeSession session,
+            ChatCaller caller,
             ChatConnection.Visitor visitor) {
         this.id = id;
         this.shared = shared;
         this.thread = thread;
-        this.session = session;
+        this.caller = caller;
         this.visitor = visitor;
         this.cursor = new DeliveryCursor(waiting);
     }
@@ -106,7 +105,7 @@ final class LoginSession {
     // ---- messages
 
     private void startPush() {
-        push = InboxPush.start(shared.local(), id, cursor.keptThrough(), thread, new InboxPush.Receiver() {
+        push = InboxPush.start(caller.local(), id, cursor.keptThrough(), thread, new InboxPush.Receiver() {
             @Override
             public boolean message(InboxPage.Message message) {
                 if (cursor.pushed(message.id())) {
@@ -125,6 +124,10 @@ final class LoginSession {
                 LoginSession.this.ended(why);
             }
         });
+    }
+
+    void callerChanged() {
+        push.continueWith(caller.local());
     }
 
     void pausePush() {
@@ -160,7 +163,7 @@ final class LoginSession {
     /** Sends a command of this login; each renews the lease, and nothing else does. */
     void submit(ChatCommand command, Consumer<Outcome> answer) {
         signOfLife();
-        session.submit(command, answer);
+        caller.submit(command, answer);
     }
 
     private void signOfLife() {
@@ -176,7 +179,7 @@ final class LoginSession {
 
     private void renew() {
         long silentNanos = shared.clock().monotonicNanos() - lastSignNanos;
-        if (session.idle() && silentNanos >= TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS / 2)) {
+        if (caller.idle() && silentNanos >= TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS / 2)) {
             // That the login has ended is told by whoever watches it.
             submit(new ChatCommand.Renew(id), outcome -> {});
         }

@@ -205,6 +205,7 @@ final class ChatResponses {
         String hint = switch (why) {
             case FENCED -> "the account logged in elsewhere; this login is ended";
             case NO_SUCH_ACCOUNT -> "the account was deleted";
+            case ACCESS_DENIED -> "this client may not chat; 'ftq access chat' shows why";
             default -> "this login is ended: it was logged out, or not heard of for too long";
         };
         return ReceiveResponse.Ended.newBuilder()

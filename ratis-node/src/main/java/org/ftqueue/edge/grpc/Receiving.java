@@ -26,11 +26,12 @@ final class Receiving {
     void start(ServerCallStreamObserver<ReceiveResponse> call, ReceiveRequest request, EventThread thread) {
         LoginId login = ChatRequests.login(request.getLogin());
         long afterId = Requests.notNegative("after_id", request.getAfterId());
+        LocalView view = local.forCaller(CallOrigin.current().identity());
         Inbox inbox = new Inbox(call, thread);
         open.add(inbox);
         call.setOnCancelHandler(() -> thread.execute(inbox::cancelled));
         call.setOnReadyHandler(() -> thread.execute(inbox::readOn));
-        thread.execute(() -> inbox.start(login, afterId));
+        thread.execute(() -> inbox.start(view, login, afterId));
     }
 
     /** Ends all of them with this status. */
@@ -52,9 +53,9 @@ final class Receiving {
             this.thread = thread;
         }
 
-        void start(LoginId login, long afterId) {
+        void start(LocalView view, LoginId login, long afterId) {
             if (!ended) {
-                push = InboxPush.start(local, login, afterId, thread, this);
+                push = InboxPush.start(view, login, afterId, thread, this);
             }
         }
 

@@ -72,6 +72,7 @@ final class LineAnswer {
                 switch (why) {
                     case FENCED -> "this user logged in elsewhere";
                     case NO_SUCH_ACCOUNT -> "the account was deleted";
+                    case ACCESS_DENIED -> "this client may not chat; 'ftq access chat' shows why";
                     default -> "the cluster has not heard of this connection for too long; log in again";
                 });
     }

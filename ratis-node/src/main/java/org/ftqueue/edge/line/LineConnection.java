@@ -93,7 +93,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
     @Override
     public void opened(Connection opened) {
         connection = opened;
-        desk = desks.open(opened.thread(), this);
+        desk = desks.open(Origin.of(opened), opened.thread(), this);
         key = new ShownKey(keys, opened);
         connections.add(this);
         identified = !opened.caller().equals(Caller.ANONYMOUS) || node.takesPlainConnections();
@@ -283,6 +283,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
                 text,
                 holder -> {
                     identified = true;
+                    desk.continueAs(holder);
                     done(LineAnswer.ok(holder.identity().name()));
                 },
                 refusal -> goodbye(refusal.reason().name(), refusal.getMessage()));

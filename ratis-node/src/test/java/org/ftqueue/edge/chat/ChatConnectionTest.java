@@ -16,6 +16,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.edge.FakeEngine;
 import org.ftqueue.edge.FakeNode;
+import org.ftqueue.edge.Origin;
 import org.ftqueue.env.PasswordHashing;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.env.VirtualClock;
@@ -40,7 +41,7 @@ class ChatConnectionTest {
     private final List<String> told = new ArrayList<>();
     private final ChatConnection desk = new ChatConnections(
                     engine.router(clock, thread), new ChatReplica().replica, passwords, Randomness.seeded(1), clock)
-            .open(thread, new Listener());
+            .open(Origin.UNKNOWN, thread, new Listener());
 
     private long index = 1_000;
     private int answered;

@@ -2,15 +2,21 @@ package org.ftqueue.edge.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.ftqueue.api.ChatCommand.LogOut;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.LoginId;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.env.TaskThread;
+import org.ftqueue.env.VirtualClock;
+import org.ftqueue.env.VirtualThread;
 import org.ftqueue.statemachine.ChatReplica;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +32,11 @@ class InboxPushTest {
     private int room = Integer.MAX_VALUE;
 
     private InboxPush start(LoginId login, long afterId) {
-        return InboxPush.start(node.replica, login, afterId, thread, new InboxPush.Receiver() {
+        return InboxPush.start(node.replica, login, afterId, thread, receiver());
+    }
+
+    private InboxPush.Receiver receiver() {
+        return new InboxPush.Receiver() {
             @Override
             public boolean message(InboxPage.Message message) {
                 got.add(message.id() + " " + message.text());
@@ -37,7 +47,7 @@ class InboxPushTest {
             public void ended(Reason why) {
                 got.add(why.toString());
             }
-        });
+        };
     }
 
     @Test
@@ -49,6 +59,23 @@ class InboxPushTest {
         node.sendToBert(anna, "c");
         thread.run();
         assertThat(got).containsExactly("1 a", "2 b", "3 c");
+    }
+
+    @Test
+    void aNodeThatCannotJudgeRightsYetIsAskedAgain() {
+        VirtualThread timed = new VirtualThread(new VirtualClock());
+        FakeNode restarted = new FakeNode();
+        restarted.stale = query -> Outcome.rejected(Reason.NO_LEADER, "behind");
+        node.sendToBert(anna, "a");
+        InboxPush.start(restarted, bert, 0, timed, receiver());
+        restarted.watching.get(0).listener().mailArrived();
+        timed.pass(Duration.ofSeconds(1));
+        assertThat(got).isEmpty();
+
+        restarted.stale = query -> node.replica.staleRead(Machine.CHAT, query);
+        timed.pass(Duration.ofSeconds(1));
+
+        assertThat(got).containsExactly("1 a");
     }
 
     @Test

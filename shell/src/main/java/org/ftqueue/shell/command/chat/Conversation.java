@@ -212,6 +212,7 @@ final class Conversation implements AutoCloseable {
         String line = switch (why) {
             case FENCED -> name + " logged in elsewhere, which ends this login";
             case NO_SUCH_ACCOUNT -> "the account " + name + " was deleted";
+            case ACCESS_DENIED -> "this client may not chat any more; 'ftq access chat' shows why";
             default ->
                 "this login of " + name
                         + " is over: it was logged out, or the cluster heard nothing of it for too long";
