@@ -39,11 +39,29 @@ public enum Mutant {
             "a follower that is asked again while it writes acknowledges what is new in the second request, and has it not",
             // Often: the leader's next heartbeat finds the gap, unless it dies within milliseconds of its answer.
             Collections.nCopies(12, FaultKind.STALL_DISK),
-            new Patch("ordering/raft/rpc/TcpRpcType.java", "RatisGuard.around(server)", "server"),
+            // As Ratis does without the guard: the second request gets the answer to the first.
+            new Patch("ordering/raft/rpc/EntryReceiver.java", "        return handover.inTurn(\n", """
+                            RaftLog log = PeerCalls.division(server, request.getServerRequest()).getRaftLog();
+                            TermIndex first = TermIndex.valueOf(request.getEntries(0));
+                            if (log.contains(first) && first.getIndex() > log.getFlushIndex()) {
+                                var stored = request.toBuilder().clearEntries().addEntries(request.getEntries(0)).build();
+                                long last = first.getIndex() + request.getEntriesCount() - 1;
+                                return append(stored, reply -> reply.getResult() != AppendResult.SUCCESS
+                                        ? reply
+                                        : reply.toBuilder().setMatchIndex(last).setNextIndex(last + 1).build());
+                            }
+                            return append(request, reply -> reply);
+                        }
+
+                        private CompletableFuture<AppendEntriesReplyProto> append(
+                                AppendEntriesRequestProto request,
+                                java.util.function.UnaryOperator<AppendEntriesReplyProto> told) {
+                            return handover.inTurn(
+                    """),
             new Patch(
-                    "ordering/raft/RatisSettings.java",
-                    "ComposeEnabled(properties, false)",
-                    "ComposeEnabled(properties, true)")),
+                    "ordering/raft/rpc/EntryReceiver.java",
+                    "acknowledge(division, request, reply)));",
+                    "told.apply(acknowledge(division, request, reply))));")),
 
     READS_LOCALLY(
             "strict reads are answered from what the node has, without asking anybody",
