@@ -71,15 +71,17 @@
     <test.jvms>4</test.jvms>
     <!-- The same on every machine, with the longest first. -->
     <test.order>reversealphabetical</test.order>
-    <!-- The tag of unit tests that are left out; -Dquick leaves out the slow ones. -->
-    <test.without>nothing</test.without>
-    <!-- A tag expression: tests that need root are left out, and are the only ones with -Proot. -->
-    <test.user>!root</test.user>
+    <!-- Tag expressions that select the first tier of unit tests and of integration tests. Profiles select the other tiers. -->
+    <test.unit>!slow &amp; !root</test.unit>
+    <test.integration>smoke</test.integration>
+    <!-- The tag of tests that this user cannot run. No test has the tag "nothing". -->
+    <test.without>root</test.without>
     <!-- One test can be named while the modules before its own are built, too. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
-    <!-- How far randomised and exhaustive tests go: little in mvn verify, more with -Pfull. -->
+    <!-- How far randomised and exhaustive tests go: little in the first two tiers, more with -Pfull. -->
+    <ftq.size>small</ftq.size>
     <ftq.sim.seeds>500</ftq.sim.seeds>
     <ftq.sim.datagrams>12</ftq.sim.datagrams>
     <ftq.causal.seeds>500</ftq.causal.seeds>
@@ -399,9 +401,10 @@
             <trimStackTrace>false</trimStackTrace>
             <runOrder>${test.order}</runOrder>
             <forkCount>${test.jvms}</forkCount>
-            <groups>${test.user}</groups>
+            <groups>${test.unit}</groups>
             <excludedGroups>${test.without}</excludedGroups>
             <systemPropertyVariables>
+              <ftq.size>${ftq.size}</ftq.size>
               <ftq.sim.seeds>${ftq.sim.seeds}</ftq.sim.seeds>
               <ftq.sim.datagrams>${ftq.sim.datagrams}</ftq.sim.datagrams>
               <ftq.causal.seeds>${ftq.causal.seeds}</ftq.causal.seeds>
@@ -482,19 +485,14 @@
 
   <profiles>
     <profile>
-      <id>quick</id>
+      <!-- Error Prone on all code and NullAway on main code, except on the files in .ci/lint-exempt.properties.
+           They run in Maven's JVM; .mvn/jvm.config opens the internals of javac to them. -->
+      <id>lint</id>
       <activation>
         <property>
-          <name>quick</name>
+          <name>!skipTests</name>
         </property>
       </activation>
-      <properties>
-        <test.without>slow</test.without>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Error Prone on all code and NullAway on main code, except on the files in .ci/lint-exempt.properties. -->
-      <id>lint</id>
       <properties>
         <lint.paths>-XepExcludedPaths:.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
         <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
@@ -533,21 +531,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Error Prone uses internals of javac, which only a JVM of its own can open. -->
-              <fork>true</fork>
               <compilerArgs combine.children="append">
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
@@ -593,15 +577,83 @@
       </build>
     </profile>
     <profile>
-      <id>root</id>
+      <!-- Tests what an earlier call of Maven has built here: nothing is compiled or packaged again. -->
+      <id>built</id>
       <properties>
-        <test.user>root</test.user>
+        <spotless.check.skip>true</spotless.check.skip>
+        <protobuf.skip>true</protobuf.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.clean.skip>true</maven.clean.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
+        <jdeb.skip>true</jdeb.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Of test classes. The property maven.test.skip would skip running them, too. -->
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>run-as-root</id>
+      <activation>
+        <property>
+          <name>user.name</name>
+          <value>root</value>
+        </property>
+      </activation>
+      <properties>
+        <test.without>nothing</test.without>
+      </properties>
+    </profile>
+    <!-- Of the following profiles, the last active one sets a property. -->
+    <profile>
+      <!-- The second tier: all that the first leaves out, with small counts. -->
+      <id>ci</id>
+      <properties>
+        <test.unit>slow | root</test.unit>
+        <test.integration>!smoke &amp; !full</test.integration>
       </properties>
     </profile>
     <profile>
+      <!-- A test that is named with -Dtest runs, whichever tier it belongs to. -->
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.unit>!nothing</test.unit>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.integration>!full</test.integration>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The third tier: every test, with large counts and random seeds. -->
       <id>full</id>
       <properties>
-        <ftq.sim.seeds>50000</ftq.sim.seeds>
+        <test.unit>!nothing</test.unit>
+        <test.integration>!nothing</test.integration>
+        <ftq.size>full</ftq.size>
+        <ftq.size>small</ftq.size>
+    <ftq.sim.seeds>50000</ftq.sim.seeds>
         <ftq.sim.datagrams>28</ftq.sim.datagrams>
         <ftq.causal.seeds>20000</ftq.causal.seeds>
         <ftq.damaged.messages>300000</ftq.damaged.messages>

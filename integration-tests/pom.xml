@@ -15,10 +15,6 @@
   <properties>
     <!-- These unit tests compute, and each JVM has to warm up. -->
     <test.jvms>2</test.jvms>
-    <!-- How much of everything: "quick" in mvn verify, "full" with -Pfull. -->
-    <ftq.it.size>quick</ftq.it.size>
-    <!-- The tag of tests that are left out. -->
-    <ftq.it.without>full</ftq.it.without>
   </properties>
 
   <dependencies>
@@ -139,7 +135,7 @@
           <systemPropertyVariables>
             <ftq.repository>${project.basedir}/..</ftq.repository>
             <ftq.home>${project.basedir}/../shell/target/ftqueue-${project.version}</ftq.home>
-            <ftq.it.size>${ftq.it.size}</ftq.it.size>
+            <ftq.size>${ftq.size}</ftq.size>
             <ftq.classes>true</ftq.classes>
           </systemPropertyVariables>
         </configuration>
@@ -152,8 +148,8 @@
             <configuration>
               <!-- Each waits about a third of its time. -->
               <forkCount>3</forkCount>
-              <groups>${test.user}</groups>
-              <excludedGroups>alone,${ftq.it.without}</excludedGroups>
+              <groups>${test.integration}</groups>
+              <excludedGroups>alone,${test.without}</excludedGroups>
             </configuration>
           </execution>
           <execution>
@@ -163,22 +159,12 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>alone &amp; ${test.user}</groups>
-              <excludedGroups>${ftq.it.without}</excludedGroups>
+              <groups>alone &amp; (${test.integration})</groups>
+              <excludedGroups>${test.without}</excludedGroups>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>full</id>
-      <properties>
-        <ftq.it.size>full</ftq.it.size>
-        <ftq.it.without>nothing</ftq.it.without>
-      </properties>
-    </profile>
-  </profiles>
 </project>

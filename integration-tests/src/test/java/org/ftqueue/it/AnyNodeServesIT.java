@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients that were told of one node only, whichever it is and whoever leads. */
+@Smoke
 class AnyNodeServesIT {
     private static final int QUEUE = 1;
 

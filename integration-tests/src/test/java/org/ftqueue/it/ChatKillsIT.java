@@ -1,7 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.it.Scenario.sized;
+import static org.ftqueue.Tier.sized;
 
 import java.util.List;
 import java.util.Optional;
@@ -16,13 +16,11 @@ import org.ftqueue.it.load.chat.ChatAccount;
 import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatUser;
 import org.ftqueue.it.process.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Many users, nodes and clients that die, names that are used again. */
 @Alone
-@Tag("full")
 class ChatKillsIT {
     private static final int USERS = sized(12, 64);
     private static final int ROUNDS = sized(2, 15);

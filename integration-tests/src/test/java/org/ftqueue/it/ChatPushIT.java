@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages come by themselves, in order and once, whatever happens to the node that a recipient is connected to. */
+@Smoke
 class ChatPushIT {
     private static final int MESSAGES = 20;
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.ChatServer;
 import org.ftqueue.it.protocol.ChatServer.Ability;
@@ -80,11 +81,10 @@ class ChatTableIT {
         assertThat(unsaid).isEqualTo(UNSAID.get(which));
     }
 
-    /** All with {@code -Pfull}. Otherwise the servers share the states of each operation, in another way in each run. */
+    /** All with {@code -Pfull}. Otherwise the servers share the states of each operation, as the seed decides. */
     private static List<Integer> columnsToTry(ChatServers which, String operation, int states) {
         int own = 1 + Math.floorMod(SCENARIO.seed() + operation.hashCode() + which.ordinal(), states);
-        return Scenario.sized(
-                List.of(own), IntStream.rangeClosed(1, states).boxed().toList());
+        return Tier.sized(List.of(own), IntStream.rangeClosed(1, states).boxed().toList());
     }
 
     /** A server that forgets a login with its account has nobody who could be told that the account is gone. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application needs the client jar and Netty, nothing else. */
+@Smoke
 class ClientJarIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onSharedNodes();

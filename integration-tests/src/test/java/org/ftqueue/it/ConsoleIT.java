@@ -14,12 +14,10 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.it.process.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The console in a browser: what somebody does with it happens, and what users wrote stays text. */
-@Tag("full")
 class ConsoleIT {
     private static final String LABEL = "<img src=x onerror=hacked()>";
     private static final QueueRef QUEUE = QueueRef.of(Label.of(LABEL));

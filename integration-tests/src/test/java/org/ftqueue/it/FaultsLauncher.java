@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.Tier;
 import org.ftqueue.it.process.ClassArchive;
 
 /** {@code integration-tests/faults} as a person runs it. What a run leaves is kept under {@code target/faults}. */
@@ -21,7 +22,7 @@ record FaultsLauncher(String run) {
         command.add(Path.of(System.getProperty("ftq.repository"), "integration-tests", "faults")
                 .toString());
         command.addAll(List.of(arguments));
-        command.addAll(List.of("--out", directory.toString()));
+        command.addAll(List.of("--seed", Long.toString(Tier.seed()), "--out", directory.toString()));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -10,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.ftqueue.Tier;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.Checks;
 import org.ftqueue.it.check.History;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class GroupScenario implements BeforeEachCallback, AfterEachCallback {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
-    private final long seed = Long.getLong("ftq.it.seed", System.nanoTime());
+    private final long seed = Tier.seed();
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Recorder recorder;
     private TestGroup group;
@@ -78,7 +79,7 @@ final class GroupScenario implements BeforeEachCallback, AfterEachCallback {
         return made;
     }
 
-    /** Decides what a test leaves to chance; {@code -Dftq.it.seed} repeats it. */
+    /** Decides what a test leaves to chance; {@code -Dftq.seed} repeats it. */
     long seed() {
         return seed;
     }
@@ -148,6 +149,6 @@ final class GroupScenario implements BeforeEachCallback, AfterEachCallback {
         group.keepEvidence(evidence.resolve("group"));
         Files.writeString(evidence.resolve("history.txt"), HistoryText.write(recorder.history()));
         System.out.println(
-                "seed " + seed + " (repeat with -Dftq.it.seed=" + seed + "); evidence in " + evidence.toAbsolutePath());
+                "seed " + seed + " (repeat with -Dftq.seed=" + seed + "); evidence in " + evidence.toAbsolutePath());
     }
 }

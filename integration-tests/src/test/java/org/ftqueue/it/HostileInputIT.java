@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Malformed input costs whoever sends it an error, and nobody else anything. */
 @Timeout(300)
 class HostileInputIT {
-    private static final int INPUTS = Scenario.sized(400, 5_000);
+    private static final int INPUTS = Tier.sized(400, 5_000);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int INPUTS_BETWEEN_MESSAGES = 200;
     private static final double MEMORY_BYTES_FOR_GOOD = 16 << 20;

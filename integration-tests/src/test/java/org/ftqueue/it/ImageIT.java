@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The container image is made from Debian's packages, and runs a cluster in which a leader dies. It needs the network, the superuser
  * and mmdebstrap.
  */
-@Tag("full")
 @NeedsRoot
 class ImageIT {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();

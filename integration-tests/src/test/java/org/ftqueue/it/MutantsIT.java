@@ -1,8 +1,10 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.Tier.sized;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
@@ -13,11 +15,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is wrong is found: servers with one known bug each. */
 @Alone
-@Tag("full")
 class MutantsIT {
+    /** One fault is enough to catch each of these. */
+    private static final List<Mutant> QUICK = List.of(Mutant.COUNTS_ONE_DELIVERY, Mutant.OWN_TIME);
 
     static Stream<Mutant> withoutDisks() {
-        return Arrays.stream(Mutant.values()).filter(mutant -> !needsDisks(mutant));
+        return sized(QUICK.stream(), Arrays.stream(Mutant.values()).filter(mutant -> !needsDisks(mutant)));
     }
 
     static Stream<Mutant> withDisks() {
@@ -31,6 +34,7 @@ class MutantsIT {
     @ParameterizedTest
     @MethodSource("withDisks")
     @NeedsRoot
+    @Tag("full")
     void isCaughtByFaultsOfDisks(Mutant mutant) throws Exception {
         isCaught(mutant);
     }

@@ -1,7 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.it.Scenario.sized;
+import static org.ftqueue.Tier.sized;
 
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.ftqueue.it.Scenario.sized;
+import static org.ftqueue.Tier.sized;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,17 +24,15 @@ import org.ftqueue.it.load.work.PipelineWorker;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three queues, workers from each to the next, and nodes and workers that are killed all the time: as many results as items. */
 @Alone
-@Tag("full")
 class PipelineIT {
-    private static final int ITEMS = sized(10_000, 100_000);
-    private static final int ITEMS_OF_PROGRAMS = sized(2_000, 100_000);
-    private static final int NODES_KILLED = sized(5, 25);
+    private static final int ITEMS = sized(2_000, 100_000);
+    private static final int ITEMS_OF_PROGRAMS = sized(1_000, 100_000);
+    private static final int NODES_KILLED = sized(2, 25);
 
     /** Between two of them; the last items may wait for the leases of workers that died. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -14,13 +14,11 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.it.process.Identities;
 import org.ftqueue.it.process.Operator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cluster without certificates gets them node by node, while programs work that notice nothing of it. */
 @Alone
-@Tag("full")
 class RollingTlsIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onThreeNodes();

@@ -2,20 +2,19 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.ftqueue.Tier;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.it.upgrade.Upgrade;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of the release before this version, upgraded node by node while it works. */
 @Alone
-@Tag("full")
 class RollingUpgradeIT {
 
     @Test
     void clientsAreToldTheTruthThroughAnUpgradeAndBack() throws Exception {
-        assertThat(Upgrade.run(Release.PREVIOUS, Long.getLong("ftq.it.seed", System.nanoTime()), System.out::println))
+        assertThat(Upgrade.run(Release.PREVIOUS, Tier.seed(), System.out::println))
                 .allSatisfy(judgement ->
                         assertThat(judgement.verdict()).as(judgement.claim()).isEqualTo(new Verdict.Passed()));
     }

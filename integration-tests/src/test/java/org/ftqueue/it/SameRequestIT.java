@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
@@ -81,7 +82,7 @@ class SameRequestIT {
         QueueRef queue = newQueue(reader);
         List<FtqClient> senders = senders(cluster);
 
-        for (int round = 1; round <= Scenario.sized(2, 10); round++) {
+        for (int round = 1; round <= Tier.sized(2, 10); round++) {
             Request request = request(queue);
             Fault fault = new Fault.KillNode(cluster, cluster.awaitLeader());
             List<CompletableFuture<Answer>> onTheWay = request.begin(senders, AT_ONCE);

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ftqueue.NeedsRoot;
+import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -53,7 +54,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
 
     private final ClusterSpec spec;
     private final boolean shared;
-    private final long seed = Long.getLong("ftq.it.seed", System.nanoTime());
+    private final long seed = Tier.seed();
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<String, Supplier<String>> evidence = new TreeMap<>();
     private Recorder recorder;
@@ -76,11 +77,6 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
 
     static Scenario onThreeNodes() {
         return on(ClusterSpec.ofThree());
-    }
-
-    /** {@code quick} within {@code mvn verify}, {@code full} with {@code -Pfull}. */
-    static <T> T sized(T quick, T full) {
-        return System.getProperty("ftq.it.size", "quick").equals("full") ? full : quick;
     }
 
     @Override
@@ -145,7 +141,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
         return recorder;
     }
 
-    /** Decides what a test leaves to chance; {@code -Dftq.it.seed} repeats it. */
+    /** Decides what a test leaves to chance; {@code -Dftq.seed} repeats it. */
     long seed() {
         return seed;
     }
@@ -238,7 +234,7 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
                 evidence.resolve("faults.txt"),
                 faults.entries().stream().map(Object::toString).collect(Collectors.joining("\n", "", "\n")));
         System.out.println(
-                "seed " + seed + " (repeat with -Dftq.it.seed=" + seed + "); evidence in " + evidence.toAbsolutePath());
+                "seed " + seed + " (repeat with -Dftq.seed=" + seed + "); evidence in " + evidence.toAbsolutePath());
     }
 
     private void describe(NodeId node) {

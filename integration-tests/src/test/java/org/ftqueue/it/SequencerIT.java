@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A sequencer group as its users meet it: started, used, stalled, and started wrongly. */
+@Smoke
 class SequencerIT {
     private static final int PAUSED = 1;
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -50,7 +51,7 @@ class SnapshotIT {
         Operation destroy = new Operation.Destroy(1_000_000);
         Position first = position(asker, request, destroy);
 
-        for (int round = 0; round < Scenario.sized(1, 10); round++) {
+        for (int round = 0; round < Tier.sized(1, 10); round++) {
             cluster.nodes().forEach(node -> awaitSnapshotBeyond(cluster, node, first.index() + ENTRIES));
             SCENARIO.recorder().awaitFurtherAnswers(500);
             Fault fault = new Fault.KillNodes(cluster, cluster.nodes());

@@ -5,12 +5,10 @@ import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The guarantees hold as well where the nodes talk to each other through Ratis' gRPC. */
-@Tag("full")
 class ThroughGrpcIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.on(ClusterSpec.ofThree().throughGrpc());

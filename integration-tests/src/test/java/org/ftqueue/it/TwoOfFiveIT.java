@@ -1,7 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.it.Scenario.sized;
+import static org.ftqueue.Tier.sized;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -20,14 +20,12 @@ import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.it.terminal.UserEnvironment;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five nodes under users who send and receive: any two may die, three may not, and all may and come back. */
 @Alone
-@Tag("full")
 class TwoOfFiveIT {
     private static final int USERS = 8;
     private static final int OPERATIONS_OF_A_LIFE = 200;

@@ -1,6 +1,6 @@
 package org.ftqueue.it;
 
-import static org.ftqueue.it.Scenario.sized;
+import static org.ftqueue.Tier.sized;
 
 import java.time.Duration;
 import java.util.List;

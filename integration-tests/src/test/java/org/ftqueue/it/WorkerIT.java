@@ -17,12 +17,11 @@ import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.TestCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Workers of the Java client on real processes. What they do with every kind of answer is tested in virtual time. */
-@Tag("full")
+@Smoke
 class WorkerIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> INPUTS =

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that mounts file systems, creates namespaces or acts as another user. {@code mvn verify} leaves it out, and {@code
- * mvn -Proot verify} runs only such tests.
+ * Marks a test that mounts file systems, creates namespaces or acts as another user. It runs with {@code -Pci} and
+ * {@code -Pfull}, if root starts Maven.
  */
 @Tag(NeedsRoot.TAG)
 @Target({ElementType.TYPE, ElementType.METHOD})

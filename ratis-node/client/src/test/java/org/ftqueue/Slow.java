@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Takes seconds, since it starts whole nodes or tries thousands of cases: {@code mvn -Dquick test} leaves it out. */
+/** Puts a unit test into the second tier, {@code -Pci}: it starts whole nodes, tries thousands of cases or needs another program. */
 @Tag("slow")
 @Inherited
 @Target(ElementType.TYPE)

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.security.auth.x500.X500Principal;
+import org.ftqueue.Slow;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.CertificateName.Role;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is made here is judged by the JDK and by OpenSSL. */
+@Slow
 class CertificateAuthorityTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
     private static final Validity YEAR = Validity.lasting(Duration.ofDays(365), START);

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -111,7 +112,7 @@ class UnknownOutcomeTest {
     /** Items that were pushed are popped once or are still there, and those of one client take effect in its order. */
     @Test
     void whateverGoesWrongNothingIsLostOrGivenTwice() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             UnreliableCluster cluster = new UnreliableCluster(seed);
             Random chance = new Random(-seed);
             FtqClient client = cluster.client(OPTIONS);

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What snapshots rely on, for every state machine, command and level. One seed in five reaches the size limits. */
 @Slow
 class StatePropertiesTest {
-    /** 25, and 100 with {@code -Pfull}. */
-    private static final int SEEDS = Math.min(100, Integer.getInteger("ftq.sim.seeds", 500) / 20);
+    /** 10, and 100 with {@code -Pfull}. */
+    private static final int SEEDS = Math.min(100, Integer.getInteger("ftq.sim.seeds", 500) / 50);
 
     private static final int ENTRIES = 600;
 

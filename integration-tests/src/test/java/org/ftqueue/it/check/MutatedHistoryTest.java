@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random legal histories pass; each of them with one mutation is caught. */
 class MutatedHistoryTest {
-    private static final long FIRST_SEED = Long.getLong("ftq.it.seed", 1);
+    private static final long FIRST_SEED = Long.getLong("ftq.seed", 1);
     private static final int HISTORIES = 200;
     private static final int SMALL_HISTORIES = 20_000;
 

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.junit.jupiter.api.Test;
 
 /** The patterns against a search that tries everything; {@link MutatedHistoryTest} has histories that are too long for one. */
 class PatternCheckTest {
-    private static final long FIRST_SEED = Long.getLong("ftq.it.seed", 1);
-    private static final int SMALL_HISTORIES =
-            System.getProperty("ftq.it.size", "quick").equals("full") ? 1_000_000 : 50_000;
+    private static final long FIRST_SEED = Tier.seed();
+    private static final int SMALL_HISTORIES = Tier.sized(50_000, 1_000_000);
 
     @Test
     void agreesWithAnExhaustiveSearch() {

@@ -13,7 +13,6 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.ftqueue.shell.environment.ExitCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,7 +270,6 @@ class ExitCodeIT {
     }
 
     /** Written by somebody who had that release, and unchanged since. */
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("scriptsOfReleases")
     void aScriptOfAReleaseSaysTheSame(Path script) throws IOException {

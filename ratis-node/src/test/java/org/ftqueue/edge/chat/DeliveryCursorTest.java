@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.TreeSet;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 
 class DeliveryCursorTest {
@@ -26,7 +27,7 @@ class DeliveryCursorTest {
     /** However demands and pushes mix, nothing is shown twice, and nothing is acknowledged that was not shown. */
     @Test
     void nothingIsShownTwiceAndNothingUnseenIsAcknowledged() {
-        long seed = Long.getLong("ftq.seed", System.nanoTime());
+        long seed = Tier.seed();
         Random random = new Random(seed);
         for (int run = 0; run < RUNS; run++) {
             int waiting = random.nextInt(4);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 
 class LineCutterTest {
@@ -34,7 +35,7 @@ class LineCutterTest {
 
     @Test
     void howTheBytesComeInMakesNoDifference() {
-        long seed = Long.getLong("ftq.seed", System.nanoTime());
+        long seed = Tier.seed();
         Random random = new Random(seed);
         for (int i = 0; i < STREAMS; i++) {
             List<String> lines = new ArrayList<>();

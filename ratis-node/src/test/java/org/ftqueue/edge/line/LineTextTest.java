@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class LineTextTest {
 
     @Test
     void whatIsWrittenIsReadAgainAndFitsOneLine() {
-        long seed = Long.getLong("ftq.seed", System.nanoTime());
+        long seed = Tier.seed();
         Random random = new Random(seed);
         for (int i = 0; i < TEXTS; i++) {
             String text = text(random);

@@ -3,6 +3,7 @@ package org.ftqueue.ordering.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Clever code against dumb code, on a bad network: what all members deliver is one list, in which each frame stands once. */
@@ -11,7 +12,7 @@ class RandomGroupTest {
 
     @Test
     void whateverTheNetworkDoesAllMembersDeliverTheSame() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             assertThat(whatIsWrong(seed)).as("seed %d", seed).isEmpty();
         }
     }

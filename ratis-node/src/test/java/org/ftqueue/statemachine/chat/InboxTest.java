@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.ftqueue.Tier;
 import org.ftqueue.api.ChatCommand.Query;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.LoginId;
@@ -31,7 +32,7 @@ class InboxTest {
     /** Clever pages against dumb ones, in the live inbox and in those that were copied from on the way. */
     @Test
     void everyPageHasWhatComesAfterItsIdHoweverMuchWasAcknowledged() {
-        long seed = Long.getLong("ftq.seed", System.nanoTime());
+        long seed = Tier.seed();
         Random random = new Random(seed);
         for (int run = 0; run < 100; run++) {
             Inbox inbox = new Inbox(1 + random.nextInt(3 * Inbox.MARK_EVERY));

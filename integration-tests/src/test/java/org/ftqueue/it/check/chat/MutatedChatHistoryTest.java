@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random legal chat histories pass; each of them with one mutation is caught, for the right reason. */
 class MutatedChatHistoryTest {
-    private static final long FIRST_SEED = Long.getLong("ftq.it.seed", 1);
+    private static final long FIRST_SEED = Long.getLong("ftq.seed", 1);
     private static final int HISTORIES = 200;
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +41,7 @@ class LayoutTest {
     void nothingIsWrittenOverAnythingElse() {
         for (Function<SpaceTime, Sheet> sheet : List.<Function<SpaceTime, Sheet>>of(Sheet::wide, Sheet::narrow)) {
             nothingOverlaps("ring", new Layout(Ring.run(), sheet.apply(Ring.run())));
-            for (long seed = 1; seed <= SEEDS; seed++) {
+            for (long seed : Tier.seeds(SEEDS)) {
                 SpaceTime run = Crowd.run(seed, 2 + (int) (seed % 5), 80);
                 nothingOverlaps("seed " + seed, new Layout(run, sheet.apply(run)));
             }
@@ -49,7 +50,7 @@ class LayoutTest {
 
     @Test
     void laterIsNeverAboveEarlierAndArrowsFall() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             SpaceTime run = Crowd.run(seed, 3, 120);
             Layout layout = new Layout(run, Sheet.wide(run));
             double before = 0;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.ftqueue.EventQueue;
+import org.ftqueue.Tier;
 import org.ftqueue.ordering.sequencer.transfer.StreamRecord.Kind;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.datagram.Packet;
@@ -104,7 +105,7 @@ class TransferTest {
 
     @Test
     void theStreamArrivesAsItWas() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             Run run = new Run(seed);
             run.run();
             assertThat(run.received.toByteArray()).as("seed %d", seed).isEqualTo(run.sent.toByteArray());

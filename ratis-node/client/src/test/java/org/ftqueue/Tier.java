@@ -1,0 +1,27 @@
+package org.ftqueue;
+
+import java.util.stream.LongStream;
+
+/** The counts and seeds of the tier that is running: small and fixed, or large and random with {@code -Pfull}. Thread-safe. */
+public final class Tier {
+    private static final boolean FULL = "full".equals(System.getProperty("ftq.size"));
+    private static final long FIXED_SEED = 1;
+
+    private Tier() {}
+
+    /** Returns {@code full} with {@code -Pfull}, and {@code small} otherwise. */
+    public static <T> T sized(T small, T full) {
+        return FULL ? full : small;
+    }
+
+    /** Returns the seed of a randomised test: {@code -Dftq.seed} if it is set. The test must print it when it fails. */
+    public static long seed() {
+        return Long.getLong("ftq.seed", FULL ? System.nanoTime() : FIXED_SEED);
+    }
+
+    /** Returns consecutive seeds, starting at {@link #seed}. */
+    public static long[] seeds(int count) {
+        long first = seed();
+        return LongStream.range(first, first + count).toArray();
+    }
+}
