@@ -37,7 +37,7 @@ import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** Every frame, command and query of the binary server, in the name of a session and a login that do not exist. */
 final class BinaryMessages {
@@ -128,10 +128,10 @@ final class BinaryMessages {
 
     static List<ClientFrame> frames() {
         Stream<Envelope> commands = Stream.concat(
-                queueCommands().stream().map(command -> command(Machine.QUEUE, QueueCodec.encode(command))),
+                queueCommands().stream().map(command -> command(Machine.QUEUE, QueueOps.encode(command))),
                 chatCommands().stream().map(command -> command(Machine.CHAT, ChatCodec.encode(command))));
         Stream<Envelope> reads = Stream.concat(
-                queueQueries().stream().map(query -> Envelope.read(Machine.QUEUE, QueueCodec.encode(query))),
+                queueQueries().stream().map(query -> Envelope.read(Machine.QUEUE, QueueOps.encode(query))),
                 chatQueries().stream().map(query -> Envelope.read(Machine.CHAT, ChatCodec.encode(query))));
         Stream<Envelope> access = Stream.concat(
                 accessCommands().stream().map(command -> command(Machine.ACCESS, AccessCodec.encode(command))),
@@ -148,8 +148,8 @@ final class BinaryMessages {
     }
 
     private static Stream<ClientFrame> otherFrames() {
-        byte[] size = QueueCodec.encode(new QueueCommand.Query.Size(NO_QUEUE));
-        Envelope purge = command(Machine.QUEUE, QueueCodec.encode(new QueueCommand.Purge(NO_QUEUE)));
+        byte[] size = QueueOps.encode(new QueueCommand.Query.Size(NO_QUEUE));
+        Envelope purge = command(Machine.QUEUE, QueueOps.encode(new QueueCommand.Purge(NO_QUEUE)));
         return Stream.of(
                 new ClientFrame.Hello(FrameCodec.VERSION, true, Optional.of(new UUID(1, 2)), "hostile"),
                 new ClientFrame.Forward(1, purge),

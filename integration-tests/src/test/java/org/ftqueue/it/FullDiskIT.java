@@ -23,7 +23,7 @@ import org.ftqueue.it.load.Load;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -66,7 +66,7 @@ class FullDiskIT {
             assertThat(refusal.hint()).contains("MiB of disk left and keeps 6 free");
         });
         Outcome.Applied size = applied(client.read(new QueueCommand.Query.Size(QUEUE)));
-        assertThat(QueueCodec.decodeNumber(size.reply())).isEqualTo(pushed);
+        assertThat(QueueReplies.decodeNumber(size.reply())).isEqualTo(pushed);
         for (int i = 0; i < pushed; i++) {
             pop(client);
         }

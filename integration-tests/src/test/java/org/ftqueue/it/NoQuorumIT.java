@@ -18,7 +18,7 @@ import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.process.TestCluster;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +57,7 @@ class NoQuorumIT {
 
         assertNotAcknowledged(strictRead);
         assertThat(staleRead).isInstanceOf(Outcome.Applied.class);
-        assertThat(QueueCodec.decodeNumber(((Outcome.Applied) staleRead).reply()))
+        assertThat(QueueReplies.decodeNumber(((Outcome.Applied) staleRead).reply()))
                 .isEqualTo(1);
         Awaitility.await("no acknowledgement")
                 .during(Duration.ofSeconds(2))

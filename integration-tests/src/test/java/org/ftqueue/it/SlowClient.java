@@ -16,9 +16,9 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** Pushes the longest item there is over a thin line. */
 final class SlowClient implements AutoCloseable {
@@ -33,7 +33,7 @@ final class SlowClient implements AutoCloseable {
     SlowClient(NodeAddress address) throws IOException {
         socket = new Socket(address.host(), address.port());
         socket.setSoTimeout(PATIENCE_MILLIS);
-        byte[] push = QueueCodec.encode(new QueueCommand.Push(QueueRef.of(1), List.of(new byte[Item.MAX_BYTES])));
+        byte[] push = QueueOps.encode(new QueueCommand.Push(QueueRef.of(1), List.of(new byte[Item.MAX_BYTES])));
         RequestId inNoSession = new RequestId(new SessionId(new Position(987_654_321, 0)), 1);
         WireWriter out = new WireWriter();
         FrameCodec.encode(out, BinaryMessages.HELLO);

@@ -6,7 +6,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
-import org.ftqueue.wire.CommandLevels;
+import org.ftqueue.wire.level.CommandLevels;
 
 /**
  * Keeps out of the order what some node of the cluster may not know. Only for a node that leads: it has applied every change

@@ -14,7 +14,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +89,7 @@ public final class NodeSession {
 
     /** Executes a queue command, as {@link #submit(Machine, byte[], Consumer)} does. */
     public void submit(QueueCommand command, Consumer<Outcome> answer) {
-        submit(Machine.QUEUE, QueueCodec.encode(command), answer);
+        submit(Machine.QUEUE, QueueOps.encode(command), answer);
     }
 
     /** Executes an encoded command at most once; {@code answer} is called once, after {@link #PATIENCE_MILLIS} at the latest. */

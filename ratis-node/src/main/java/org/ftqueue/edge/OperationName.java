@@ -3,7 +3,7 @@ package org.ftqueue.edge;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** The names under which requests are counted: few, whatever clients send. */
 public final class OperationName {
@@ -19,7 +19,7 @@ public final class OperationName {
             case RAISE_LEVEL -> "raise-level";
             case COMMAND, READ ->
                 switch (envelope.machine()) {
-                    case QUEUE -> QueueCodec.operationName(envelope.command());
+                    case QUEUE -> QueueOps.operationName(envelope.command());
                     case CHAT -> ChatCodec.operationName(envelope.command());
                     case ACCESS -> AccessCodec.operationName(envelope.command());
                 };

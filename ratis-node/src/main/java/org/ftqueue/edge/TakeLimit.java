@@ -4,8 +4,10 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand.Take;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the answer to a take within one frame below level 3. Replicas at level 2 count only the bytes of the items and not those of
@@ -24,8 +26,8 @@ final class TakeLimit {
                 || request.machine() != Machine.QUEUE) {
             return request;
         }
-        Take take = WorkCodec.asTake(request.command()).orElse(null);
-        if (take == null || take.count() <= WorkCodec.ALWAYS_FITTING_LEASES) {
+        Take take = take(request.command());
+        if (take == null || take.count() <= QueueReplies.ALWAYS_FITTING_LEASES) {
             return request;
         }
         return new Envelope(
@@ -35,7 +37,16 @@ final class TakeLimit {
                 request.number(),
                 request.acknowledgedThrough(),
                 request.fingerprint(),
-                QueueCodec.encode(new Take(take.queues(), WorkCodec.ALWAYS_FITTING_LEASES, take.leaseMillis())),
+                QueueOps.encode(new Take(take.queues(), QueueReplies.ALWAYS_FITTING_LEASES, take.leaseMillis())),
                 request.caller());
+    }
+
+    /** Returns null if the bytes are another command, or malformed. */
+    private static @Nullable Take take(byte[] command) {
+        try {
+            return QueueOps.TAKE.begins(command) ? (Take) QueueOps.decodeCommand(command) : null;
+        } catch (WireException malformed) {
+            return null;
+        }
     }
 }

@@ -8,9 +8,9 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.CommandLevels;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.level.CommandLevels;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Executes the requests with which an admin lists and closes sessions. Pure, and confined to the thread of the table.
@@ -38,7 +38,7 @@ record SessionAdmin(SessionTable sessions, Level level, Position at, long stampN
                     closed++;
                 }
             }
-            return new Outcome.Applied(at, QueueCodec.number(closed));
+            return new Outcome.Applied(at, QueueReplies.number(closed));
         } catch (WireException e) {
             return malformed(String.valueOf(e.getMessage()));
         }

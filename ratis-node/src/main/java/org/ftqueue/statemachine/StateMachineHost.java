@@ -33,12 +33,12 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.CommandLevels;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.level.CommandLevels;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * The whole replicated state: cluster id, level, replicated time, session table, machines. Decodes, executes each request
@@ -264,7 +264,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         try {
             Founding founding = Founding.decode(bytes);
             clusterId = founding.clusterId();
-            return queues.apply(at, stampNanos, QueueCodec.encode(new SetLimits(founding.limits())));
+            return queues.apply(at, stampNanos, QueueOps.encode(new SetLimits(founding.limits())));
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }

@@ -7,11 +7,11 @@ import org.ftqueue.api.QueueLimits;
 public record Founding(UUID clusterId, QueueLimits limits) {
 
     public byte[] encode() {
-        return QueueCodec.limits(new WireWriter(36).uuid(clusterId), limits).toByteArray();
+        return QueueFields.limits(new WireWriter(36).uuid(clusterId), limits).toByteArray();
     }
 
     public static Founding decode(byte[] bytes) {
         return new WireReader(bytes)
-                .whole("founding", in -> new Founding(in.uuid("cluster id"), QueueCodec.limits(in)));
+                .whole("founding", in -> new Founding(in.uuid("cluster id"), QueueFields.limits(in)));
     }
 }

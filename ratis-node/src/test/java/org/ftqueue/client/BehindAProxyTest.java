@@ -28,7 +28,7 @@ import org.ftqueue.env.ServerSockets;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +68,7 @@ class BehindAProxyTest extends ClientFixture {
                     Optional.of(port),
                     Optional.of(reported.get(0)),
                     (count, request) ->
-                            Optional.of(new Outcome.Applied(new Position(10 + count, 0), QueueCodec.number(1)))));
+                            Optional.of(new Outcome.Applied(new Position(10 + count, 0), QueueReplies.number(1)))));
             node.beNode(new NodeId("n" + (i + 1)));
             node.report(reported.toArray(NodeAddress[]::new));
             nodes.add(node);

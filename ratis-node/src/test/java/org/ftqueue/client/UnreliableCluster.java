@@ -20,7 +20,7 @@ import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * A cluster with the real replicated state, in virtual time. By chance requests are refused, late or lost on their way,
@@ -57,7 +57,7 @@ final class UnreliableCluster implements EventThread {
                 Machine.QUEUE,
                 new RequestId(new SessionId(new Position(1, 0)), 1),
                 0,
-                QueueCodec.encode(new QueueCommand.Create(Label.of("jobs")))));
+                QueueOps.encode(new QueueCommand.Create(Label.of("jobs")))));
     }
 
     /** Does what a test says, and nothing by chance. */

@@ -28,7 +28,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.UnreliableCluster.Lost;
 import org.ftqueue.statemachine.Rig;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +59,7 @@ class WorkerTest {
     /** Beside all clients, and without fail. */
     private Outcome order(QueueCommand command) {
         RequestId id = new RequestId(new SessionId(new Position(1, 0)), ++number);
-        return cluster.order(Envelope.command(Machine.QUEUE, id, number - 1, QueueCodec.encode(command)));
+        return cluster.order(Envelope.command(Machine.QUEUE, id, number - 1, QueueOps.encode(command)));
     }
 
     private void push(String... items) {

@@ -17,14 +17,14 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 /** Who leads orders nothing that some node of the cluster may not know. */
 class LevelCheckTest {
     private static final byte[] MOVE =
-            QueueCodec.encode(new QueueCommand.Move(QueueRef.of(Label.of("a")), QueueRef.of(Label.of("b")), 1));
-    private static final byte[] POP = QueueCodec.encode(new QueueCommand.Pop(QueueRef.of(1), 1, false));
+            QueueOps.encode(new QueueCommand.Move(QueueRef.of(Label.of("a")), QueueRef.of(Label.of("b")), 1));
+    private static final byte[] POP = QueueOps.encode(new QueueCommand.Pop(QueueRef.of(1), 1, false));
     private static final byte[] OF_TOMORROW = {63};
 
     private static Outcome.Rejected refusal(byte[] command, Level level) {
@@ -49,9 +49,9 @@ class LevelCheckTest {
     void aPushIsToldFromOneWithADelay() {
         List<byte[]> items = List.of(Item.of(1));
         QueueCommand later = new QueueCommand.Push(QueueRef.of(1), items, PushOptions.NONE.delayedBy(1));
-        assertThat(refusal(QueueCodec.encode(new QueueCommand.Push(QueueRef.of(1), items)), Level.FIRST))
+        assertThat(refusal(QueueOps.encode(new QueueCommand.Push(QueueRef.of(1), items)), Level.FIRST))
                 .isNull();
-        assertThat(refusal(QueueCodec.encode(later), Level.FIRST).hint())
+        assertThat(refusal(QueueOps.encode(later), Level.FIRST).hint())
                 .startsWith("'push' with a delay or a key begins at level 2, ");
     }
 

@@ -21,7 +21,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 /** A log is shown to people who may not read what others wrote, and nobody is shown a secret. */
@@ -36,7 +36,7 @@ class RequestTextTest {
     }
 
     private static String text(QueueCommand command, boolean payload) {
-        return RequestText.of(Envelope.command(Machine.QUEUE, ID, 0, QueueCodec.encode(command)), payload)
+        return RequestText.of(Envelope.command(Machine.QUEUE, ID, 0, QueueOps.encode(command)), payload)
                 .what();
     }
 

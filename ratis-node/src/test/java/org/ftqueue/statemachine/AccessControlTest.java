@@ -24,7 +24,8 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -147,7 +148,7 @@ class AccessControlTest {
         Outcome.Rejected refusal = (Outcome.Rejected) rig.command(session, 1, 0, push("a"));
         assertThat(refusal.reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(refusal.position()).isEmpty();
-        byte[] size = QueueCodec.encode(new QueueCommand.Query.Size(JOBS));
+        byte[] size = QueueOps.encode(new QueueCommand.Query.Size(JOBS));
         assertThat(rig.one(Envelope.read(Machine.QUEUE, size))).isEqualTo(refusal);
         assertApplied(rig.by(ANN, Rig.request(session, 1, 0, push("a"))));
     }
@@ -221,9 +222,9 @@ class AccessControlTest {
         SessionId session = rig.open(ANN);
         rig.by(ANN, Rig.request(session, 1, 0, create("mail")));
         change(ANN, grant("ben", "read", "m*"));
-        byte[] list = QueueCodec.encode(new QueueCommand.Query.ListQueues("*", 0, 10));
+        byte[] list = QueueOps.encode(new QueueCommand.Query.ListQueues("*", 0, 10));
         Outcome.Applied page = (Outcome.Applied) rig.by(BEN, Envelope.read(Machine.QUEUE, list));
-        assertThat(QueueCodec.decodePage(page.reply()).queues())
+        assertThat(QueueReplies.decodePage(page.reply()).queues())
                 .extracting(queue -> queue.label().toString())
                 .containsExactly("mail");
     }

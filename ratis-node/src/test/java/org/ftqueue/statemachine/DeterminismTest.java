@@ -23,7 +23,8 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,7 +88,7 @@ class DeterminismTest {
         for (int changed = 0; changed < entries.size(); changed += 20) {
             List<OrderedEntry> others = new ArrayList<>(entries);
             OrderedEntry entry = entries.get(changed);
-            byte[] query = QueueCodec.encode(new QueueCommand.Query.Limits());
+            byte[] query = QueueOps.encode(new QueueCommand.Query.Limits());
             List<Envelope> more = new ArrayList<>(entry.envelopes());
             more.add(Envelope.read(Machine.QUEUE, query));
             others.set(changed, Rig.entry(entry.index(), entry.stampNanos(), more));
@@ -102,8 +103,8 @@ class DeterminismTest {
         OrderedEntry entry = Rig.entry(7, 0, List.of());
         Position at = new Position(7, 0);
         List<Outcome> answers = List.of(
-                new Outcome.Applied(at, QueueCodec.number(1)),
-                new Outcome.Applied(at, QueueCodec.number(2)),
+                new Outcome.Applied(at, QueueReplies.number(1)),
+                new Outcome.Applied(at, QueueReplies.number(2)),
                 new Outcome.Applied(at, new byte[0]),
                 Outcome.rejected(at, Reason.QUEUE_EMPTY, ""),
                 Outcome.rejected(at, Reason.NO_SUCH_QUEUE, ""));
@@ -141,9 +142,9 @@ class DeterminismTest {
         Envelope second = Envelope.found(new Founding(new UUID(1, 1), QueueLimits.DEFAULT).encode());
         assertRejected(Reason.ALREADY_FOUNDED, rig.one(second));
         assertThat(rig.host.clusterId()).contains(id);
-        byte[] query = QueueCodec.encode(new QueueCommand.Query.Limits());
+        byte[] query = QueueOps.encode(new QueueCommand.Query.Limits());
         Outcome.Applied limits = (Outcome.Applied) rig.one(Envelope.read(Machine.QUEUE, query));
-        assertThat(QueueCodec.decodeLimits(limits.reply())).isEqualTo(new QueueLimits(3, 4, 5));
+        assertThat(QueueReplies.decodeLimits(limits.reply())).isEqualTo(new QueueLimits(3, 4, 5));
     }
 
     @Test

@@ -33,7 +33,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserName;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -246,7 +246,7 @@ class HeldBytesTest {
                 new StoredPassword(new PasswordRecipe(1_000, new byte[16]), new byte[StoredPassword.HASH_BYTES]);
         Outcome.Applied created = apply(new ChatCommand.CreateAccount(
                 UserName.parse(name), Optional.of(password).filter(any -> withPassword)));
-        return QueueCodec.decodeNumber(created.reply());
+        return QueueReplies.decodeNumber(created.reply());
     }
 
     private LoginId logIn(String name) {

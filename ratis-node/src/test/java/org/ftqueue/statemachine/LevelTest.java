@@ -19,7 +19,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.wire.LevelCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** A replica knows what its cluster can do, and stops where it would have to guess. */
@@ -67,9 +67,9 @@ class LevelTest {
         SessionId session = begin();
         raise(Level.NEWEST);
         Outcome.Applied moved = (Outcome.Applied) rig.command(session, 4, 0, new QueueCommand.Move(FAILED, JOBS, 2));
-        assertThat(QueueCodec.decodeNumber(moved.reply())).isEqualTo(2);
+        assertThat(QueueReplies.decodeNumber(moved.reply())).isEqualTo(2);
         Outcome.Applied items = (Outcome.Applied) rig.command(session, 5, 0, new QueueCommand.Pop(JOBS, 9, false));
-        assertThat(QueueCodec.decodeItems(items.reply())).containsExactly(Item.of("a"), Item.of("b"));
+        assertThat(QueueReplies.decodeItems(items.reply())).containsExactly(Item.of("a"), Item.of("b"));
 
         assertThat(format()).isEqualTo(3);
         Rig restored = Rig.restored(rig.snapshot());

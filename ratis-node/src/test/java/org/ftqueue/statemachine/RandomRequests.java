@@ -14,7 +14,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.statemachine.chat.RandomChat;
 import org.ftqueue.statemachine.queue.RandomCommands;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Seeded commands of every state machine. Each seed makes some kinds of command frequent and the others rare, so that two rare
@@ -87,7 +87,7 @@ public final class RandomRequests {
     public void answered(Object command, Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
             if (command instanceof QueueCommand.Take) {
-                queues.taken(WorkCodec.decodeLeasedItems(applied.reply()));
+                queues.taken(QueueReplies.decodeLeasedItems(applied.reply()));
             } else if (command instanceof ChatCommand.LogIn logIn) {
                 chat.loggedIn(logIn, applied.position());
             }

@@ -20,7 +20,8 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,11 +216,11 @@ class ReplicaTest extends ReplicaRig {
     void aStaleReadAnswersFromWhatIsAppliedHereAndSaysWhere() {
         apply(push(3));
         Outcome.Applied size =
-                (Outcome.Applied) replica.staleRead(Machine.QUEUE, QueueCodec.encode(new Query.Size(JOBS)));
-        assertThat(QueueCodec.decodeNumber(size.reply())).isEqualTo(3);
+                (Outcome.Applied) replica.staleRead(Machine.QUEUE, QueueOps.encode(new Query.Size(JOBS)));
+        assertThat(QueueReplies.decodeNumber(size.reply())).isEqualTo(3);
         assertThat(size.position()).isEqualTo(new Position(index(), 0));
-        byte[] list = QueueCodec.encode(new Query.ListQueues("*", 0, 10));
-        QueuePage page = QueueCodec.decodePage(((Outcome.Applied) replica.staleRead(Machine.QUEUE, list)).reply());
+        byte[] list = QueueOps.encode(new Query.ListQueues("*", 0, 10));
+        QueuePage page = QueueReplies.decodePage(((Outcome.Applied) replica.staleRead(Machine.QUEUE, list)).reply());
         assertThat(page.queues()).hasSize(1);
     }
 

@@ -36,7 +36,7 @@ import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.LogEntryCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** One host, driven entry by entry as an engine drives it. */
 public final class Rig {
@@ -114,8 +114,7 @@ public final class Rig {
     }
 
     static Envelope request(SessionId session, long number, long acknowledged, QueueCommand command) {
-        return Envelope.command(
-                Machine.QUEUE, new RequestId(session, number), acknowledged, QueueCodec.encode(command));
+        return Envelope.command(Machine.QUEUE, new RequestId(session, number), acknowledged, QueueOps.encode(command));
     }
 
     static Envelope request(SessionId session, long number, long acknowledged, ChatCommand command) {

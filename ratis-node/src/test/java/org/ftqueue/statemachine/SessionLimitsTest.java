@@ -28,8 +28,8 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SessionInfo;
 import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.SessionCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Who gets a session when there are many, whose session ends for it, and what an admin can do. */
@@ -226,7 +226,7 @@ class SessionLimitsTest {
 
     private long close(List<SessionId> sessions, long idleMillis) {
         AccessCommand close = new AccessCommand.CloseSessions(sessions, idleMillis);
-        return QueueCodec.decodeNumber(
+        return QueueReplies.decodeNumber(
                 ((Outcome.Applied) rig.by(ADMIN, Rig.request(rig.open(ADMIN), 1, 0, close))).reply());
     }
 }

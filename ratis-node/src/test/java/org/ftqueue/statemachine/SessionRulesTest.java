@@ -18,7 +18,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** The rules that make a retry safe, one test each. */
@@ -48,8 +49,8 @@ class SessionRulesTest {
     }
 
     private long size(Rig of) {
-        byte[] query = QueueCodec.encode(new QueueCommand.Query.Size(JOBS));
-        return QueueCodec.decodeNumber(((Outcome.Applied) of.one(Envelope.read(Machine.QUEUE, query))).reply());
+        byte[] query = QueueOps.encode(new QueueCommand.Query.Size(JOBS));
+        return QueueReplies.decodeNumber(((Outcome.Applied) of.one(Envelope.read(Machine.QUEUE, query))).reply());
     }
 
     @Test
@@ -125,8 +126,8 @@ class SessionRulesTest {
     @Test
     void theFingerprintOfTheFirstNodeDecidesNotTheBytes() {
         SessionId session = rig.open();
-        byte[] command = QueueCodec.encode(create("jobs"));
-        byte[] other = QueueCodec.encode(create("other"));
+        byte[] command = QueueOps.encode(create("jobs"));
+        byte[] other = QueueOps.encode(create("other"));
         Outcome first = rig.one(new Envelope(Envelope.Kind.COMMAND, Machine.QUEUE, session, 1, 0, 99, command));
         assertSame(rig.one(new Envelope(Envelope.Kind.COMMAND, Machine.QUEUE, session, 1, 0, 99, other)), first);
         assertRejected(

@@ -13,8 +13,8 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +40,8 @@ class TrafficMeterTest extends ReplicaRig {
     }
 
     private QueueDetails details() {
-        Outcome outcome = replica.staleRead(Machine.QUEUE, QueueCodec.encode(new Query.Details(JOBS)));
-        return WorkCodec.decodeDetails(((Outcome.Applied) outcome).reply());
+        Outcome outcome = replica.staleRead(Machine.QUEUE, QueueOps.encode(new Query.Details(JOBS)));
+        return QueueReplies.decodeDetails(((Outcome.Applied) outcome).reply());
     }
 
     @Test

@@ -34,8 +34,8 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +87,7 @@ class WorkQueueTest {
     }
 
     private List<LeasedItem> take(int count) {
-        return WorkCodec.decodeLeasedItems(apply(new Take(List.of(JOBS), count, LEASE.toMillis())));
+        return QueueReplies.decodeLeasedItems(apply(new Take(List.of(JOBS), count, LEASE.toMillis())));
     }
 
     private Lease takeOne(String expected) {
@@ -97,14 +97,14 @@ class WorkQueueTest {
     }
 
     private List<String> popAll(QueueRef queue) {
-        return QueueCodec.decodeItems(apply(new Pop(queue, 100, false))).stream()
+        return QueueReplies.decodeItems(apply(new Pop(queue, 100, false))).stream()
                 .map(Item::text)
                 .toList();
     }
 
     private QueueDetails details() {
-        Outcome outcome = rig.one(Envelope.read(Machine.QUEUE, QueueCodec.encode(new Query.Details(JOBS))));
-        return WorkCodec.decodeDetails(((Outcome.Applied) outcome).reply());
+        Outcome outcome = rig.one(Envelope.read(Machine.QUEUE, QueueOps.encode(new Query.Details(JOBS))));
+        return QueueReplies.decodeDetails(((Outcome.Applied) outcome).reply());
     }
 
     @Test
@@ -273,7 +273,7 @@ class WorkQueueTest {
     void aKnownKeyIsNoErrorOnAFullQueue() {
         apply(new QueueCommand.SetLimits(new QueueLimits(1, 1, 100)));
         apply(keyed("k", 1_000));
-        assertThat(QueueCodec.decodeNumber(apply(keyed("k", 1_000)))).isEqualTo(QueueCommand.STORED_BEFORE);
+        assertThat(QueueReplies.decodeNumber(apply(keyed("k", 1_000)))).isEqualTo(QueueCommand.STORED_BEFORE);
         assertThat(refusal(keyed("other", 1_000))).isEqualTo(Reason.LIMIT_EXCEEDED);
     }
 
@@ -293,7 +293,7 @@ class WorkQueueTest {
         apply(keyed("k", 1_000));
         rig = Rig.restored(Rig.write(frozen));
         number -= 2;
-        assertThat(QueueCodec.decodeNumber(apply(keyed("k", 1_000)))).isEqualTo(1);
+        assertThat(QueueReplies.decodeNumber(apply(keyed("k", 1_000)))).isEqualTo(1);
     }
 
     @Test
@@ -307,8 +307,8 @@ class WorkQueueTest {
         rig.after(Duration.ofSeconds(2)).deliver();
         assertThat(rig.queues.heldBytes() - empty).isBetween(full * 59 / 100, full * 61 / 100);
         // This one has expired, and is not removed before the entry after the next.
-        assertThat(QueueCodec.decodeNumber(apply(keyed(24_999, 1_000)))).isEqualTo(1);
-        assertThat(QueueCodec.decodeNumber(apply(keyed(24_999, 1_000)))).isEqualTo(QueueCommand.STORED_BEFORE);
+        assertThat(QueueReplies.decodeNumber(apply(keyed(24_999, 1_000)))).isEqualTo(1);
+        assertThat(QueueReplies.decodeNumber(apply(keyed(24_999, 1_000)))).isEqualTo(QueueCommand.STORED_BEFORE);
         popAll(JOBS);
         rig.after(Duration.ofSeconds(1)).deliver();
         assertThat(rig.queues.needsTime()).isFalse();
@@ -350,10 +350,10 @@ class WorkQueueTest {
     void aKeyIsStoredOnceWithinItsTime() {
         PushOptions once = PushOptions.NONE.onceFor(Label.of("order-7"), 60_000);
         Push push = new Push(JOBS, List.of(Item.of("a")), once);
-        assertThat(QueueCodec.decodeNumber(apply(push))).isEqualTo(1);
-        assertThat(QueueCodec.decodeNumber(apply(push))).isEqualTo(QueueCommand.STORED_BEFORE);
+        assertThat(QueueReplies.decodeNumber(apply(push))).isEqualTo(1);
+        assertThat(QueueReplies.decodeNumber(apply(push))).isEqualTo(QueueCommand.STORED_BEFORE);
         rig.after(Duration.ofMinutes(1));
-        assertThat(QueueCodec.decodeNumber(apply(push))).isEqualTo(2);
+        assertThat(QueueReplies.decodeNumber(apply(push))).isEqualTo(2);
     }
 
     @Test
@@ -388,11 +388,11 @@ class WorkQueueTest {
         QueueRef urgent = QueueRef.of(Label.of("urgent"));
         push("a");
         Take take = new Take(List.of(urgent, JOBS), 1, LEASE.toMillis());
-        assertThat(Item.text(WorkCodec.decodeLeasedItems(apply(take)).get(0).item()))
+        assertThat(Item.text(QueueReplies.decodeLeasedItems(apply(take)).get(0).item()))
                 .isEqualTo("a");
         push("b");
         apply(new Push(urgent, List.of(Item.of("now"))));
-        assertThat(Item.text(WorkCodec.decodeLeasedItems(apply(take)).get(0).item()))
+        assertThat(Item.text(QueueReplies.decodeLeasedItems(apply(take)).get(0).item()))
                 .isEqualTo("now");
     }
 

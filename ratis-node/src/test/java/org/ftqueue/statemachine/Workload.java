@@ -19,9 +19,9 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.CommandLevels;
 import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.level.CommandLevels;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Seeded entries of everything that a log can hold: good requests, repeated ones, wrong ones, nonsense, time, and the raising of
@@ -184,7 +184,7 @@ final class Workload {
             return Envelope.read(Machine.CHAT, ChatCodec.encode(requests.chatQuery()));
         }
         QueueCommand.Query query = dice < 80 ? new QueueCommand.Query.ListQueues("*", 0, 10) : requests.queueQuery();
-        return Envelope.read(Machine.QUEUE, QueueCodec.encode(query));
+        return Envelope.read(Machine.QUEUE, QueueOps.encode(query));
     }
 
     private Envelope next(Open session) {

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.ftqueue.Slow;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,7 +109,7 @@ class DamagedBytesTest {
     /** What is understood has one spelling: a replica that rewrites a command gets the same bytes. */
     @Test
     void whatIsUnderstoodIsWrittenAgainAsItWas() {
-        assertOneSpelling(Decoders.COMMAND, bytes -> QueueCodec.encode(QueueCodec.decodeCommand(bytes)));
+        assertOneSpelling(Decoders.COMMAND, bytes -> QueueOps.encode(QueueOps.decodeCommand(bytes)));
         assertOneSpelling(Decoders.CHAT_COMMAND, bytes -> ChatCodec.encode(ChatCodec.decodeCommand(bytes)));
     }
 

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.ftqueue.wire.datagram.PacketCodec;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** Everything that makes sense of bytes of strangers, with valid bytes to damage. */
 enum Decoders {
@@ -26,16 +28,16 @@ enum Decoders {
             Decoders::body),
     /** Frames in their stream. */
     STREAM("FrameAssembler.drain", Decoders::drain, Decoders.clientFrames(), UnaryOperator.identity()),
-    COMMAND("QueueCodec.decodeCommand", QueueCodec::decodeCommand, GoldenQueueTest.commandNames()),
-    QUERY("QueueCodec.decodeQuery", QueueCodec::decodeQuery, GoldenQueueTest.queryNames()),
-    NUMBER("QueueCodec.decodeNumber", QueueCodec::decodeNumber, Stream.of("reply-number")),
-    ITEMS("QueueCodec.decodeItems", QueueCodec::decodeItems, Stream.of("reply-items")),
-    PAGE("QueueCodec.decodePage", QueueCodec::decodePage, Stream.of("reply-page")),
-    LIMITS("QueueCodec.decodeLimits", QueueCodec::decodeLimits, Stream.of("reply-limits")),
-    LEASED_ITEMS("WorkCodec.decodeLeasedItems", WorkCodec::decodeLeasedItems, Stream.of("reply-leased-items")),
-    REPLIES_OF_TRANSACTION("WorkCodec.decodeReplies", WorkCodec::decodeReplies, Stream.of("reply-transaction")),
-    DETAILS("WorkCodec.decodeDetails", WorkCodec::decodeDetails, Stream.of("reply-details")),
-    DETAILS_PAGE("WorkCodec.decodePage", WorkCodec::decodePage, Stream.of("reply-details-page")),
+    COMMAND("QueueOps.decodeCommand", QueueOps::decodeCommand, GoldenQueueTest.commandNames()),
+    QUERY("QueueOps.decodeQuery", QueueOps::decodeQuery, GoldenQueueTest.queryNames()),
+    NUMBER("QueueReplies.decodeNumber", QueueReplies::decodeNumber, Stream.of("reply-number")),
+    ITEMS("QueueReplies.decodeItems", QueueReplies::decodeItems, Stream.of("reply-items")),
+    PAGE("QueueReplies.decodePage", QueueReplies::decodePage, Stream.of("reply-page")),
+    LIMITS("QueueReplies.decodeLimits", QueueReplies::decodeLimits, Stream.of("reply-limits")),
+    LEASED_ITEMS("QueueReplies.decodeLeasedItems", QueueReplies::decodeLeasedItems, Stream.of("reply-leased-items")),
+    REPLIES_OF_TRANSACTION("QueueReplies.decodeReplies", QueueReplies::decodeReplies, Stream.of("reply-transaction")),
+    DETAILS("QueueReplies.decodeDetails", QueueReplies::decodeDetails, Stream.of("reply-details")),
+    DETAILS_PAGE("QueueReplies.decodeDetailsPage", QueueReplies::decodeDetailsPage, Stream.of("reply-details-page")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),
     ACCESS_COMMAND("AccessCodec.decodeCommand", AccessCodec::decodeCommand, GoldenAccessTest.commandNames()),

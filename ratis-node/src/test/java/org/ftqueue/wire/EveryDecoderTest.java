@@ -16,10 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
-import org.ftqueue.api.Item;
-import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueRef;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,10 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EveryDecoderTest {
     /** They tell one kind of bytes from all others, and have an answer for whatever comes. */
     private static final Set<String> TELL_APART = Set.of(
-            "QueueCodec.operationName",
-            "QueueCodec.adds",
-            "QueueCodec.isPlainPush",
-            "WorkCodec.asTake",
+            "QueueOps.operationName",
+            "QueueOps.find",
+            "ChatCodec.isKnown",
             "AccessCodec.operationName",
             "ChatCodec.operationName",
             "ChatCodec.adds",
@@ -41,10 +38,15 @@ class EveryDecoderTest {
             "MemberChange.decode");
 
     /** Parts of what is listed, public for another package. */
-    private static final Set<String> PARTS = Set.of("EnvelopeCodec.decodeWithoutFingerprint");
-
-    /** They write into the bytes, and read none. */
-    private static final Set<String> ENCODERS = Set.of("QueueCodec.asOneItemReply");
+    private static final Set<String> PARTS = Set.of(
+            "EnvelopeCodec.decodeWithoutFingerprint",
+            "QueueFields.items",
+            "QueueFields.label",
+            "QueueFields.lease",
+            "QueueFields.limits",
+            "QueueFields.optionalLabel",
+            "QueueFields.options",
+            "QueueFields.ref");
 
     /** Read by the state machine and by restores, whose tests damage them. */
     private static final List<String> SNAPSHOTS = List.of("snapshot", "snapshot-3", "chat-snapshot", "backup");
@@ -73,7 +75,6 @@ class EveryDecoderTest {
     void everyMethodThatTakesBytesIsListed() {
         Set<String> listed = new TreeSet<>(TELL_APART);
         listed.addAll(PARTS);
-        listed.addAll(ENCODERS);
         for (Decoders decoder : Decoders.values()) {
             if (decoder != Decoders.STREAM) {
                 listed.add(decoder.method());
@@ -133,24 +134,11 @@ class EveryDecoderTest {
             if (length > 0) {
                 bytes[0] = (byte) opcode;
             }
-            assertThat(QueueCodec.operationName(bytes)).isNotBlank();
+            assertThat(QueueOps.operationName(bytes)).isNotBlank();
             assertThat(ChatCodec.operationName(bytes)).isNotBlank();
             assertThat(AccessCodec.operationName(bytes)).isNotBlank();
-            assertThat(WorkCodec.asTake(bytes)).isEmpty();
             assertThat(ChatCodec.createsAccount(bytes)).isEqualTo(length > 0 && opcode == 1);
             assertThat(ChatCodec.adds(bytes)).isEqualTo(length > 0 && (opcode == 1 || opcode == 5));
-            assertThat(QueueCodec.adds(bytes)).isEqualTo(length > 0 && (opcode == 1 || opcode == 3 || opcode == 8));
         }
-    }
-
-    /** A cluster that is short of room lets work be done, and refuses what comes in with it. */
-    @Test
-    void aTransactionAddsIfAPushIsInIt() {
-        QueueCommand ack = new QueueCommand.Acknowledge(new Lease(1, 2, 3));
-        QueueCommand push = new QueueCommand.Push(QueueRef.of(1), List.of(Item.of(1)));
-        assertThat(QueueCodec.adds(QueueCodec.encode(new QueueCommand.Transaction(List.of(ack, ack)))))
-                .isFalse();
-        assertThat(QueueCodec.adds(QueueCodec.encode(new QueueCommand.Transaction(List.of(ack, ack, push)))))
-                .isTrue();
     }
 }

@@ -16,6 +16,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,6 +88,6 @@ class GoldenEntriesTest {
     }
 
     private static Envelope command(long number, long through, QueueCommand command) {
-        return Envelope.command(Machine.QUEUE, new RequestId(SESSION, number), through, QueueCodec.encode(command));
+        return Envelope.command(Machine.QUEUE, new RequestId(SESSION, number), through, QueueOps.encode(command));
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Reason;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -55,9 +56,7 @@ class ProtocolDocumentTest {
 
     @Test
     void everyOpcodeIsInItsTable() {
-        Stream.concat(GoldenQueueTest.commandNames(), GoldenQueueTest.queryNames())
-                .map(Golden::bytes)
-                .forEach(bytes -> assertOpcode(bytes[0], QueueCodec.operationName(bytes)));
+        QueueOps.all().forEach(op -> assertOpcode((byte) op.opcode(), op.name()));
         Stream.concat(GoldenChatTest.commandNames(), GoldenChatTest.queryNames())
                 .map(Golden::bytes)
                 .forEach(bytes ->

@@ -14,7 +14,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Mode;
@@ -35,8 +35,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ApplySpeed {
     private static final QueueRef QUEUE = QueueRef.of(1);
-    private static final byte[] PUSH = QueueCodec.encode(new QueueCommand.Push(QUEUE, List.of(Item.of(12_345))));
-    private static final byte[] POP = QueueCodec.encode(new QueueCommand.Pop(QUEUE, 1, false));
+    private static final byte[] PUSH = QueueOps.encode(new QueueCommand.Push(QUEUE, List.of(Item.of(12_345))));
+    private static final byte[] POP = QueueOps.encode(new QueueCommand.Pop(QUEUE, 1, false));
 
     private static final int ITEM_BYTES = 100;
     private static final int ITEMS = 1_000_000;
@@ -73,7 +73,7 @@ public class ApplySpeed {
         ApplySpeed machine = new ApplySpeed();
         machine.depth = 1;
         machine.fill();
-        byte[] push = QueueCodec.encode(new QueueCommand.Push(QUEUE, List.of(new byte[ITEM_BYTES])));
+        byte[] push = QueueOps.encode(new QueueCommand.Push(QUEUE, List.of(new byte[ITEM_BYTES])));
         long empty = liveBytes();
         for (int i = 0; i < ITEMS; i++) {
             machine.apply(push);
@@ -108,9 +108,9 @@ public class ApplySpeed {
             @Override
             public void queueDestroyed(int queueId) {}
         });
-        apply(QueueCodec.encode(new QueueCommand.Create(Label.of("q"))));
+        apply(QueueOps.encode(new QueueCommand.Create(Label.of("q"))));
         int batch = Math.min(depth, QueueCommand.MAX_BATCH);
-        byte[] items = QueueCodec.encode(new QueueCommand.Push(QUEUE, Collections.nCopies(batch, Item.of(12_345))));
+        byte[] items = QueueOps.encode(new QueueCommand.Push(QUEUE, Collections.nCopies(batch, Item.of(12_345))));
         for (int pushed = 0; pushed < depth; pushed += batch) {
             apply(items);
         }

@@ -22,9 +22,9 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Frames of the binary protocol to the node that leads, each connection with a session: exactly once on the side of the nodes,
@@ -42,7 +42,7 @@ final class FrameTarget implements Target {
     /** @param queues exist already */
     FrameTarget(NodeAddress leader, int connections, List<QueueRef> queues) throws Exception {
         this.pushes = queues.stream()
-                .map(queue -> QueueCodec.encode(new QueueCommand.Push(queue, List.of(Item.of(0)))))
+                .map(queue -> QueueOps.encode(new QueueCommand.Push(queue, List.of(Item.of(0)))))
                 .toList();
         for (int i = 0; i < connections; i++) {
             Link link = new Link();

@@ -21,7 +21,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** Clients of FTQueue, whatever orders there, with a session each. */
 public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Workers, Target.Readable {
@@ -87,7 +87,7 @@ public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Wo
         List<QueueCommand> operations = last == null ? List.of(take) : List.of(new Acknowledge(last), take);
         return client(slot).transaction(operations).thenAccept(replies -> {
             byte[] taken = replies.get(operations.size() - 1);
-            held.put(slot, WorkCodec.decodeLeasedItems(taken).get(0).lease());
+            held.put(slot, QueueReplies.decodeLeasedItems(taken).get(0).lease());
         });
     }
 

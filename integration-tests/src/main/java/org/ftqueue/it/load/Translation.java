@@ -7,7 +7,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.Result;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Between the operations of a history and what the client library takes and gives.
@@ -47,9 +47,9 @@ public record Translation(int queuesBefore) {
     /** What the reply to an applied operation says. */
     public Result result(Operation operation, byte[] reply) {
         if (operation instanceof Operation.Pop || operation instanceof Operation.Top) {
-            return items(QueueCodec.decodeItems(reply));
+            return items(QueueReplies.decodeItems(reply));
         }
-        long number = QueueCodec.decodeNumber(reply);
+        long number = QueueReplies.decodeNumber(reply);
         boolean isId = operation instanceof Operation.Create || operation instanceof Operation.Id;
         return new Result.Number(isId && number > 0 ? number - queuesBefore : number);
     }

@@ -122,10 +122,10 @@ public enum Mutant {
     NO_ORDER(
             "items that are taken together come in the order of their addresses in memory",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("wire/QueueCodec.java", "    public static byte[] itemsReply(List<byte[]> items) {\n", """
-                        public static byte[] itemsReply(List<byte[]> ordered) {
-                            List<byte[]> items = List.copyOf(new java.util.HashSet<>(ordered));
-                    """)),
+            new Patch(
+                    "statemachine/queue/Result.java",
+                    "QueueReplies.items(bodies, store)",
+                    "QueueReplies.items(List.copyOf(new java.util.HashSet<>(bodies)), store)")),
 
     FORGETS_MAIL(
             "messages that wait are not in the snapshot",
@@ -163,12 +163,12 @@ public enum Mutant {
     COUNTS_ONE_DELIVERY(
             "deliveries after the first are not counted",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/TrackedItem.java", "deliveries + 1", "1")),
+            new Patch("statemachine/queue/store/StoredItem.java", "deliveries + 1", "1")),
 
     HALVES_TRANSACTIONS(
             "a transaction that is refused leaves what it did before",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/QueueStateMachine.java", "queues.rollBack(savepoint)", "queues.commit()")),
+            new Patch("statemachine/queue/QueueTable.java", "            rollBack(savepoint);\n", "")),
 
     LOSES_QUIET_TIME(
             "a leader without sessions logs no time for push keys, so the next leader thinks that they are still valid",

@@ -201,6 +201,25 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.netty..", "org.apache.ratis.thirdparty.io.netty.."));
     }
 
+    /** A store on disk cannot give a body while a command runs. */
+    @Test
+    void onlyRepliesAndSnapshotsReadTheBodiesOfItems() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("org.ftqueue.statemachine.queue")
+                        .and()
+                        .haveNameNotMatching(".*[.](Result[$].*|TrackedItems|QueueSnapshot)")
+                        .should()
+                        .accessTargetWhere(
+                                DescribedPredicate.describe(
+                                        "gives the bytes of a body",
+                                        access -> access.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        ".*(ItemStore[.](copy|write)|BodyList[.]writeTo|QueueReplies[.](items|leasedItems))[(].*"))));
+    }
+
     @Test
     void stateMachinesHaveNoThreadsAndNoCollectionWithoutAnOrder() {
         check(noClasses()

@@ -49,8 +49,8 @@ public sealed interface QueueCommand {
             Objects.requireNonNull(options, "options");
             items = List.copyOf(items);
             long bytes = 0;
-            for (byte[] item : items) {
-                bytes += item.length;
+            for (int i = 0; i < items.size(); i++) {
+                bytes += items.get(i).length;
             }
             if (items.isEmpty() || items.size() > MAX_BATCH || bytes > MAX_BATCH_BYTES) {
                 throw new IllegalArgumentException("one push carries 1 to " + MAX_BATCH + " items and at most "

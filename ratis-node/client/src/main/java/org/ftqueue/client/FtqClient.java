@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
@@ -29,8 +28,9 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * A client of a cluster, with one session at a time.
@@ -64,7 +64,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Executes a command as the next request of the session. */
     public CompletableFuture<Answer> submit(QueueCommand command) {
-        return submit(Machine.QUEUE, QueueCodec.encode(command));
+        return submit(Machine.QUEUE, QueueOps.encode(command));
     }
 
     /** Executes a command of chat as the next request of the session; {@link ChatClient} makes them. */
@@ -109,7 +109,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** A strict read: linearizable. */
     public CompletableFuture<Answer> read(QueueCommand.Query query) {
-        return read(Machine.QUEUE, QueueCodec.encode(query));
+        return read(Machine.QUEUE, QueueOps.encode(query));
     }
 
     /** A strict read of chat. */
@@ -129,7 +129,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** A read of what the connected node has applied; the outcome carries the position it stands at. */
     public CompletableFuture<Answer> staleRead(QueueCommand.Query query) {
-        return staleRead(Machine.QUEUE, QueueCodec.encode(query));
+        return staleRead(Machine.QUEUE, QueueOps.encode(query));
     }
 
     /** As {@link #staleRead(QueueCommand.Query)}, of chat. */
@@ -147,7 +147,7 @@ public final class FtqClient implements AutoCloseable {
      * was executed before.
      */
     public CompletableFuture<Answer> ask(RequestId id, QueueCommand command) {
-        return ask(Envelope.command(Machine.QUEUE, id, 0, QueueCodec.encode(command)), id);
+        return ask(Envelope.command(Machine.QUEUE, id, 0, QueueOps.encode(command)), id);
     }
 
     /** As {@link #ask(RequestId, QueueCommand)}, of chat. */
@@ -267,35 +267,49 @@ public final class FtqClient implements AutoCloseable {
 
     // ---- with values
 
+    /**
+     * Executes any command, and returns its reply as its row of {@link QueueOps} decodes it. The methods below are short forms of
+     * this and {@link #query}.
+     */
+    public <C extends QueueCommand, R> CompletableFuture<R> call(Op<C, R> op, C command) {
+        return submit(command)
+                .thenApply(answer -> op.decodeReply(applied(answer).reply()));
+    }
+
+    /** Makes a strict read, and returns its reply as its row of {@link QueueOps} decodes it. */
+    public <Q extends QueueCommand.Query, R> CompletableFuture<R> query(Op<Q, R> op, Q query) {
+        return read(query).thenApply(answer -> op.decodeReply(applied(answer).reply()));
+    }
+
     /** The id of the queue with this label, which now exists. */
     public CompletableFuture<Integer> create(Label label) {
-        return command(new QueueCommand.Create(label), reply -> (int) QueueCodec.decodeNumber(reply));
+        return call(QueueOps.CREATE, new QueueCommand.Create(label)).thenApply(Long::intValue);
     }
 
     /** How many items were thrown away. */
     public CompletableFuture<Long> destroy(QueueRef queue, boolean onlyIfEmpty) {
-        return command(new QueueCommand.Destroy(queue, onlyIfEmpty), QueueCodec::decodeNumber);
+        return call(QueueOps.DESTROY, new QueueCommand.Destroy(queue, onlyIfEmpty));
     }
 
     /** Adds all items at the tail, or none; how many the queue holds now. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items) {
-        return command(new QueueCommand.Push(queue, items), QueueCodec::decodeNumber);
+        return call(QueueOps.PUSH, new QueueCommand.Push(queue, items));
     }
 
     /** The same with a delay or a key; {@link QueueCommand#STORED_BEFORE} if an item with this key was stored before. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
-        return command(new QueueCommand.Push(queue, items, options), QueueCodec::decodeNumber);
+        return call(QueueOps.PUSH_WITH, new QueueCommand.Push(queue, items, options));
     }
 
     /** Removes up to {@code count} items from the head, at least one. */
     public CompletableFuture<List<byte[]>> pop(QueueRef queue, int count) {
-        return command(new QueueCommand.Pop(queue, count, false), QueueCodec::decodeItems);
+        return call(QueueOps.POP, new QueueCommand.Pop(queue, count, false));
     }
 
     /** As {@link #pop(QueueRef, int)}, but waits so long for an item. */
     public CompletableFuture<List<byte[]>> pop(QueueRef queue, int count, Duration wait) {
         return popWaiting(new QueueCommand.Pop(queue, count, false), wait)
-                .thenApply(answer -> QueueCodec.decodeItems(applied(answer).reply()));
+                .thenApply(answer -> QueueReplies.decodeItems(applied(answer).reply()));
     }
 
     /**
@@ -306,12 +320,13 @@ public final class FtqClient implements AutoCloseable {
      */
     public CompletableFuture<List<LeasedItem>> take(List<QueueRef> queues, int count, Duration lease, Duration wait) {
         return takeWaiting(new QueueCommand.Take(queues, count, lease.toMillis()), wait)
-                .thenApply(answer -> WorkCodec.decodeLeasedItems(applied(answer).reply()));
+                .thenApply(
+                        answer -> QueueReplies.decodeLeasedItems(applied(answer).reply()));
     }
 
     /** Says what became of an item that was taken. */
     public CompletableFuture<Void> settle(QueueCommand.Settlement settlement) {
-        return command(settlement, reply -> null);
+        return submit(settlement).thenAccept(FtqClient::applied);
     }
 
     /**
@@ -320,7 +335,7 @@ public final class FtqClient implements AutoCloseable {
      * @return what each answered, as its own codec reads it
      */
     public CompletableFuture<List<byte[]>> transaction(List<QueueCommand> operations) {
-        return command(new QueueCommand.Transaction(operations), WorkCodec::decodeReplies);
+        return call(QueueOps.TRANSACTION, new QueueCommand.Transaction(operations));
     }
 
     /** Begins a transaction, with a typed result for each of its operations. */
@@ -345,64 +360,54 @@ public final class FtqClient implements AutoCloseable {
 
     /** Says when items of the queue are given up, and where they go. */
     public CompletableFuture<Void> setOptions(QueueRef queue, QueueOptions options) {
-        return command(new QueueCommand.SetOptions(queue, options), reply -> null);
+        return call(QueueOps.SET_OPTIONS, new QueueCommand.SetOptions(queue, options));
     }
 
     /** Moves up to {@code count} items from the head of one queue to the end of another, in one step; how many. */
     public CompletableFuture<Long> move(QueueRef from, QueueRef to, int count) {
-        return command(new QueueCommand.Move(from, to, count), QueueCodec::decodeNumber);
+        return call(QueueOps.MOVE, new QueueCommand.Move(from, to, count));
     }
 
     /** How many items were thrown away. */
     public CompletableFuture<Long> purge(QueueRef queue) {
-        return command(new QueueCommand.Purge(queue), QueueCodec::decodeNumber);
+        return call(QueueOps.PURGE, new QueueCommand.Purge(queue));
     }
 
     /** The head, left in place. */
     public CompletableFuture<byte[]> top(QueueRef queue) {
-        return query(
-                new QueueCommand.Query.Top(queue, false),
-                reply -> QueueCodec.decodeItems(reply).get(0));
+        return query(QueueOps.TOP, new QueueCommand.Query.Top(queue, false)).thenApply(items -> items.get(0));
     }
 
     /** How many items are ready. */
     public CompletableFuture<Long> size(QueueRef queue) {
-        return query(new QueueCommand.Query.Size(queue), QueueCodec::decodeNumber);
+        return query(QueueOps.SIZE, new QueueCommand.Query.Size(queue));
     }
 
     /** The id, or -1. */
     public CompletableFuture<Integer> id(Label label) {
-        return query(new QueueCommand.Query.Id(label), reply -> (int) QueueCodec.decodeNumber(reply));
+        return query(QueueOps.ID, new QueueCommand.Query.Id(label)).thenApply(Long::intValue);
     }
 
     /** Queues whose labels match, in order of their ids; see {@link QueueCommand.Query.ListQueues}. */
     public CompletableFuture<QueuePage> list(String glob, int afterId, int rows) {
-        return query(new QueueCommand.Query.ListQueues(glob, afterId, rows), QueueCodec::decodePage);
+        return query(QueueOps.LIST, new QueueCommand.Query.ListQueues(glob, afterId, rows));
     }
 
     /** A queue with its leased, delayed and dead items. */
     public CompletableFuture<QueueDetails> details(QueueRef queue) {
-        return query(new QueueCommand.Query.Details(queue), WorkCodec::decodeDetails);
+        return query(QueueOps.DETAILS, new QueueCommand.Query.Details(queue));
     }
 
     /** As {@link #list}, with details. */
     public CompletableFuture<QueueDetails.Page> listDetails(String glob, int afterId, int rows) {
         return query(
-                new QueueCommand.Query.ListDetails(new QueueCommand.Query.ListQueues(glob, afterId, rows)),
-                WorkCodec::decodePage);
+                QueueOps.LIST_DETAILS,
+                new QueueCommand.Query.ListDetails(new QueueCommand.Query.ListQueues(glob, afterId, rows)));
     }
 
     /** The classic blocking operations over this client. Not to be used on the client's own thread. */
     public FTQueue queue() {
         return new ClassicQueue(this);
-    }
-
-    <T> CompletableFuture<T> command(QueueCommand command, Function<byte[], T> decode) {
-        return submit(command).thenApply(answer -> decode.apply(applied(answer).reply()));
-    }
-
-    <T> CompletableFuture<T> query(QueueCommand.Query query, Function<byte[], T> decode) {
-        return read(query).thenApply(answer -> decode.apply(applied(answer).reply()));
     }
 
     Dispatcher dispatcher() {

@@ -14,13 +14,13 @@ import org.ftqueue.env.Sockets;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.CommandLevels;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.level.CommandLevels;
 
 /**
  * One connection to one node: says hello, sends frames, hands over what comes. With a node of an earlier version it speaks as

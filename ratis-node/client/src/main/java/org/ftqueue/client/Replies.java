@@ -15,8 +15,7 @@ import org.ftqueue.api.Sent;
 import org.ftqueue.api.SessionInfo;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * What an applied operation answered, for callers that want the position as well and so use {@link FtqClient#submit},
@@ -28,17 +27,17 @@ public final class Replies {
 
     /** Of create, destroy, push, purge, id and size; of chat: create, log in, delete, acknowledge and renew. */
     public static long number(Applied applied) {
-        return QueueCodec.decodeNumber(applied.reply());
+        return QueueReplies.decodeNumber(applied.reply());
     }
 
     /** Of pop and top. */
     public static List<byte[]> items(Applied applied) {
-        return QueueCodec.decodeItems(applied.reply());
+        return QueueReplies.decodeItems(applied.reply());
     }
 
     /** Of a listing. */
     public static QueuePage page(Applied applied) {
-        return QueueCodec.decodePage(applied.reply());
+        return QueueReplies.decodePage(applied.reply());
     }
 
     /** Of the query for the rules of access control. */
@@ -58,17 +57,17 @@ public final class Replies {
 
     /** Of a take. */
     public static List<LeasedItem> leasedItems(Applied applied) {
-        return WorkCodec.decodeLeasedItems(applied.reply());
+        return QueueReplies.decodeLeasedItems(applied.reply());
     }
 
     /** Of the query for the details of a queue. */
     public static QueueDetails details(Applied applied) {
-        return WorkCodec.decodeDetails(applied.reply());
+        return QueueReplies.decodeDetails(applied.reply());
     }
 
     /** Of a listing with details. */
     public static QueueDetails.Page detailsPage(Applied applied) {
-        return WorkCodec.decodePage(applied.reply());
+        return QueueReplies.decodeDetailsPage(applied.reply());
     }
 
     /** Of a message that was sent. */
@@ -93,6 +92,6 @@ public final class Replies {
 
     /** Of the query for limits. */
     public static QueueLimits limits(Applied applied) {
-        return QueueCodec.decodeLimits(applied.reply());
+        return QueueReplies.decodeLimits(applied.reply());
     }
 }

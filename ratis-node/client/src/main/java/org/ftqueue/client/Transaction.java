@@ -11,8 +11,8 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Operations on any queues that take effect in one step, in their order, or not at all: an item is acknowledged and its results are
@@ -56,17 +56,17 @@ public final class Transaction {
 
     /** As {@link FtqClient#push(QueueRef, List, PushOptions)}. */
     public Result<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
-        return add(new QueueCommand.Push(queue, items, options), QueueCodec::decodeNumber);
+        return add(new QueueCommand.Push(queue, items, options), QueueOps.PUSH_WITH::decodeReply);
     }
 
     /** As {@link FtqClient#pop(QueueRef, int)}; if the queue is empty, nothing is done at all. */
     public Result<List<byte[]>> pop(QueueRef queue, int count) {
-        return add(new QueueCommand.Pop(queue, count, false), QueueCodec::decodeItems);
+        return add(new QueueCommand.Pop(queue, count, false), QueueOps.POP::decodeReply);
     }
 
     /** As {@link FtqClient#take}, without waiting; if no item is ready, the result is empty and the rest is done. */
     public Result<List<LeasedItem>> take(List<QueueRef> queues, int count, Duration lease) {
-        return add(new QueueCommand.Take(queues, count, lease.toMillis()), WorkCodec::decodeLeasedItems);
+        return add(new QueueCommand.Take(queues, count, lease.toMillis()), QueueOps.TAKE::decodeReply);
     }
 
     /** As {@link FtqClient#settle}; if the lease was lost, nothing is done at all. */
@@ -96,7 +96,8 @@ public final class Transaction {
     }
 
     private void applied(Answer answer) {
-        List<byte[]> replies = WorkCodec.decodeReplies(FtqClient.applied(answer).reply());
+        List<byte[]> replies =
+                QueueReplies.decodeReplies(FtqClient.applied(answer).reply());
         for (int i = 0; i < replies.size(); i++) {
             results.get(i).reply = replies.get(i);
         }

@@ -17,7 +17,7 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Takes items whenever a handler is free, and never more than there are free handlers: an item that waits in a worker would
@@ -150,7 +150,7 @@ final class WorkLoop {
     private void taken(Outcome outcome, boolean last) {
         taking = false;
         if (outcome instanceof Outcome.Applied applied) {
-            WorkCodec.decodeLeasedItems(applied.reply()).forEach(this::begin);
+            QueueReplies.decodeLeasedItems(applied.reply()).forEach(this::begin);
         } else if (isRefused(outcome, Reason.LIMIT_EXCEEDED) || isRefused(outcome, Reason.NO_SPACE)) {
             taking = true;
             connection(Optional.of(((Outcome.Rejected) outcome).hint()));
@@ -228,8 +228,8 @@ final class WorkLoop {
         request(new Transaction(both)).thenAccept(outcome -> {
             exchanging--;
             if (outcome instanceof Outcome.Applied applied) {
-                byte[] taken = WorkCodec.decodeReplies(applied.reply()).get(operations.size());
-                WorkCodec.decodeLeasedItems(taken).forEach(this::begin);
+                byte[] taken = QueueReplies.decodeReplies(applied.reply()).get(operations.size());
+                QueueReplies.decodeLeasedItems(taken).forEach(this::begin);
                 answered.accept(outcome);
             } else {
                 // It may be the take that was refused.

@@ -35,6 +35,8 @@ public final class ChatCodec {
     static final int LIST = 0x42;
     static final int INBOX = 0x43;
 
+    private static final String MALFORMED = "chat-malformed";
+
     private ChatCodec() {}
 
     // ---- commands
@@ -142,8 +144,13 @@ public final class ChatCodec {
             case ACCOUNT -> "chat-account";
             case LIST -> "chat-list";
             case INBOX -> "chat-inbox";
-            default -> "chat-malformed";
+            default -> MALFORMED;
         };
+    }
+
+    /** Returns whether these bytes begin with the opcode of a command or query. */
+    public static boolean isKnown(byte[] bytes) {
+        return !operationName(bytes).equals(MALFORMED);
     }
 
     // ---- replies

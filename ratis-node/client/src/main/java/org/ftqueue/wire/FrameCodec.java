@@ -89,7 +89,7 @@ public final class FrameCodec {
             out.u8(read.machine().code()).raw(read.query());
         } else if (frame instanceof ClientFrame.Await await) {
             header(out, AWAIT).u64(await.correlation()).u64(await.afterIndex()).u64(await.ticket());
-            QueueCodec.ref(out, await.queue());
+            QueueFields.ref(out, await.queue());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             header(out, CANCEL_AWAIT).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.AskStatus ask) {
@@ -179,7 +179,7 @@ public final class FrameCodec {
 
     private static ClientFrame.Await await(WireReader in) {
         ClientFrame.Await await = new ClientFrame.Await(
-                in.i64("correlation"), in.count64("after index"), in.count64("ticket"), QueueCodec.ref(in));
+                in.i64("correlation"), in.count64("after index"), in.count64("ticket"), QueueFields.ref(in));
         in.expectEnd("await");
         return await;
     }

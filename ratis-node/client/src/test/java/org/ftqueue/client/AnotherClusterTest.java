@@ -18,7 +18,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UnavailableException;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,7 +32,7 @@ class AnotherClusterTest extends ClientFixture {
         return opening(new FakeNode(
                 leader.map(FakeNode::address),
                 (count, request) ->
-                        Optional.of(new Outcome.Applied(new Position(10 + count, 0), QueueCodec.number(1)))));
+                        Optional.of(new Outcome.Applied(new Position(10 + count, 0), QueueReplies.number(1)))));
     }
 
     private FakeNode stranger() throws IOException {

@@ -24,7 +24,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class ChatLoginTest {
     private final DeliveredOffsets shown = new DeliveredOffsets();
 
     /** What the node answers to every command. */
-    private volatile Outcome answer = new Outcome.Applied(new Position(100, 0), QueueCodec.number(0));
+    private volatile Outcome answer = new Outcome.Applied(new Position(100, 0), QueueReplies.number(0));
 
     private final FakeNode node;
     private final FtqClient client;

@@ -23,7 +23,8 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -217,7 +218,7 @@ class FtqClientTest extends ClientFixture {
 
         @Override
         public Optional<Outcome> apply(Integer count, Envelope request) {
-            byte[] item = ((QueueCommand.Push) QueueCodec.decodeCommand(request.command()))
+            byte[] item = ((QueueCommand.Push) QueueOps.decodeCommand(request.command()))
                     .items()
                     .get(0);
             if (Item.asInt(item).orElseThrow() % 2 == 1) {
@@ -294,7 +295,7 @@ class FtqClientTest extends ClientFixture {
     }
 
     private static Outcome applied(Envelope request) {
-        return new Outcome.Applied(position(request), QueueCodec.number(1));
+        return new Outcome.Applied(position(request), QueueReplies.number(1));
     }
 
     private static Position position(Envelope request) {

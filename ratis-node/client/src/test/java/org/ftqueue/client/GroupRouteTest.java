@@ -17,10 +17,10 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.UserName;
 import org.ftqueue.client.FakeGroup.Said;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.Phase;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -152,7 +152,7 @@ class GroupRouteTest extends ClientFixture {
 
         Answer answer = answer(client(group).staleRead(query));
 
-        assertThat(((Outcome.Applied) answer.outcome()).reply()).isEqualTo(QueueCodec.encode(query));
+        assertThat(((Outcome.Applied) answer.outcome()).reply()).isEqualTo(QueueOps.encode(query));
         assertThat(group.received()).isEmpty();
     }
 

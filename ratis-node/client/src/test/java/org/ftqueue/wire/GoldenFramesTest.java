@@ -32,6 +32,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Every frame of the protocol is exactly the bytes of its golden file, in both directions. */
@@ -40,7 +42,7 @@ class GoldenFramesTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final SessionId SESSION = new SessionId(new Position(5, 0));
     private static final QueueRef QUEUE = QueueRef.of(1);
-    private static final byte[] SIZE = QueueCodec.encode(new QueueCommand.Query.Size(QueueRef.of(Label.of("jobs"))));
+    private static final byte[] SIZE = QueueOps.encode(new QueueCommand.Query.Size(QueueRef.of(Label.of("jobs"))));
     private static final byte[] NOTHING = new byte[0];
 
     static Map<String, ClientFrame> clientFrames() {
@@ -106,9 +108,9 @@ class GoldenFramesTest {
         frames.put("leader", new NodeFrame.Leader(2, Optional.of(N1), "127.0.0.1:7201"));
         frames.put("leader-none", new NodeFrame.Leader(3, Optional.empty(), ""));
         frames.put("answer-opened", applied(1, 5, NOTHING));
-        frames.put("answer-created", applied(2, 6, QueueCodec.number(1)));
-        frames.put("answer-pushed", applied(3, 7, QueueCodec.number(1)));
-        frames.put("answer-popped", applied(4, 8, QueueCodec.itemsReply(List.of(Item.of(42)))));
+        frames.put("answer-created", applied(2, 6, QueueReplies.number(1)));
+        frames.put("answer-pushed", applied(3, 7, QueueReplies.number(1)));
+        frames.put("answer-popped", applied(4, 8, ItemReplies.items(List.of(Item.of(42)))));
         frames.put("answer-closed", applied(5, 9, NOTHING));
         frames.put(
                 "answer-rejected",
@@ -210,7 +212,7 @@ class GoldenFramesTest {
     private static ClientFrame.Submit submit(long correlation, long number, long through, QueueCommand command) {
         return new ClientFrame.Submit(
                 correlation,
-                Envelope.command(Machine.QUEUE, new RequestId(SESSION, number), through, QueueCodec.encode(command)));
+                Envelope.command(Machine.QUEUE, new RequestId(SESSION, number), through, QueueOps.encode(command)));
     }
 
     private static NodeFrame.Answer applied(long correlation, long index, byte[] reply) {

@@ -32,6 +32,8 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Every command, query and reply is exactly the bytes of its golden file, in both directions. */
@@ -102,34 +104,32 @@ class GoldenQueueTest {
 
     @Test
     void commandsAndQueriesAreTheirGoldenBytes() {
-        commands()
-                .forEach((name, command) -> assertGolden(name, command, QueueCodec::encode, QueueCodec::decodeCommand));
-        queries().forEach((name, query) -> assertGolden(name, query, QueueCodec::encode, QueueCodec::decodeQuery));
+        commands().forEach((name, command) -> assertGolden(name, command, QueueOps::encode, QueueOps::decodeCommand));
+        queries().forEach((name, query) -> assertGolden(name, query, QueueOps::encode, QueueOps::decodeQuery));
     }
 
     @Test
     void repliesAreTheirGoldenBytes() {
-        assertGolden("reply-number", -1L, QueueCodec::number, QueueCodec::decodeNumber);
-        assertGolden(
-                "reply-items", List.of(Item.of(42), Item.of("x")), QueueCodec::itemsReply, QueueCodec::decodeItems);
+        assertGolden("reply-number", -1L, QueueReplies::number, QueueReplies::decodeNumber);
+        assertGolden("reply-items", List.of(Item.of(42), Item.of("x")), ItemReplies::items, QueueReplies::decodeItems);
         QueuePage page = new QueuePage(List.of(new QueuePage.QueueSummary(1, JOBS, 2, 3, 9, 6)), 1, true);
-        assertGolden("reply-page", page, QueueCodec::page, QueueCodec::decodePage);
-        assertGolden("reply-limits", SMALL, QueueCodec::limitsReply, QueueCodec::decodeLimits);
+        assertGolden("reply-page", page, QueueReplies::page, QueueReplies::decodePage);
+        assertGolden("reply-limits", SMALL, QueueReplies::limitsReply, QueueReplies::decodeLimits);
     }
 
     @Test
     void repliesOfLevelTwoAreTheirGoldenBytes() {
         List<LeasedItem> items =
                 List.of(new LeasedItem(LEASE, Item.of(42)), new LeasedItem(new Lease(3, 1043, 2), Item.of("x")));
-        assertGolden("reply-leased-items", items, WorkCodec::leasedItems, WorkCodec::decodeLeasedItems);
-        List<byte[]> replies = List.of(new byte[0], QueueCodec.number(1));
-        assertGolden("reply-transaction", replies, WorkCodec::replies, WorkCodec::decodeReplies);
+        assertGolden("reply-leased-items", items, ItemReplies::leasedItems, QueueReplies::decodeLeasedItems);
+        List<byte[]> replies = List.of(new byte[0], QueueReplies.number(1));
+        assertGolden("reply-transaction", replies, QueueReplies::replies, QueueReplies::decodeReplies);
         QueuePage.QueueSummary summary = new QueuePage.QueueSummary(1, JOBS, 2, 9, 9, 3);
         QueueTraffic traffic = new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty());
         QueueDetails details = new QueueDetails(summary, 3, 1, 4, 5_000, QueueOptions.DEFAULT, traffic);
-        assertGolden("reply-details", details, WorkCodec::details, WorkCodec::decodeDetails);
+        assertGolden("reply-details", details, QueueReplies::details, QueueReplies::decodeDetails);
         QueueDetails.Page page = new QueueDetails.Page(List.of(details), 1, true);
-        assertGolden("reply-details-page", page, WorkCodec::page, WorkCodec::decodePage);
+        assertGolden("reply-details-page", page, QueueReplies::page, QueueReplies::decodeDetailsPage);
     }
 
     @Test

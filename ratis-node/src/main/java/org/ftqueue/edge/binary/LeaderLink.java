@@ -20,13 +20,13 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.wire.ClientFrame;
-import org.ftqueue.wire.CommandLevels;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.level.CommandLevels;
 
 /**
  * One multiplexed connection to the node that leads, over which this node forwards the envelopes of its clients.

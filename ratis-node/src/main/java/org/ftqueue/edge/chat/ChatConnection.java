@@ -22,7 +22,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Chat for one user whose protocol is simple: the node keeps the session and the login, renews the lease, hashes the
@@ -175,7 +175,8 @@ public final class ChatConnection {
         login.ifPresent(LoginSession::leaves);
         caller.submit(new ChatCommand.LogIn(accountId, secret, hash), outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
-                loggedIn(new LoginId(accountId, applied.position(), secret), QueueCodec.decodeNumber(applied.reply()));
+                loggedIn(
+                        new LoginId(accountId, applied.position(), secret), QueueReplies.decodeNumber(applied.reply()));
                 answer.accept(outcome);
             } else {
                 answer.accept(outcome);

@@ -10,7 +10,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * One login on a connection: its messages come by themselves, its lease is renewed, and how far its messages were shown is
@@ -147,7 +147,7 @@ final class LoginSession {
 
     void acknowledge(Delivered delivered, Consumer<Outcome> answer) {
         if (!holds || !delivered.login().equals(id) || delivered.through() <= acknowledgedThrough) {
-            answer.accept(new Outcome.Applied(Position.NONE, QueueCodec.number(0)));
+            answer.accept(new Outcome.Applied(Position.NONE, QueueReplies.number(0)));
             return;
         }
         submit(new ChatCommand.Acknowledge(id, delivered.through()), outcome -> {

@@ -30,31 +30,21 @@ final class ChatResponses {
     // ---- commands
 
     static CreateAccountResponse created(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> CreateAccountResponse.newBuilder()
-                        .setApplied(CreateAccountResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setAccount(Responses.number(done)))
-                        .build(),
-                no -> CreateAccountResponse.newBuilder().setRejected(no).build(),
-                perhaps ->
-                        CreateAccountResponse.newBuilder().setUnknown(perhaps).build());
+                CreateAccountResponse.getDefaultInstance(),
+                done -> CreateAccountResponse.Applied.newBuilder().setAccount(Responses.number(done)));
     }
 
     /** @param accountId whom the request means now; of somebody deleted since, no login holds */
     static LogInResponse loggedIn(Outcome outcome, long accountId, long secret) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> LogInResponse.newBuilder()
-                        .setApplied(LogInResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setLogin(login(new LoginId(accountId, done.position(), secret)))
-                                .setAccount(accountId)
-                                .setMessages(Responses.number(done)))
-                        .build(),
-                no -> LogInResponse.newBuilder().setRejected(no).build(),
-                perhaps -> LogInResponse.newBuilder().setUnknown(perhaps).build());
+                LogInResponse.getDefaultInstance(),
+                done -> LogInResponse.Applied.newBuilder()
+                        .setLogin(login(new LoginId(accountId, done.position(), secret)))
+                        .setAccount(accountId)
+                        .setMessages(Responses.number(done)));
     }
 
     private static ByteString login(LoginId login) {
@@ -62,36 +52,19 @@ final class ChatResponses {
     }
 
     static LogOutResponse loggedOut(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> LogOutResponse.newBuilder()
-                        .setApplied(LogOutResponse.Applied.newBuilder().setPosition(Responses.position(done)))
-                        .build(),
-                no -> LogOutResponse.newBuilder().setRejected(no).build(),
-                perhaps -> LogOutResponse.newBuilder().setUnknown(perhaps).build());
+        return Responses.of(outcome, LogOutResponse.getDefaultInstance());
     }
 
     static DeleteAccountResponse deleted(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> DeleteAccountResponse.newBuilder()
-                        .setApplied(DeleteAccountResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setMessages(Responses.number(done)))
-                        .build(),
-                no -> DeleteAccountResponse.newBuilder().setRejected(no).build(),
-                perhaps ->
-                        DeleteAccountResponse.newBuilder().setUnknown(perhaps).build());
+                DeleteAccountResponse.getDefaultInstance(),
+                done -> DeleteAccountResponse.Applied.newBuilder().setMessages(Responses.number(done)));
     }
 
     static SendResponse sent(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> SendResponse.newBuilder()
-                        .setApplied(sent(ChatCodec.decodeSent(done.reply())).setPosition(Responses.position(done)))
-                        .build(),
-                no -> SendResponse.newBuilder().setRejected(no).build(),
-                perhaps -> SendResponse.newBuilder().setUnknown(perhaps).build());
+        return Responses.of(
+                outcome, SendResponse.getDefaultInstance(), done -> sent(ChatCodec.decodeSent(done.reply())));
     }
 
     private static SendResponse.Applied.Builder sent(Sent sent) {
@@ -101,40 +74,26 @@ final class ChatResponses {
     }
 
     static AcknowledgeResponse acknowledged(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> AcknowledgeResponse.newBuilder()
-                        .setApplied(AcknowledgeResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setMessages(Responses.number(done)))
-                        .build(),
-                no -> AcknowledgeResponse.newBuilder().setRejected(no).build(),
-                perhaps -> AcknowledgeResponse.newBuilder().setUnknown(perhaps).build());
+                AcknowledgeResponse.getDefaultInstance(),
+                done -> AcknowledgeResponse.Applied.newBuilder().setMessages(Responses.number(done)));
     }
 
     static RenewResponse renewed(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> RenewResponse.newBuilder()
-                        .setApplied(RenewResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setMessages(Responses.number(done)))
-                        .build(),
-                no -> RenewResponse.newBuilder().setRejected(no).build(),
-                perhaps -> RenewResponse.newBuilder().setUnknown(perhaps).build());
+                RenewResponse.getDefaultInstance(),
+                done -> RenewResponse.Applied.newBuilder().setMessages(Responses.number(done)));
     }
 
     // ---- reads
 
     static GetAccountResponse account(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> GetAccountResponse.newBuilder()
-                        .setApplied(account(ChatCodec.decodeAccountInfo(done.reply()))
-                                .setPosition(Responses.position(done)))
-                        .build(),
-                no -> GetAccountResponse.newBuilder().setRejected(no).build(),
-                perhaps -> GetAccountResponse.newBuilder().setUnknown(perhaps).build());
+                GetAccountResponse.getDefaultInstance(),
+                done -> account(ChatCodec.decodeAccountInfo(done.reply())));
     }
 
     private static GetAccountResponse.Applied.Builder account(AccountInfo account) {
@@ -152,14 +111,10 @@ final class ChatResponses {
     }
 
     static ListAccountsResponse accounts(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> ListAccountsResponse.newBuilder()
-                        .setApplied(accounts(ChatCodec.decodeAccountPage(done.reply()))
-                                .setPosition(Responses.position(done)))
-                        .build(),
-                no -> ListAccountsResponse.newBuilder().setRejected(no).build(),
-                perhaps -> ListAccountsResponse.newBuilder().setUnknown(perhaps).build());
+                ListAccountsResponse.getDefaultInstance(),
+                done -> accounts(ChatCodec.decodeAccountPage(done.reply())));
     }
 
     private static ListAccountsResponse.Applied.Builder accounts(AccountPage page) {
@@ -171,14 +126,10 @@ final class ChatResponses {
     }
 
     static ReadInboxResponse inbox(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> ReadInboxResponse.newBuilder()
-                        .setApplied(
-                                inbox(ChatCodec.decodeInboxPage(done.reply())).setPosition(Responses.position(done)))
-                        .build(),
-                no -> ReadInboxResponse.newBuilder().setRejected(no).build(),
-                perhaps -> ReadInboxResponse.newBuilder().setUnknown(perhaps).build());
+                ReadInboxResponse.getDefaultInstance(),
+                done -> inbox(ChatCodec.decodeInboxPage(done.reply())));
     }
 
     private static ReadInboxResponse.Applied.Builder inbox(InboxPage page) {

@@ -46,12 +46,13 @@ import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.grpc.v1.StatusResponse;
 import org.ftqueue.grpc.v1.TopRequest;
 import org.ftqueue.grpc.v1.TopResponse;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** The queues. Called on the event threads of the connections; answers on event threads. Nothing here blocks. */
 final class QueuesService extends QueuesGrpc.QueuesImplBase {
     private static final PageStream.Listing<Query.ListQueues, ListResponse> QUEUES =
-            new PageStream.Listing<>(Machine.QUEUE, QueueCodec::encode, Responses::page, QueuesService::nextPage);
+            new PageStream.Listing<>(Machine.QUEUE, QueueOps::encode, Responses::page, QueuesService::nextPage);
 
     private final NodeDirectory node;
     private final Calls calls;
@@ -145,7 +146,7 @@ final class QueuesService extends QueuesGrpc.QueuesImplBase {
     }
 
     private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, byte[] reply) {
-        QueuePage page = QueueCodec.decodePage(reply);
+        QueuePage page = QueueReplies.decodePage(reply);
         return page.more()
                 ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
                 : Optional.empty();
@@ -173,6 +174,6 @@ final class QueuesService extends QueuesGrpc.QueuesImplBase {
     }
 
     private <R> void read(StreamObserver<R> call, boolean stale, Supplier<Query> query, Function<Outcome, R> response) {
-        calls.read(call, Machine.QUEUE, stale, () -> QueueCodec.encode(query.get()), response);
+        calls.read(call, Machine.QUEUE, stale, () -> QueueOps.encode(query.get()), response);
     }
 }

@@ -25,7 +25,7 @@ import org.ftqueue.grpc.v1.Queue;
 import org.ftqueue.grpc.v1.SetLimitsRequest;
 import org.ftqueue.grpc.v1.SizeRequest;
 import org.ftqueue.grpc.v1.TopRequest;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * What the messages ask for, in the words of the node. A command becomes exactly the bytes that a client of the binary
@@ -89,7 +89,7 @@ final class Requests {
 
     static Envelope command(Command command, QueueCommand what) {
         return Envelope.command(
-                Machine.QUEUE, requestId(command), command.getAcknowledgedThrough(), QueueCodec.encode(what));
+                Machine.QUEUE, requestId(command), command.getAcknowledgedThrough(), QueueOps.encode(what));
     }
 
     static RequestId requestId(Command command) {

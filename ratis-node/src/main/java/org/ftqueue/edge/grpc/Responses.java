@@ -1,6 +1,7 @@
 package org.ftqueue.edge.grpc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import java.util.List;
 import java.util.function.Function;
 import org.ftqueue.api.Outcome;
@@ -26,27 +27,51 @@ import org.ftqueue.grpc.v1.SizeResponse;
 import org.ftqueue.grpc.v1.TopResponse;
 import org.ftqueue.grpc.v1.Unknown;
 import org.ftqueue.wire.OneLine;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** What became of a request, as the response of its call. */
 final class Responses {
     private Responses() {}
 
-    /** One of the three ends, each in the form of this call. */
-    static <R> R either(
-            Outcome outcome,
-            Function<Outcome.Applied, R> applied,
-            Function<Rejected, R> rejected,
-            Function<Unknown, R> unknown) {
+    /**
+     * Returns the response for an outcome. Every response has the fields {@code applied}, {@code rejected} and {@code unknown}, and
+     * every {@code Applied} has a {@code position}.
+     *
+     * @param type    any message of the response's type
+     * @param applied makes its {@code Applied}, without the position
+     */
+    @SuppressWarnings("unchecked") // A builder for the type of R builds an R.
+    static <R extends Message> R of(Outcome outcome, R type, Function<Outcome.Applied, Message.Builder> applied) {
+        Message.Builder response = type.newBuilderForType();
         if (outcome instanceof Outcome.Applied done) {
-            return applied.apply(done);
+            set(
+                    response,
+                    "applied",
+                    set(applied.apply(done), "position", position(done)).build());
+        } else if (outcome instanceof Outcome.Rejected no) {
+            set(response, "rejected", rejected(no));
+        } else {
+            set(
+                    response,
+                    "unknown",
+                    Unknown.newBuilder()
+                            .setCause(((Outcome.Unknown) outcome).cause())
+                            .build());
         }
-        if (outcome instanceof Outcome.Rejected no) {
-            return rejected.apply(rejected(no));
-        }
-        return unknown.apply(Unknown.newBuilder()
-                .setCause(((Outcome.Unknown) outcome).cause())
-                .build());
+        return (R) response.build();
+    }
+
+    /** Returns the response of a call whose {@code Applied} has only a position. */
+    static <R extends Message> R of(Outcome outcome, R type) {
+        return of(
+                outcome,
+                type,
+                done -> type.newBuilderForType()
+                        .newBuilderForField(type.getDescriptorForType().findFieldByName("applied")));
+    }
+
+    private static Message.Builder set(Message.Builder message, String field, Message value) {
+        return message.setField(message.getDescriptorForType().findFieldByName(field), value);
     }
 
     static Rejected rejected(Outcome.Rejected no) {
@@ -70,11 +95,11 @@ final class Responses {
     }
 
     static long number(Outcome.Applied done) {
-        return QueueCodec.decodeNumber(done.reply());
+        return QueueReplies.decodeNumber(done.reply());
     }
 
     private static List<ByteString> items(Outcome.Applied done) {
-        return QueueCodec.decodeItems(done.reply()).stream()
+        return QueueReplies.decodeItems(done.reply()).stream()
                 .map(ByteString::copyFrom)
                 .toList();
     }
@@ -82,160 +107,90 @@ final class Responses {
     // ---- sessions
 
     static OpenSessionResponse opened(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> OpenSessionResponse.newBuilder()
-                        .setApplied(OpenSessionResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setSession(new SessionId(done.position()).toString()))
-                        .build(),
-                no -> OpenSessionResponse.newBuilder().setRejected(no).build(),
-                perhaps -> OpenSessionResponse.newBuilder().setUnknown(perhaps).build());
+                OpenSessionResponse.getDefaultInstance(),
+                done -> OpenSessionResponse.Applied.newBuilder().setSession(new SessionId(done.position()).toString()));
     }
 
     static KeepSessionAliveResponse keptAlive(Outcome outcome) {
-        return either(
-                outcome,
-                done -> KeepSessionAliveResponse.newBuilder()
-                        .setApplied(
-                                KeepSessionAliveResponse.Applied.newBuilder().setPosition(position(done)))
-                        .build(),
-                no -> KeepSessionAliveResponse.newBuilder().setRejected(no).build(),
-                perhaps -> KeepSessionAliveResponse.newBuilder()
-                        .setUnknown(perhaps)
-                        .build());
+        return of(outcome, KeepSessionAliveResponse.getDefaultInstance());
     }
 
     static CloseSessionResponse closed(Outcome outcome) {
-        return either(
-                outcome,
-                done -> CloseSessionResponse.newBuilder()
-                        .setApplied(CloseSessionResponse.Applied.newBuilder().setPosition(position(done)))
-                        .build(),
-                no -> CloseSessionResponse.newBuilder().setRejected(no).build(),
-                perhaps -> CloseSessionResponse.newBuilder().setUnknown(perhaps).build());
+        return of(outcome, CloseSessionResponse.getDefaultInstance());
     }
 
     // ---- commands
 
     static CreateResponse created(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> CreateResponse.newBuilder()
-                        .setApplied(CreateResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setId((int) number(done)))
-                        .build(),
-                no -> CreateResponse.newBuilder().setRejected(no).build(),
-                perhaps -> CreateResponse.newBuilder().setUnknown(perhaps).build());
+                CreateResponse.getDefaultInstance(),
+                done -> CreateResponse.Applied.newBuilder().setId((int) number(done)));
     }
 
     static DestroyResponse destroyed(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> DestroyResponse.newBuilder()
-                        .setApplied(DestroyResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setItems(number(done)))
-                        .build(),
-                no -> DestroyResponse.newBuilder().setRejected(no).build(),
-                perhaps -> DestroyResponse.newBuilder().setUnknown(perhaps).build());
+                DestroyResponse.getDefaultInstance(),
+                done -> DestroyResponse.Applied.newBuilder().setItems(number(done)));
     }
 
     static PushResponse pushed(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> PushResponse.newBuilder()
-                        .setApplied(PushResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setSize(number(done)))
-                        .build(),
-                no -> PushResponse.newBuilder().setRejected(no).build(),
-                perhaps -> PushResponse.newBuilder().setUnknown(perhaps).build());
+                PushResponse.getDefaultInstance(),
+                done -> PushResponse.Applied.newBuilder().setSize(number(done)));
     }
 
     static PopResponse popped(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> PopResponse.newBuilder()
-                        .setApplied(PopResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .addAllItems(items(done)))
-                        .build(),
-                no -> PopResponse.newBuilder().setRejected(no).build(),
-                perhaps -> PopResponse.newBuilder().setUnknown(perhaps).build());
+                PopResponse.getDefaultInstance(),
+                done -> PopResponse.Applied.newBuilder().addAllItems(items(done)));
     }
 
     static PurgeResponse purged(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> PurgeResponse.newBuilder()
-                        .setApplied(PurgeResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setItems(number(done)))
-                        .build(),
-                no -> PurgeResponse.newBuilder().setRejected(no).build(),
-                perhaps -> PurgeResponse.newBuilder().setUnknown(perhaps).build());
+                PurgeResponse.getDefaultInstance(),
+                done -> PurgeResponse.Applied.newBuilder().setItems(number(done)));
     }
 
     static SetLimitsResponse limitsSet(Outcome outcome) {
-        return either(
-                outcome,
-                done -> SetLimitsResponse.newBuilder()
-                        .setApplied(SetLimitsResponse.Applied.newBuilder().setPosition(position(done)))
-                        .build(),
-                no -> SetLimitsResponse.newBuilder().setRejected(no).build(),
-                perhaps -> SetLimitsResponse.newBuilder().setUnknown(perhaps).build());
+        return of(outcome, SetLimitsResponse.getDefaultInstance());
     }
 
     // ---- reads
 
     static IdResponse id(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> IdResponse.newBuilder()
-                        .setApplied(IdResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setId((int) number(done)))
-                        .build(),
-                no -> IdResponse.newBuilder().setRejected(no).build(),
-                perhaps -> IdResponse.newBuilder().setUnknown(perhaps).build());
+                IdResponse.getDefaultInstance(),
+                done -> IdResponse.Applied.newBuilder().setId((int) number(done)));
     }
 
     static TopResponse top(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> TopResponse.newBuilder()
-                        .setApplied(TopResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setItem(items(done).get(0)))
-                        .build(),
-                no -> TopResponse.newBuilder().setRejected(no).build(),
-                perhaps -> TopResponse.newBuilder().setUnknown(perhaps).build());
+                TopResponse.getDefaultInstance(),
+                done -> TopResponse.Applied.newBuilder().setItem(items(done).get(0)));
     }
 
     static SizeResponse size(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> SizeResponse.newBuilder()
-                        .setApplied(SizeResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setSize(number(done)))
-                        .build(),
-                no -> SizeResponse.newBuilder().setRejected(no).build(),
-                perhaps -> SizeResponse.newBuilder().setUnknown(perhaps).build());
+                SizeResponse.getDefaultInstance(),
+                done -> SizeResponse.Applied.newBuilder().setSize(number(done)));
     }
 
     static GetLimitsResponse limits(Outcome outcome) {
-        return either(
+        return of(
                 outcome,
-                done -> GetLimitsResponse.newBuilder()
-                        .setApplied(GetLimitsResponse.Applied.newBuilder()
-                                .setPosition(position(done))
-                                .setLimits(limits(QueueCodec.decodeLimits(done.reply()))))
-                        .build(),
-                no -> GetLimitsResponse.newBuilder().setRejected(no).build(),
-                perhaps -> GetLimitsResponse.newBuilder().setUnknown(perhaps).build());
+                GetLimitsResponse.getDefaultInstance(),
+                done -> GetLimitsResponse.Applied.newBuilder()
+                        .setLimits(limits(QueueReplies.decodeLimits(done.reply()))));
     }
 
     private static Limits limits(QueueLimits limits) {
@@ -247,13 +202,7 @@ final class Responses {
     }
 
     static ListResponse page(Outcome outcome) {
-        return either(
-                outcome,
-                done -> ListResponse.newBuilder()
-                        .setApplied(page(QueueCodec.decodePage(done.reply())).setPosition(position(done)))
-                        .build(),
-                no -> ListResponse.newBuilder().setRejected(no).build(),
-                perhaps -> ListResponse.newBuilder().setUnknown(perhaps).build());
+        return of(outcome, ListResponse.getDefaultInstance(), done -> page(QueueReplies.decodePage(done.reply())));
     }
 
     private static ListResponse.Applied.Builder page(QueuePage page) {

@@ -9,20 +9,13 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.grpc.v1.AckRequest;
-import org.ftqueue.grpc.v1.ExtendRequest;
 import org.ftqueue.grpc.v1.GetQueueRequest;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
-import org.ftqueue.grpc.v1.PushWithRequest;
 import org.ftqueue.grpc.v1.Queue;
-import org.ftqueue.grpc.v1.QueueOptions;
-import org.ftqueue.grpc.v1.RejectRequest;
-import org.ftqueue.grpc.v1.ReleaseRequest;
-import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.TakeRequest;
 import org.ftqueue.grpc.v1.TransactRequest;
 
-/** As {@link Requests}, of the service {@code Work}. */
+/** The parts of requests that several calls of {@link WorkService} share, and its transactions. Throws as {@link Requests} does. */
 final class WorkRequests {
     private WorkRequests() {}
 
@@ -36,42 +29,6 @@ final class WorkRequests {
     private static QueueCommand take(List<Queue> queues, int count, long leaseMillis) {
         return new QueueCommand.Take(
                 queues.stream().map(Requests::queue).toList(), atLeastOne(count), leaseMillis(leaseMillis));
-    }
-
-    static Envelope ack(AckRequest request) {
-        return Requests.command(request.getCommand(), new QueueCommand.Acknowledge(Lease.parse(request.getLease())));
-    }
-
-    static Envelope release(ReleaseRequest request) {
-        return Requests.command(
-                request.getCommand(),
-                new QueueCommand.Release(Lease.parse(request.getLease()), request.getDelayMillis()));
-    }
-
-    static Envelope extend(ExtendRequest request) {
-        return Requests.command(
-                request.getCommand(),
-                new QueueCommand.Extend(Lease.parse(request.getLease()), leaseMillis(request.getLeaseMillis())));
-    }
-
-    static Envelope reject(RejectRequest request) {
-        return Requests.command(request.getCommand(), new QueueCommand.Reject(Lease.parse(request.getLease())));
-    }
-
-    static Envelope pushWith(PushWithRequest request) {
-        PushOptions options = options(request.getDelayMillis(), request.getKey(), request.getKeyMillis());
-        return Requests.command(
-                request.getCommand(),
-                new QueueCommand.Push(Requests.queue(request.getQueue()), items(request.getItemsList()), options));
-    }
-
-    static Envelope setQueueOptions(SetQueueOptionsRequest request) {
-        QueueOptions options = request.getOptions();
-        return Requests.command(
-                request.getCommand(),
-                new QueueCommand.SetOptions(
-                        Requests.queue(request.getQueue()),
-                        new org.ftqueue.api.QueueOptions(options.getMaxDeliveries(), label(options.getDeadLetters()))));
     }
 
     // ---- transactions
@@ -129,23 +86,23 @@ final class WorkRequests {
 
     // ---- parts
 
-    private static int atLeastOne(int count) {
+    static int atLeastOne(int count) {
         return count == 0 ? 1 : count;
     }
 
-    private static long leaseMillis(long millis) {
+    static long leaseMillis(long millis) {
         return millis == 0 ? Lease.DEFAULT_MILLIS : millis;
     }
 
-    private static PushOptions options(long delayMillis, String key, long keyMillis) {
+    static PushOptions options(long delayMillis, String key, long keyMillis) {
         return new PushOptions(delayMillis, label(key), keyMillis);
     }
 
-    private static Optional<Label> label(String text) {
+    static Optional<Label> label(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(Label.of(text));
     }
 
-    private static List<byte[]> items(List<ByteString> items) {
+    static List<byte[]> items(List<ByteString> items) {
         return items.stream().map(ByteString::toByteArray).toList();
     }
 }

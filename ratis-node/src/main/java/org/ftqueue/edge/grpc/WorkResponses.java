@@ -7,37 +7,26 @@ import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.grpc.v1.AckResponse;
-import org.ftqueue.grpc.v1.ExtendResponse;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
-import org.ftqueue.grpc.v1.PushWithResponse;
 import org.ftqueue.grpc.v1.QueueDetails;
 import org.ftqueue.grpc.v1.QueueOptions;
-import org.ftqueue.grpc.v1.RejectResponse;
-import org.ftqueue.grpc.v1.ReleaseResponse;
-import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
 import org.ftqueue.grpc.v1.TakeResponse;
 import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
-/** As {@link Responses}, of the service {@code Work}. */
+/** The responses of {@link WorkService} that carry items or queues. */
 final class WorkResponses {
     private WorkResponses() {}
 
-    // ---- taking and settling
+    // ---- taking
 
     static TakeResponse taken(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> TakeResponse.newBuilder()
-                        .setApplied(
-                                items(WorkCodec.decodeLeasedItems(done.reply())).setPosition(Responses.position(done)))
-                        .build(),
-                no -> TakeResponse.newBuilder().setRejected(no).build(),
-                perhaps -> TakeResponse.newBuilder().setUnknown(perhaps).build());
+                TakeResponse.getDefaultInstance(),
+                done -> items(QueueReplies.decodeLeasedItems(done.reply())));
     }
 
     private static TakeResponse.Applied.Builder items(List<LeasedItem> items) {
@@ -54,58 +43,14 @@ final class WorkResponses {
                 .build();
     }
 
-    static AckResponse acknowledged(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> AckResponse.newBuilder()
-                        .setApplied(AckResponse.Applied.newBuilder().setPosition(Responses.position(done)))
-                        .build(),
-                no -> AckResponse.newBuilder().setRejected(no).build(),
-                perhaps -> AckResponse.newBuilder().setUnknown(perhaps).build());
-    }
-
-    static ReleaseResponse released(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> ReleaseResponse.newBuilder()
-                        .setApplied(ReleaseResponse.Applied.newBuilder().setPosition(Responses.position(done)))
-                        .build(),
-                no -> ReleaseResponse.newBuilder().setRejected(no).build(),
-                perhaps -> ReleaseResponse.newBuilder().setUnknown(perhaps).build());
-    }
-
-    static ExtendResponse extended(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> ExtendResponse.newBuilder()
-                        .setApplied(ExtendResponse.Applied.newBuilder().setPosition(Responses.position(done)))
-                        .build(),
-                no -> ExtendResponse.newBuilder().setRejected(no).build(),
-                perhaps -> ExtendResponse.newBuilder().setUnknown(perhaps).build());
-    }
-
-    static RejectResponse givenUp(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> RejectResponse.newBuilder()
-                        .setApplied(RejectResponse.Applied.newBuilder().setPosition(Responses.position(done)))
-                        .build(),
-                no -> RejectResponse.newBuilder().setRejected(no).build(),
-                perhaps -> RejectResponse.newBuilder().setUnknown(perhaps).build());
-    }
-
     // ---- transactions
 
     /** @param request that was executed, which says what each of the replies is */
     static TransactResponse transacted(TransactRequest request, Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> TransactResponse.newBuilder()
-                        .setApplied(results(request, WorkCodec.decodeReplies(done.reply()))
-                                .setPosition(Responses.position(done)))
-                        .build(),
-                no -> TransactResponse.newBuilder().setRejected(no).build(),
-                perhaps -> TransactResponse.newBuilder().setUnknown(perhaps).build());
+                TransactResponse.getDefaultInstance(),
+                done -> results(request, QueueReplies.decodeReplies(done.reply())));
     }
 
     private static TransactResponse.Applied.Builder results(TransactRequest request, List<byte[]> replies) {
@@ -114,63 +59,31 @@ final class WorkResponses {
             TransactResponse.Result.Builder result = applied.addResultsBuilder();
             TransactRequest.Operation operation = request.getOperations(i);
             if (operation.hasPush()) {
-                result.setStoredBefore(QueueCodec.decodeNumber(replies.get(i)) == QueueCommand.STORED_BEFORE);
+                result.setStoredBefore(QueueReplies.decodeNumber(replies.get(i)) == QueueCommand.STORED_BEFORE);
             } else if (operation.hasPop()) {
-                QueueCodec.decodeItems(replies.get(i)).forEach(item -> result.addItems(ByteString.copyFrom(item)));
+                QueueReplies.decodeItems(replies.get(i)).forEach(item -> result.addItems(ByteString.copyFrom(item)));
             } else if (operation.hasTake()) {
-                WorkCodec.decodeLeasedItems(replies.get(i)).forEach(item -> result.addTaken(item(item)));
+                QueueReplies.decodeLeasedItems(replies.get(i)).forEach(item -> result.addTaken(item(item)));
             }
         }
         return applied;
     }
 
-    // ---- other commands
-
-    static PushWithResponse pushedWith(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> PushWithResponse.newBuilder()
-                        .setApplied(PushWithResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setStoredBefore(Responses.number(done) == QueueCommand.STORED_BEFORE))
-                        .build(),
-                no -> PushWithResponse.newBuilder().setRejected(no).build(),
-                perhaps -> PushWithResponse.newBuilder().setUnknown(perhaps).build());
-    }
-
-    static SetQueueOptionsResponse optionsSet(Outcome outcome) {
-        return Responses.either(
-                outcome,
-                done -> SetQueueOptionsResponse.newBuilder()
-                        .setApplied(SetQueueOptionsResponse.Applied.newBuilder().setPosition(Responses.position(done)))
-                        .build(),
-                no -> SetQueueOptionsResponse.newBuilder().setRejected(no).build(),
-                perhaps ->
-                        SetQueueOptionsResponse.newBuilder().setUnknown(perhaps).build());
-    }
-
     // ---- reads
 
     static GetQueueResponse queue(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> GetQueueResponse.newBuilder()
-                        .setApplied(GetQueueResponse.Applied.newBuilder()
-                                .setPosition(Responses.position(done))
-                                .setQueue(details(WorkCodec.decodeDetails(done.reply()))))
-                        .build(),
-                no -> GetQueueResponse.newBuilder().setRejected(no).build(),
-                perhaps -> GetQueueResponse.newBuilder().setUnknown(perhaps).build());
+                GetQueueResponse.getDefaultInstance(),
+                done -> GetQueueResponse.Applied.newBuilder()
+                        .setQueue(details(QueueReplies.decodeDetails(done.reply()))));
     }
 
     static ListQueuesResponse page(Outcome outcome) {
-        return Responses.either(
+        return Responses.of(
                 outcome,
-                done -> ListQueuesResponse.newBuilder()
-                        .setApplied(page(WorkCodec.decodePage(done.reply())).setPosition(Responses.position(done)))
-                        .build(),
-                no -> ListQueuesResponse.newBuilder().setRejected(no).build(),
-                perhaps -> ListQueuesResponse.newBuilder().setUnknown(perhaps).build());
+                ListQueuesResponse.getDefaultInstance(),
+                done -> page(QueueReplies.decodeDetailsPage(done.reply())));
     }
 
     private static ListQueuesResponse.Applied.Builder page(org.ftqueue.api.QueueDetails.Page page) {

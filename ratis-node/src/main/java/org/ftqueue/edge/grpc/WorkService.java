@@ -2,7 +2,11 @@ package org.ftqueue.edge.grpc;
 
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.grpc.v1.AckRequest;
@@ -15,6 +19,7 @@ import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
 import org.ftqueue.grpc.v1.PushWithRequest;
 import org.ftqueue.grpc.v1.PushWithResponse;
+import org.ftqueue.grpc.v1.QueueOptions;
 import org.ftqueue.grpc.v1.RejectRequest;
 import org.ftqueue.grpc.v1.RejectResponse;
 import org.ftqueue.grpc.v1.ReleaseRequest;
@@ -26,14 +31,14 @@ import org.ftqueue.grpc.v1.TakeResponse;
 import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
 import org.ftqueue.grpc.v1.WorkGrpc;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** Items that stay until their work is done. Called and answering as {@link QueuesService}. */
 final class WorkService extends WorkGrpc.WorkImplBase {
     private static final PageStream.Listing<Query.ListQueues, ListQueuesResponse> QUEUES = new PageStream.Listing<>(
             Machine.QUEUE,
-            query -> QueueCodec.encode(new Query.ListDetails(query)),
+            query -> QueueOps.encode(new Query.ListDetails(query)),
             WorkResponses::page,
             WorkService::nextPage);
 
@@ -50,22 +55,46 @@ final class WorkService extends WorkGrpc.WorkImplBase {
 
     @Override
     public void ack(AckRequest request, StreamObserver<AckResponse> call) {
-        calls.order(call, () -> WorkRequests.ack(request), WorkResponses::acknowledged);
+        calls.order(call, () -> command(request), outcome -> Responses.of(outcome, AckResponse.getDefaultInstance()));
+    }
+
+    static Envelope command(AckRequest request) {
+        return Requests.command(request.getCommand(), new QueueCommand.Acknowledge(Lease.parse(request.getLease())));
     }
 
     @Override
     public void release(ReleaseRequest request, StreamObserver<ReleaseResponse> call) {
-        calls.order(call, () -> WorkRequests.release(request), WorkResponses::released);
+        calls.order(
+                call, () -> command(request), outcome -> Responses.of(outcome, ReleaseResponse.getDefaultInstance()));
+    }
+
+    static Envelope command(ReleaseRequest request) {
+        return Requests.command(
+                request.getCommand(),
+                new QueueCommand.Release(Lease.parse(request.getLease()), request.getDelayMillis()));
     }
 
     @Override
     public void extend(ExtendRequest request, StreamObserver<ExtendResponse> call) {
-        calls.order(call, () -> WorkRequests.extend(request), WorkResponses::extended);
+        calls.order(
+                call, () -> command(request), outcome -> Responses.of(outcome, ExtendResponse.getDefaultInstance()));
+    }
+
+    static Envelope command(ExtendRequest request) {
+        return Requests.command(
+                request.getCommand(),
+                new QueueCommand.Extend(
+                        Lease.parse(request.getLease()), WorkRequests.leaseMillis(request.getLeaseMillis())));
     }
 
     @Override
     public void reject(RejectRequest request, StreamObserver<RejectResponse> call) {
-        calls.order(call, () -> WorkRequests.reject(request), WorkResponses::givenUp);
+        calls.order(
+                call, () -> command(request), outcome -> Responses.of(outcome, RejectResponse.getDefaultInstance()));
+    }
+
+    static Envelope command(RejectRequest request) {
+        return Requests.command(request.getCommand(), new QueueCommand.Reject(Lease.parse(request.getLease())));
     }
 
     @Override
@@ -75,12 +104,40 @@ final class WorkService extends WorkGrpc.WorkImplBase {
 
     @Override
     public void pushWith(PushWithRequest request, StreamObserver<PushWithResponse> call) {
-        calls.order(call, () -> WorkRequests.pushWith(request), WorkResponses::pushedWith);
+        calls.order(
+                call,
+                () -> command(request),
+                outcome -> Responses.of(
+                        outcome,
+                        PushWithResponse.getDefaultInstance(),
+                        done -> PushWithResponse.Applied.newBuilder()
+                                .setStoredBefore(Responses.number(done) == QueueCommand.STORED_BEFORE)));
+    }
+
+    static Envelope command(PushWithRequest request) {
+        PushOptions options = WorkRequests.options(request.getDelayMillis(), request.getKey(), request.getKeyMillis());
+        return Requests.command(
+                request.getCommand(),
+                new QueueCommand.Push(
+                        Requests.queue(request.getQueue()), WorkRequests.items(request.getItemsList()), options));
     }
 
     @Override
     public void setQueueOptions(SetQueueOptionsRequest request, StreamObserver<SetQueueOptionsResponse> call) {
-        calls.order(call, () -> WorkRequests.setQueueOptions(request), WorkResponses::optionsSet);
+        calls.order(
+                call,
+                () -> command(request),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    static Envelope command(SetQueueOptionsRequest request) {
+        QueueOptions options = request.getOptions();
+        return Requests.command(
+                request.getCommand(),
+                new QueueCommand.SetOptions(
+                        Requests.queue(request.getQueue()),
+                        new org.ftqueue.api.QueueOptions(
+                                options.getMaxDeliveries(), WorkRequests.label(options.getDeadLetters()))));
     }
 
     @Override
@@ -89,7 +146,7 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 call,
                 Machine.QUEUE,
                 request.getStale(),
-                () -> QueueCodec.encode(WorkRequests.getQueue(request)),
+                () -> QueueOps.encode(WorkRequests.getQueue(request)),
                 WorkResponses::queue);
     }
 
@@ -99,7 +156,7 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     }
 
     private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, byte[] reply) {
-        QueueDetails.Page page = WorkCodec.decodePage(reply);
+        QueueDetails.Page page = QueueReplies.decodeDetailsPage(reply);
         return page.more()
                 ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
                 : Optional.empty();

@@ -22,8 +22,8 @@ import org.ftqueue.edge.NodeSession;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.EventThread;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Shows the first item of a queue, moves it to another queue, or deletes it, with the rights of the caller. An item is moved or deleted
@@ -69,7 +69,7 @@ final class ItemPages {
         switch (request.path()) {
             case LOOK ->
                 router.route(
-                        Envelope.read(Machine.QUEUE, QueueCodec.encode(new QueueCommand.Query.Top(queue, false))),
+                        Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Top(queue, false))),
                         origin,
                         outcome -> answer.accept(page(outcome, ItemPages::shown)));
             case MOVE_ALL -> {
@@ -77,7 +77,7 @@ final class ItemPages {
                 NodeSession session = new NodeSession(router, origin, thread);
                 session.submit(move, outcome -> {
                     session.close();
-                    answer.accept(page(outcome, reply -> Long.toString(QueueCodec.decodeNumber(reply))));
+                    answer.accept(page(outcome, reply -> Long.toString(QueueReplies.decodeNumber(reply))));
                 });
             }
             default -> {
@@ -127,7 +127,7 @@ final class ItemPages {
                 end(outcome);
                 return;
             }
-            LeasedItem first = WorkCodec.decodeLeasedItems(applied.reply()).get(0);
+            LeasedItem first = QueueReplies.decodeLeasedItems(applied.reply()).get(0);
             if (!digest(first.item()).equals(seen)) {
                 giveBack(first, Outcome.rejected(Reason.LEASE_LOST, "another item is the first one now"));
                 return;
@@ -175,7 +175,7 @@ final class ItemPages {
 
     /** A line with digest, size, and {@code text} or {@code hex}; then the item, or its beginning. */
     private static String shown(byte[] reply) {
-        byte[] item = QueueCodec.decodeItems(reply).get(0);
+        byte[] item = QueueReplies.decodeItems(reply).get(0);
         byte[] beginning = Arrays.copyOf(item, Math.min(item.length, MOST_BYTES));
         boolean text = isText(item);
         return digest(item) + " " + item.length + (text ? " text\n" : " hex\n")

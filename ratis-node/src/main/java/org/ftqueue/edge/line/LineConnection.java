@@ -23,7 +23,7 @@ import org.ftqueue.edge.chat.Delivered;
 import org.ftqueue.env.Connection;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * One person or program that chats in lines. A line is answered before the next one is looked at. Confined to the
@@ -332,7 +332,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
     }
 
     private static String number(byte[] reply) {
-        return LineAnswer.ok(QueueCodec.decodeNumber(reply));
+        return LineAnswer.ok(QueueReplies.decodeNumber(reply));
     }
 
     /** Writes the last line of the answer to the command. */

@@ -4,8 +4,10 @@ import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +26,6 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
 
     /** Upper bound for a new session, the key of a push, a queue or an account. */
     private static final int RECORD_BYTES = 2 << 10;
-
-    /** The lease and the length that stand beside an item in an answer. */
-    private static final int BESIDE_ITEM_BYTES = 20;
 
     /** The answer to a longer transaction is not small: it has four bytes for each operation. */
     private static final int FEW_OPERATIONS = 128;
@@ -67,47 +66,40 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
     }
 
     private static Demand ofQueue(byte[] bytes, int largestItemBytes) {
-        if (QueueCodec.isPlainPush(bytes)) {
+        if (QueueOps.PUSH.begins(bytes)) {
             // The most frequent command is not decoded twice.
             return addition(bytes.length);
         }
         List<QueueCommand> operations;
         try {
-            QueueCommand command = QueueCodec.decodeCommand(bytes);
-            operations = command instanceof QueueCommand.Transaction all ? all.operations() : List.of(command);
+            operations = QueueOps.steps(QueueOps.decodeCommand(bytes));
         } catch (WireException malformed) {
             return SMALL;
         }
         long recordBytes = 0;
         long items = 0;
         int acknowledgements = 0;
-        QueueCommand.Take leasing = null;
+        boolean adds = false;
+        QueueCommand leasing = null;
         for (QueueCommand operation : operations) {
-            if (operation instanceof QueueCommand.Take take) {
-                items += take.count();
-                if (take.leaseMillis() > 0) {
-                    leasing = take;
-                    recordBytes += (long) take.count() * ITEM_RECORD_BYTES;
-                }
-            } else if (operation instanceof QueueCommand.Pop pop) {
-                items += pop.count();
-            } else if (operation instanceof QueueCommand.Push push) {
-                recordBytes += push.options().key().isPresent() ? RECORD_BYTES : 0;
-                recordBytes +=
-                        push.options().delayMillis() > 0 ? (long) push.items().size() * ITEM_RECORD_BYTES : 0;
-            } else if (operation instanceof QueueCommand.Create) {
-                recordBytes += RECORD_BYTES;
-            } else if (operation instanceof QueueCommand.Acknowledge) {
-                acknowledgements++;
-            }
+            Growth growth = QueueOps.growth(operation);
+            items += growth.answerItems();
+            recordBytes += (long) growth.itemRecords() * ITEM_RECORD_BYTES + (long) growth.records() * RECORD_BYTES;
+            adds |= growth.kind() == Growth.Kind.ADDS;
+            acknowledgements += growth.kind() == Growth.Kind.FREES ? 1 : 0;
+            leasing = growth.itemRecords() + growth.records() > 0 ? operation : leasing;
         }
-        long itemBytes = Math.min(items * largestItemBytes, Envelope.MAX_COMMAND_BYTES) + items * BESIDE_ITEM_BYTES;
+        long itemBytes = Math.min(items * largestItemBytes, Envelope.MAX_COMMAND_BYTES)
+                + items * QueueReplies.BESIDE_LEASED_ITEM;
         long most = recordBytes + itemBytes + (long) Integer.BYTES * operations.size();
-        if (QueueCodec.adds(bytes)) {
+        if (adds) {
             return addition(most + bytes.length);
         } else if (leasing != null) {
+            boolean alone = operations.size() == acknowledgements + 1;
             return new Demand(
-                    Kind.LEASES, most + SMALL_ANSWER_BYTES, operations.size() == acknowledgements + 1 ? leasing : null);
+                    Kind.LEASES,
+                    most + SMALL_ANSWER_BYTES,
+                    alone && leasing instanceof QueueCommand.Take take ? take : null);
         }
         // An acknowledgement frees more than its part of the answer takes.
         return items > 0 || operations.size() - acknowledgements > FEW_OPERATIONS

@@ -21,7 +21,6 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
-import org.ftqueue.wire.CommandLevels;
 import org.ftqueue.wire.Founding;
 import org.ftqueue.wire.LevelCodec;
 import org.ftqueue.wire.WireException;
@@ -29,6 +28,7 @@ import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.ReplyAddress;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.level.CommandLevels;
 
 /**
  * Frames that hold requests: each number becomes one entry of the replica. Answers that take a while are evaluated in

@@ -88,7 +88,12 @@ public final class Permissions {
 
     /** @param what it lacks, and on what: {@code the right 'push' on queue 'jobs'} */
     public Outcome denied(Position at, String what) {
-        return Outcome.rejected(at, Reason.ACCESS_DENIED, caller + " needs " + what);
+        return Outcome.rejected(at, Reason.ACCESS_DENIED, needs(what));
+    }
+
+    /** Returns the hint of {@link #denied}. */
+    public String needs(String what) {
+        return caller + " needs " + what;
     }
 
     /** Null for an admin. */

@@ -28,8 +28,8 @@ import org.ftqueue.api.UserKey;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.pcollections.TreePMap;
 
 /**
@@ -341,7 +341,7 @@ public final class ChatStateMachine implements StateMachine {
     }
 
     private static Outcome number(Position at, long value) {
-        return new Outcome.Applied(at, QueueCodec.number(value));
+        return new Outcome.Applied(at, QueueReplies.number(value));
     }
 
     private static long second(long stampNanos) {

@@ -5,7 +5,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Byte strings, first in first out. Small items are packed into byte chunks: each is its length (seven bits a byte, lowest first)
@@ -167,18 +166,33 @@ public final class ItemLog {
         return item;
     }
 
+    /** Makes a view of an item where it is stored. The array must not be changed. */
+    @FunctionalInterface
+    public interface Slicer<T> {
+        T slice(byte[] array, int offset, int length);
+    }
+
     /**
-     * Removes the head, and answers a new array that has it behind so many bytes for the caller.
+     * Removes the head, and returns a view of it.
      *
      * @throws IllegalStateException if there is none
      */
-    public byte[] popBehind(int freeBytes) {
+    public <T> T pop(Slicer<T> slicer) {
         Cursor cursor = cursor();
         int length = cursor.skip();
-        byte[] padded = new byte[freeBytes + length];
-        System.arraycopy(cursor.chunk.content, cursor.offset - length, padded, freeBytes, length);
         removed(cursor, length);
-        return padded;
+        return slicer.slice(cursor.chunk.content, cursor.offset - length, length);
+    }
+
+    /**
+     * Returns a view of the head.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public <T> T first(Slicer<T> slicer) {
+        Cursor cursor = cursor();
+        int length = cursor.skip();
+        return slicer.slice(cursor.chunk.content, cursor.offset - length, length);
     }
 
     /**
@@ -326,22 +340,6 @@ public final class ItemLog {
             in.readFully(to, offset, length);
             unread -= length;
         }
-    }
-
-    /** How many bytes the first item has. */
-    public int firstLength() {
-        return cursor().skip();
-    }
-
-    /** Whether the first {@code count} items all pass. */
-    public boolean firstItemsMatch(long count, Predicate<byte[]> test) {
-        Cursor cursor = cursor();
-        for (long i = 0; i < count; i++) {
-            if (!test.test(cursor.next())) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Reads items from the head on, removing none. */

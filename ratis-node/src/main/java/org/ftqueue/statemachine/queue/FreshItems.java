@@ -3,13 +3,13 @@ package org.ftqueue.statemachine.queue;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.Item;
 import org.ftqueue.statemachine.machine.HeapSize;
-import org.ftqueue.statemachine.machine.ItemLog;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.BodyList;
+import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.pcollections.TreePMap;
 
 /**
@@ -20,7 +20,7 @@ final class FreshItems {
     /** As exact as the age of an item is known. */
     private static final long RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ItemLog items;
+    private final BodyList items;
 
     /** Number of the first item; of the next push if there is none. */
     private long first;
@@ -34,16 +34,12 @@ final class FreshItems {
     /** Up to here the last of {@link #times} is exact enough. */
     private long timeHoldsUntil;
 
-    FreshItems() {
-        this(new ItemLog(), 0, TreePMap.empty(), TreePMap.empty());
-    }
-
     /** As they are where no item was ever delayed or given out under a lease. */
-    FreshItems(ItemLog items, long pushed) {
+    FreshItems(BodyList items, long pushed) {
         this(items, pushed - items.size(), TreePMap.empty(), TreePMap.empty());
     }
 
-    private FreshItems(ItemLog items, long first, TreePMap<Long, Long> gaps, TreePMap<Long, Long> times) {
+    private FreshItems(BodyList items, long first, TreePMap<Long, Long> gaps, TreePMap<Long, Long> times) {
         this.items = items;
         this.first = first;
         this.gaps = gaps;
@@ -62,7 +58,7 @@ final class FreshItems {
         items.forgetCopy();
     }
 
-    ItemLog items() {
+    BodyList items() {
         return items;
     }
 
@@ -75,11 +71,12 @@ final class FreshItems {
         return first;
     }
 
-    void push(long number, List<byte[]> added) {
+    /** Returns the list, to add the items from this number on. */
+    BodyList addingFrom(long number) {
         if (items.size() == 0) {
             first = number;
         }
-        added.forEach(items::push);
+        return items;
     }
 
     /** Notes when the items from this number on are pushed. */
@@ -105,16 +102,8 @@ final class FreshItems {
         gaps = gaps.plus(last != null && last.getValue() == from ? last.getKey() : (Long) from, (Long) to);
     }
 
-    byte[] removeFirst() {
-        return removed(items.pop());
-    }
-
-    /** As {@link ItemLog#popBehind}. */
-    byte[] removeFirstBehind(int freeBytes) {
-        return removed(items.popBehind(freeBytes));
-    }
-
-    private byte[] removed(byte[] item) {
+    Body removeFirst() {
+        Body item = items.removeFirst();
         first++;
         if (!gaps.isEmpty() && gaps.firstKey() == first) {
             first = gaps.firstEntry().getValue();
@@ -150,8 +139,8 @@ final class FreshItems {
         }
     }
 
-    static FreshItems read(DataInputStream in) throws IOException {
-        ItemLog items = ItemLog.read(in, Item.MAX_BYTES);
+    static FreshItems read(DataInputStream in, ItemStore store) throws IOException {
+        BodyList items = store.readList(in);
         return new FreshItems(items, in.readLong(), readMap(in, "gaps"), readMap(in, "times"));
     }
 

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pushes {
     private final QueueTable queues;
+    private final ItemStore store;
     private final Deliveries deliveries;
     private final QueueStateMachine.Changes changes;
     private final Schedule keyEnds;
@@ -27,25 +30,33 @@ final class Pushes {
     /** No key expires later than this. Derived. */
     private long lastKeyEndNanos;
 
-    Pushes(QueueTable queues, Deliveries deliveries, QueueStateMachine.Changes changes) {
+    Pushes(QueueTable queues, ItemStore store, Deliveries deliveries, QueueStateMachine.Changes changes) {
         this.queues = queues;
+        this.store = store;
         this.deliveries = deliveries;
         this.changes = changes;
         this.keyEnds = new Schedule(queues, queue -> queue.keys().firstEndNanos());
     }
 
-    Outcome push(Position at, long stampNanos, Push push) {
+    List<Handler<?>> handlers() {
+        Handler.Rule<Push> rule = (access, push) -> access.needs(Right.PUSH, push.queue());
+        return List.of(
+                new Handler<>(QueueOps.PUSH, rule, this::push), new Handler<>(QueueOps.PUSH_WITH, rule, this::push));
+    }
+
+    private Result push(Handler.Call call, Push push) {
+        long stampNanos = call.stampNanos();
         Queue queue = queues.write(push.queue());
         if (queue == null) {
-            return QueueStateMachine.noSuchQueue(at, push.queue());
+            return Result.noSuchQueue(push.queue());
         }
         PushOptions options = push.options();
         Label key = options.key().orElse(null);
         boolean storedBefore = key != null && queue.keys().holds(key, stampNanos);
         if (storedBefore && queues.isAt(Level.THIRD)) {
-            return QueueStateMachine.number(at, QueueCommand.STORED_BEFORE);
+            return Result.number(QueueCommand.STORED_BEFORE);
         }
-        Outcome refusal = queues.refusal(at, queue, push.items().size(), bytes(push.items()));
+        Result refusal = queues.refusal(queue, push.items().size(), bytes(push.items()));
         if (refusal != null) {
             return refusal;
         }
@@ -53,9 +64,9 @@ final class Pushes {
             queue.keys().forgetUntil(stampNanos);
         }
         if (storedBefore) {
-            return QueueStateMachine.number(at, QueueCommand.STORED_BEFORE);
+            return Result.number(QueueCommand.STORED_BEFORE);
         }
-        refusal = limitRefusal(at, queue, push);
+        refusal = limitRefusal(queue, push);
         if (refusal != null) {
             return refusal;
         }
@@ -64,42 +75,59 @@ final class Pushes {
             queue.keys().add(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
             schedule(queue);
         }
-        return QueueStateMachine.number(at, queue.readyCount());
+        return Result.number(queue.readyCount());
     }
 
     private static long bytes(List<byte[]> items) {
         long bytes = 0;
-        for (byte[] item : items) {
-            bytes += item.length;
+        for (int i = 0; i < items.size(); i++) {
+            bytes += items.get(i).length;
         }
         return bytes;
     }
 
     /** Returns null if the queue may have one more key and these delayed items. */
-    private static @Nullable Outcome limitRefusal(Position at, Queue queue, Push push) {
+    private static @Nullable Result limitRefusal(Queue queue, Push push) {
         if (push.options().key().isPresent() && queue.keys().size() >= QueueCommand.MAX_PUSH_KEYS) {
-            return Outcome.rejected(
-                    at,
+            return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     "queue '" + queue.label() + "' remembers " + QueueCommand.MAX_PUSH_KEYS + " keys");
         }
         int delayed = queue.tracked().delayedCount();
         return push.options().delayMillis() > 0 && delayed + push.items().size() > QueueCommand.MAX_UNREADY
-                ? Deliveries.tooMany(at, queue, delayed + " delayed")
+                ? Deliveries.tooMany(queue, delayed + " delayed")
                 : null;
     }
 
     private void add(Queue queue, long stampNanos, List<byte[]> items, long delayMillis) {
         if (delayMillis > 0) {
-            queue.pushDelayed(items, stampNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis));
+            long readyAtNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis);
+            items.forEach(item -> queue.pushDelayed(store.add(item), readyAtNanos));
             deliveries.schedule().note(queue);
             return;
         }
+        noteAge(queue, stampNanos);
+        queue.push(items);
+        changes.itemsArrived(queue.id());
+    }
+
+    private void noteAge(Queue queue, long stampNanos) {
         if (queues.isAt(Level.SECOND)) {
             queue.notePush(stampNanos);
         }
-        queue.push(items);
-        changes.itemsArrived(queue.id());
+    }
+
+    /** Adds items that come from another queue, all or none. Returns null if they fit. */
+    @Nullable
+    Result append(Queue queue, long stampNanos, List<Body> items) {
+        Result refusal = queues.refusal(
+                queue, items.size(), items.stream().mapToLong(Body::length).sum());
+        if (refusal == null) {
+            noteAge(queue, stampNanos);
+            items.forEach(queue::push);
+            changes.itemsArrived(queue.id());
+        }
+        return refusal;
     }
 
     // ---- time

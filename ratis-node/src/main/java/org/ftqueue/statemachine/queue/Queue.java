@@ -7,8 +7,9 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
-import org.ftqueue.statemachine.machine.ItemLog;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.BodyList;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /**
  * One queue: items that were never given out, and those that were or that are delayed. Ready items come in the order of their
@@ -32,8 +33,15 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     private long popped;
 
     /** @param totals of all queues; this one keeps its part of them */
-    Queue(int id, Label label, QueueOptions options, Totals totals) {
-        this(id, label, options, totals, new Content(new FreshItems(), new TrackedItems(), new PushKeys()), 0, 0);
+    Queue(int id, Label label, QueueOptions options, Totals totals, BodyList empty) {
+        this(
+                id,
+                label,
+                options,
+                totals,
+                new Content(new FreshItems(empty, 0), new TrackedItems(), new PushKeys()),
+                0,
+                0);
     }
 
     /** What a queue holds. */
@@ -74,8 +82,18 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     // ---- pushes
 
     void push(List<byte[]> added) {
-        fresh.push(pushed, added);
-        count(added);
+        BodyList items = fresh.addingFrom(pushed);
+        for (int i = 0; i < added.size(); i++) {
+            byte[] item = added.get(i);
+            items.add(item);
+            count(item.length);
+        }
+    }
+
+    /** Adds an item that comes from another queue. */
+    void push(Body moved) {
+        fresh.addingFrom(pushed).add(moved);
+        count(moved.length());
     }
 
     /** Notes when the next items come, to know their age. */
@@ -83,21 +101,16 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         fresh.note(pushed, stampNanos);
     }
 
-    void pushDelayed(List<byte[]> added, long readyAtNanos) {
-        fresh.skip(pushed, pushed + added.size());
-        long number = pushed;
-        for (byte[] item : added) {
-            tracked.addUnready(new TrackedItem(number++, item, 0, false, readyAtNanos));
-        }
-        count(added);
+    void pushDelayed(Body item, long readyAtNanos) {
+        fresh.skip(pushed, pushed + 1);
+        tracked.addUnready(new StoredItem(pushed, item, 0, false, readyAtNanos));
+        count(item.length());
     }
 
-    private void count(List<byte[]> added) {
-        for (byte[] item : added) {
-            totals.noteLength(item.length);
-        }
-        pushed += added.size();
-        totals.pushed(added.size());
+    private void count(int itemBytes) {
+        totals.noteLength(itemBytes);
+        pushed++;
+        totals.pushed(1);
     }
 
     // ---- ready items
@@ -107,7 +120,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     }
 
     private boolean firstIsFresh() {
-        TrackedItem first = tracked.firstReady();
+        StoredItem first = tracked.firstReady();
         return first == null || fresh.items().size() > 0 && fresh.first() < first.number();
     }
 
@@ -116,63 +129,43 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         return fresh.items().size() == 0 || tracked.readyCountBelow(fresh.first()) >= count;
     }
 
-    /** How many bytes the first ready item has. */
-    int firstLength() {
-        return firstIsFresh()
-                ? fresh.items().firstLength()
-                : tracked.firstReady().item().length;
-    }
-
     /**
      * Takes the first ready item away for good.
      *
      * @throws IllegalStateException if there is none
      */
-    byte[] pop() {
+    Body pop() {
         popped++;
         if (firstIsFresh()) {
             totals.poppedOne();
             return fresh.removeFirst();
         }
-        return untrack(tracked.firstReady()).item();
-    }
-
-    /** As {@link #pop}, as the reply to a pop of one item: most pops are such, and the item is copied once. */
-    byte[] popAsReply() {
-        if (!firstIsFresh()) {
-            return QueueCodec.itemsReply(List.of(pop()));
-        }
-        byte[] reply = fresh.removeFirstBehind(QueueCodec.BEFORE_ONE_ITEM);
-        popped++;
-        totals.poppedOne();
-        return QueueCodec.asOneItemReply(reply);
+        return untrack(tracked.firstReady()).body();
     }
 
     /** Gives the first ready item out; it stays in the queue. */
-    TrackedItem lease(long untilNanos) {
-        TrackedItem first;
+    StoredItem lease(long untilNanos) {
+        StoredItem first;
         if (firstIsFresh()) {
-            first = new TrackedItem(fresh.first(), fresh.removeFirst(), 0, false, 0);
+            first = new StoredItem(fresh.first(), fresh.removeFirst().retained(), 0, false, 0);
         } else {
             first = tracked.firstReady();
             tracked.remove(first);
         }
-        TrackedItem leased = first.leasedUntil(untilNanos);
+        StoredItem leased = first.leasedUntil(untilNanos);
         tracked.addUnready(leased);
         return leased;
     }
 
     /** The first ready item, left where it is. */
-    byte[] top() {
-        return firstIsFresh()
-                ? fresh.items().cursor().next()
-                : tracked.firstReady().item();
+    Body top() {
+        return firstIsFresh() ? fresh.items().first() : tracked.firstReady().body();
     }
 
     /** Whether the first so many ready items all pass. */
-    boolean firstItemsMatch(long count, Predicate<byte[]> test) {
-        if (tracked.readyCount() == 0) {
-            return fresh.items().firstItemsMatch(count, test);
+    boolean firstItemsMatch(long count, Predicate<Body> test) {
+        if (count == 1) {
+            return test.test(top());
         }
         FreshItems otherFresh = fresh.copy();
         TrackedItems otherTracked = tracked.copy();
@@ -191,7 +184,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
      * just now, before others that have waited for long; of those that came back, no other is looked at.
      */
     long readySinceNanos() {
-        TrackedItem cameBack = tracked.firstReady();
+        StoredItem cameBack = tracked.firstReady();
         return Math.min(fresh.firstSinceNanos(), cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
     }
 
@@ -209,23 +202,23 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     }
 
     /** The item was worked on, or moved away. */
-    void settle(TrackedItem item) {
+    void settle(StoredItem item) {
         popped++;
         untrack(item);
     }
 
-    private TrackedItem untrack(TrackedItem item) {
+    private StoredItem untrack(StoredItem item) {
         tracked.remove(item);
         totals.poppedOne();
         return item;
     }
 
-    void setReady(TrackedItem before, TrackedItem after) {
+    void setReady(StoredItem before, StoredItem after) {
         tracked.remove(before);
         tracked.addReady(after);
     }
 
-    void setUnready(TrackedItem before, TrackedItem after) {
+    void setUnready(StoredItem before, StoredItem after) {
         tracked.remove(before);
         tracked.addUnready(after);
     }
@@ -256,10 +249,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** Adds its part to the totals, after it was read from a snapshot. */
     void joinTotals() {
         totals.add(itemCount());
-        for (ItemLog.Cursor cursor = fresh.items().cursor(); cursor.hasNext(); ) {
-            totals.noteLength(cursor.skip());
-        }
-        tracked.all().forEach(item -> totals.noteLength(item.item().length));
+        fresh.items().forEachLength(totals::noteLength);
+        tracked.all().forEach(item -> totals.noteLength(item.body().length()));
     }
 
     /** Removes its part of the totals; nothing may be done to the queue afterwards. */
@@ -268,11 +259,9 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     }
 
     /** The queue without items. */
-    Queue purged() {
+    Queue purged(BodyList empty) {
         leaveTotals();
-        FreshItems none = new FreshItems();
-        none.skip(0, pushed);
-        Content content = new Content(none, new TrackedItems(), keys.copy());
+        Content content = new Content(new FreshItems(empty, pushed), new TrackedItems(), keys.copy());
         return new Queue(id, label, options, totals, content, pushed, popped);
     }
 

@@ -6,21 +6,20 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
-import org.ftqueue.statemachine.machine.ItemLog;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.store.ItemStore;
 
 /**
  * The queue machine's part of a snapshot.
  *
  * @param level at level 1 a queue has only its items
  */
-record QueueSnapshot(Level level, QueueLimits limits, int lastId, Collection<Queue> queues)
+record QueueSnapshot(Level level, ItemStore store, QueueLimits limits, int lastId, Collection<Queue> queues)
         implements StateMachine.Frozen {
 
     /** What stands before the queues. */
@@ -41,7 +40,7 @@ record QueueSnapshot(Level level, QueueLimits limits, int lastId, Collection<Que
             queue.fresh().items().writeTo(out);
             if (level.isAtLeast(Level.SECOND)) {
                 queue.fresh().writeNumbersTo(out);
-                queue.tracked().writeTo(out);
+                queue.tracked().writeTo(out, store);
                 queue.keys().writeTo(out);
                 out.writeInt(queue.options().maxDeliveries());
                 SnapshotFormat.writeBytes(
@@ -50,13 +49,14 @@ record QueueSnapshot(Level level, QueueLimits limits, int lastId, Collection<Que
         }
     }
 
-    static Header read(DataInputStream in, Level level, Totals totals, Consumer<Queue> queues) throws IOException {
+    static Header read(DataInputStream in, Level level, ItemStore store, Totals totals, Consumer<Queue> queues)
+            throws IOException {
         try {
             QueueLimits limits = new QueueLimits(in.readInt(), in.readLong(), in.readLong());
             int lastId = in.readInt();
             int count = SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
-                queues.accept(queue(in, level, totals));
+                queues.accept(queue(in, level, store, totals));
             }
             return new Header(limits, lastId);
         } catch (IllegalArgumentException e) {
@@ -64,17 +64,18 @@ record QueueSnapshot(Level level, QueueLimits limits, int lastId, Collection<Que
         }
     }
 
-    private static Queue queue(DataInputStream in, Level level, Totals totals) throws IOException {
+    private static Queue queue(DataInputStream in, Level level, ItemStore store, Totals totals) throws IOException {
         int id = in.readInt();
         Label label = Label.ofUtf8(SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES));
         long pushed = in.readLong();
         long popped = in.readLong();
         if (!level.isAtLeast(Level.SECOND)) {
-            FreshItems fresh = new FreshItems(ItemLog.read(in, Item.MAX_BYTES), pushed);
+            FreshItems fresh = new FreshItems(store.readList(in), pushed);
             Queue.Content content = new Queue.Content(fresh, new TrackedItems(), new PushKeys());
             return new Queue(id, label, QueueOptions.DEFAULT, totals, content, pushed, popped);
         }
-        Queue.Content content = new Queue.Content(FreshItems.read(in), TrackedItems.read(in), PushKeys.read(in));
+        Queue.Content content =
+                new Queue.Content(FreshItems.read(in, store), TrackedItems.read(in, store), PushKeys.read(in));
         int maxDeliveries = in.readInt();
         byte[] deadLetters = SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES);
         QueueOptions options = new QueueOptions(

@@ -2,22 +2,23 @@ package org.ftqueue.statemachine.queue;
 
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
+import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.pcollections.TreePMap;
 
 /** All queues, by id and by label, and the limits on them. Can return to an earlier state. */
 final class QueueTable {
     private final CopyOnWriteTable<Integer, Queue> queues = new CopyOnWriteTable<>(Queue::heldBytes);
     private final Totals totals = new Totals();
+    private final ItemStore store;
 
     /** Of {@link #queues}. */
     private TreePMap<Label, Integer> ids = TreePMap.empty();
@@ -26,14 +27,18 @@ final class QueueTable {
     private Level level = Level.FIRST;
     private QueueLimits limits = QueueLimits.DEFAULT;
 
-    /** Queues that were handed out to be changed since the last {@link #savepoint}. */
+    /** Queues that were handed out to be changed during {@link #allOrNothing}. */
     private final TreeSet<Integer> changed = new TreeSet<>();
 
     private boolean noteChanges;
 
     /** A state to return to. */
-    record Savepoint(
+    private record Savepoint(
             TreePMap<Integer, Queue> queues, TreePMap<Label, Integer> ids, int lastId, Totals totals, long heldBytes) {}
+
+    QueueTable(ItemStore store) {
+        this.store = store;
+    }
 
     // ---- lookup
 
@@ -121,7 +126,7 @@ final class QueueTable {
         if (queues.size() >= limits.maxQueues() || lastId == Integer.MAX_VALUE) {
             return Optional.empty();
         }
-        Queue queue = new Queue(++lastId, label, options, totals);
+        Queue queue = new Queue(++lastId, label, options, totals, store.newList());
         queues.put(queue.id(), queue);
         ids = ids.plus(label, queue.id());
         return Optional.of(queue);
@@ -135,21 +140,19 @@ final class QueueTable {
 
     /** Throws all items away. */
     void purge(Queue queue) {
-        queues.put(queue.id(), queue.purged());
+        queues.put(queue.id(), queue.purged(store.newList()));
     }
 
     /** Null if so much more fits the queue. */
-    Outcome refusal(Position at, Queue queue, int added, long bytes) {
+    Result refusal(Queue queue, int added, long bytes) {
         if (queue.itemCount() + added > limits.maxItemsPerQueue()) {
-            return Outcome.rejected(
-                    at,
+            return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     "queue '" + queue.label() + "' holds " + items(queue.itemCount()) + " of at most "
                             + limits.maxItemsPerQueue() + "; " + added + " more do not fit");
         }
         if (queue.bytes() + bytes > limits.maxBytesPerQueue()) {
-            return Outcome.rejected(
-                    at,
+            return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     "queue '" + queue.label() + "' holds " + queue.bytes() + " bytes of at most "
                             + limits.maxBytesPerQueue() + "; " + bytes + " more do not fit");
@@ -170,20 +173,20 @@ final class QueueTable {
 
     // ---- transactions
 
-    Savepoint savepoint() {
+    /** Runs a change, and undoes it if its result is a rejection. Calls must not be nested. */
+    Result allOrNothing(Supplier<Result> change) {
         changed.clear();
         noteChanges = true;
-        return new Savepoint(queues.freeze(), ids, lastId, totals.copy(), queues.heldBytes());
+        Savepoint savepoint = new Savepoint(queues.freeze(), ids, lastId, totals.copy(), queues.heldBytes());
+        Result result = change.get();
+        noteChanges = false;
+        if (result instanceof Result.Rejected) {
+            rollBack(savepoint);
+        }
+        return result;
     }
 
-    /** Ends what {@link #savepoint} began, and keeps the changes. */
-    void commit() {
-        noteChanges = false;
-    }
-
-    /** Ends what {@link #savepoint} began, and undoes the changes. */
-    void rollBack(Savepoint savepoint) {
-        noteChanges = false;
+    private void rollBack(Savepoint savepoint) {
         queues.returnTo(savepoint.queues(), savepoint.heldBytes());
         ids = savepoint.ids();
         lastId = savepoint.lastId();

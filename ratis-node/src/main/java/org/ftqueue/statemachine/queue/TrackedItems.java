@@ -5,27 +5,29 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.stream.Stream;
-import org.ftqueue.api.Item;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** The items of one queue that have a state of their own. Each change costs O(log n); a copy costs nothing. */
 final class TrackedItems {
-    /** Beside its bytes: the record, its place by number, and the header and on average half the padding of its array. */
-    private static final long BYTES_PER_ITEM = 40 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG + HeapSize.bytes(0) + 4;
+    /** Beside its body: the record and its place by number. */
+    private static final long BYTES_PER_ITEM = 40 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
-    private TreePMap<Long, TrackedItem> ready = TreePMap.empty();
-    private TreePMap<Long, TrackedItem> unready = TreePMap.empty();
+    private TreePMap<Long, StoredItem> ready = TreePMap.empty();
+    private TreePMap<Long, StoredItem> unready = TreePMap.empty();
 
     /** The same as {@link #unready}. */
-    private TreePSet<TrackedItem> schedule = TreePSet.empty(TrackedItem.BY_TIME);
+    private TreePSet<StoredItem> schedule = TreePSet.empty(StoredItem.BY_TIME);
 
     /** How many of {@link #unready} a worker has. */
     private int leased;
 
     private long bytes;
+    private long bodyHeapBytes;
 
     TrackedItems copy() {
         TrackedItems copy = new TrackedItems();
@@ -34,6 +36,7 @@ final class TrackedItems {
         copy.schedule = schedule;
         copy.leased = leased;
         copy.bytes = bytes;
+        copy.bodyHeapBytes = bodyHeapBytes;
         return copy;
     }
 
@@ -64,26 +67,26 @@ final class TrackedItems {
     }
 
     long heldBytes() {
-        return bytes + size() * BYTES_PER_ITEM + schedule.size() * HeapSize.TREE_NODE;
+        return bodyHeapBytes + size() * BYTES_PER_ITEM + schedule.size() * HeapSize.TREE_NODE;
     }
 
-    Stream<TrackedItem> all() {
+    Stream<StoredItem> all() {
         return Stream.concat(ready.values().stream(), unready.values().stream());
     }
 
     /** The item, or null. */
-    TrackedItem get(long number) {
-        TrackedItem item = unready.get(number);
+    StoredItem get(long number) {
+        StoredItem item = unready.get(number);
         return item == null ? ready.get(number) : item;
     }
 
     /** The ready one with the lowest number, or null. */
-    TrackedItem firstReady() {
+    StoredItem firstReady() {
         return ready.isEmpty() ? null : ready.firstEntry().getValue();
     }
 
     /** The one that becomes ready next, or null. */
-    TrackedItem nextReady() {
+    StoredItem nextReady() {
         return schedule.isEmpty() ? null : schedule.first();
     }
 
@@ -92,20 +95,20 @@ final class TrackedItems {
         return schedule.isEmpty() ? Schedule.NEVER : schedule.first().readyAtNanos();
     }
 
-    void addReady(TrackedItem item) {
+    void addReady(StoredItem item) {
         ready = ready.plus(item.number(), item);
-        bytes += item.item().length;
+        count(item, 1);
     }
 
-    void addUnready(TrackedItem item) {
+    void addUnready(StoredItem item) {
         unready = unready.plus(item.number(), item);
         schedule = schedule.plus(item);
         leased += item.leaseHolds() ? 1 : 0;
-        bytes += item.item().length;
+        count(item, 1);
     }
 
     /** @param item as it is here */
-    void remove(TrackedItem item) {
+    void remove(StoredItem item) {
         if (unready.containsKey(item.number())) {
             unready = unready.minus(item.number());
             schedule = schedule.minus(item);
@@ -113,44 +116,48 @@ final class TrackedItems {
         } else {
             ready = ready.minus(item.number());
         }
-        bytes -= item.item().length;
+        count(item, -1);
+    }
+
+    private void count(StoredItem item, int sign) {
+        bytes += (long) sign * item.body().length();
+        bodyHeapBytes += sign * item.body().heldBytes();
     }
 
     // ---- snapshots
 
-    void writeTo(DataOutputStream out) throws IOException {
-        write(out, ready.values());
-        write(out, unready.values());
+    void writeTo(DataOutputStream out, ItemStore store) throws IOException {
+        write(out, store, ready.values());
+        write(out, store, unready.values());
     }
 
-    private static void write(DataOutputStream out, Collection<TrackedItem> items) throws IOException {
+    private static void write(DataOutputStream out, ItemStore store, Collection<StoredItem> items) throws IOException {
         out.writeInt(items.size());
-        for (TrackedItem item : items) {
+        for (StoredItem item : items) {
             out.writeLong(item.number());
             out.writeInt(item.deliveries());
             out.writeBoolean(item.leaseHolds());
             out.writeLong(item.readyAtNanos());
-            SnapshotFormat.writeBytes(out, item.item());
+            store.write(out, item.body());
         }
     }
 
-    static TrackedItems read(DataInputStream in) throws IOException {
+    static TrackedItems read(DataInputStream in, ItemStore store) throws IOException {
         TrackedItems items = new TrackedItems();
         for (int left = SnapshotFormat.readCount(in, "ready items", Integer.MAX_VALUE); left > 0; left--) {
-            items.addReady(readItem(in));
+            items.addReady(readItem(in, store));
         }
         for (int left = SnapshotFormat.readCount(in, "unready items", Integer.MAX_VALUE); left > 0; left--) {
-            items.addUnready(readItem(in));
+            items.addUnready(readItem(in, store));
         }
         return items;
     }
 
-    private static TrackedItem readItem(DataInputStream in) throws IOException {
+    private static StoredItem readItem(DataInputStream in, ItemStore store) throws IOException {
         long number = in.readLong();
         int deliveries = in.readInt();
         boolean leaseHolds = in.readBoolean();
         long readyAtNanos = in.readLong();
-        byte[] item = SnapshotFormat.readBytes(in, "item", Item.MAX_BYTES);
-        return new TrackedItem(number, item, deliveries, leaseHolds, readyAtNanos);
+        return new StoredItem(number, store.read(in), deliveries, leaseHolds, readyAtNanos);
     }
 }

@@ -38,7 +38,7 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.EveryRequest;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +55,7 @@ class BinaryAccessTest {
             Set.of("HELLO", "RELAY", "SUBMIT", "FORWARD", "STALE_READ", "CANCEL_AWAIT", "CANCEL_WATCH");
 
     private static final EveryRequest CREATE =
-            new EveryRequest(Machine.QUEUE, false, QueueCodec.encode(new QueueCommand.Create(Label.of("new"))));
+            new EveryRequest(Machine.QUEUE, false, QueueOps.encode(new QueueCommand.Create(Label.of("new"))));
 
     @TempDir
     private Path directory;
@@ -186,9 +186,9 @@ class BinaryAccessTest {
     private boolean allows(EveryRequest request, Rights held) {
         String operation = operation(request);
         if (operation.equals("transaction")) {
-            QueueCommand.Transaction parts = (QueueCommand.Transaction) QueueCodec.decodeCommand(request.bytes());
+            QueueCommand.Transaction parts = (QueueCommand.Transaction) QueueOps.decodeCommand(request.bytes());
             return parts.operations().stream()
-                    .map(part -> new EveryRequest(Machine.QUEUE, false, QueueCodec.encode(part)))
+                    .map(part -> new EveryRequest(Machine.QUEUE, false, QueueOps.encode(part)))
                     .allMatch(part -> allows(part, held));
         }
         return table.needs(request.machine() == Machine.CHAT ? "all that begin with `chat-`" : operation)

@@ -29,9 +29,9 @@ import org.ftqueue.env.ServerSockets;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,7 +104,7 @@ class LeaderLinkTest {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         RequestId request = new RequestId(new SessionId(new Position(1, 0)), 1);
         QueueCommand move = new QueueCommand.Move(QueueRef.of(1), QueueRef.of(2), 1);
-        links.forward(STOPPED, Envelope.command(Machine.QUEUE, request, 0, QueueCodec.encode(move)), answer::complete);
+        links.forward(STOPPED, Envelope.command(Machine.QUEUE, request, 0, QueueOps.encode(move)), answer::complete);
         try (Socket first = silent.accept()) {
             hangUp(first, Reason.UNSUPPORTED_VERSION, "this node speaks protocol version 1, not 2");
         }

@@ -39,7 +39,7 @@ import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireWriter;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -169,7 +169,7 @@ class RejectionTest {
         pushLargestBatch();
         int delivered = 0;
         while (ask(LARGEST_TAKE) instanceof Outcome.Applied taken) {
-            delivered += WorkCodec.decodeLeasedItems(taken.reply()).size();
+            delivered += QueueReplies.decodeLeasedItems(taken.reply()).size();
             Outcome again = send(RandomRequests.envelope(session, number, number - 1, LARGEST_TAKE));
             assertThat(((Outcome.Applied) again).reply()).isEqualTo(taken.reply());
         }

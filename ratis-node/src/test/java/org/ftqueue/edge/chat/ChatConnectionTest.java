@@ -23,7 +23,7 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.statemachine.ChatReplica;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -75,7 +75,7 @@ class ChatConnectionTest {
 
     private static byte[] reply(Envelope envelope) {
         if (envelope.kind() != Envelope.Kind.READ) {
-            return QueueCodec.number(0);
+            return QueueReplies.number(0);
         }
         return ChatCodec.decodeQuery(envelope.command()) instanceof ChatCommand.Query.Account
                 ? ChatCodec.accountInfo(new AccountInfo(2, "bert", false, Optional.empty()))

@@ -27,7 +27,7 @@ import org.ftqueue.grpc.v1.CreateAccountResponse;
 import org.ftqueue.grpc.v1.LogInResponse;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,7 +47,7 @@ class ChatPasswordTest {
     }
 
     private static Outcome applied(long value) {
-        return new Outcome.Applied(new Position(30, 4), QueueCodec.number(value));
+        return new Outcome.Applied(new Position(30, 4), QueueReplies.number(value));
     }
 
     private Envelope last() {

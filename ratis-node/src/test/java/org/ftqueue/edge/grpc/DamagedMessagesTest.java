@@ -44,9 +44,10 @@ class DamagedMessagesTest {
 
     /** Every method that makes something of a message. */
     static Stream<Method> decoders() {
-        return Stream.of(Requests.class, ChatRequests.class, WorkRequests.class)
+        return Stream.of(Requests.class, ChatRequests.class, WorkRequests.class, WorkService.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
-                .filter(method -> !Modifier.isPrivate(method.getModifiers()))
+                .filter(method ->
+                        !Modifier.isPrivate(method.getModifiers()) && Modifier.isStatic(method.getModifiers()))
                 .filter(method -> Message.class.isAssignableFrom(method.getParameterTypes()[0]))
                 // One that gets the command itself looks only at whose it is.
                 .filter(method -> !List.of(method.getParameterTypes()).contains(QueueCommand.class));

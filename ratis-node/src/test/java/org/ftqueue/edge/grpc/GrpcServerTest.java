@@ -30,7 +30,7 @@ import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.SizeResponse;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.grpc.v1.StatusResponse;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,7 +78,7 @@ class GrpcServerTest {
 
     @Test
     void aStaleReadIsAnsweredByThisNodeAlone() {
-        server.node.stale = query -> new Outcome.Applied(new Position(9, 0), QueueCodec.number(4));
+        server.node.stale = query -> new Outcome.Applied(new Position(9, 0), QueueReplies.number(4));
         SizeResponse.Applied size =
                 ((SizeResponse) server.call("Size queue { label: 'jobs' } stale: true")).getApplied();
         assertThat(size.getSize()).isEqualTo(4);

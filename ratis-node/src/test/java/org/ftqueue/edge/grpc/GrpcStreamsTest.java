@@ -32,7 +32,8 @@ import org.ftqueue.grpc.v1.PushStreamResponse;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.StatusRequest;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,13 +61,13 @@ class GrpcStreamsTest {
 
     /** As a node with many queues of long names would. */
     private static Outcome page(Envelope envelope) {
-        Query.ListQueues list = (Query.ListQueues) QueueCodec.decodeQuery(envelope.command());
+        Query.ListQueues list = (Query.ListQueues) QueueOps.decodeQuery(envelope.command());
         int last = Math.min(LAST_QUEUE, list.afterId() + list.rows());
         List<QueueSummary> rows = IntStream.rangeClosed(list.afterId() + 1, last)
                 .mapToObj(id -> new QueueSummary(id, Label.of(id + "-".repeat(200)), id, 0, id, 0))
                 .toList();
         QueuePage page = new QueuePage(rows, last, last < LAST_QUEUE);
-        return new Outcome.Applied(new Position(last, 0), QueueCodec.page(page));
+        return new Outcome.Applied(new Position(last, 0), QueueReplies.page(page));
     }
 
     @Test
@@ -126,7 +127,7 @@ class GrpcStreamsTest {
 
     private static Outcome pushed(Envelope envelope) {
         long number = envelope.number();
-        return new Outcome.Applied(new Position(number, 0), QueueCodec.number(number));
+        return new Outcome.Applied(new Position(number, 0), QueueReplies.number(number));
     }
 
     private void answer(int index) {

@@ -22,7 +22,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.grpc.v1.PushRequest;
 import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.StatusRequest;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class MessageGuardTest {
         assertThat(answers.end().getDescription())
                 .isEqualTo("the bytes are no message of ftqueue.v1.Queues/PushStream");
 
-        Outcome pushed = new Outcome.Applied(new Position(7, 0), QueueCodec.number(1));
+        Outcome pushed = new Outcome.Applied(new Position(7, 0), QueueReplies.number(1));
         server.node.submitted.get(0).outcome().complete(pushed);
         // Each is served by the next of the event threads, so the answer has gone its way.
         for (int i = 0; i < 10; i++) {

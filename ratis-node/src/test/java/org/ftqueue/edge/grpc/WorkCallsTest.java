@@ -21,8 +21,9 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.WorkGrpc;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,7 +50,7 @@ class WorkCallsTest {
     }
 
     private void assertOrdered(QueueCommand command) {
-        assertThat(QueueCodec.decodeCommand(server.node.last().envelope().command()))
+        assertThat(QueueOps.decodeCommand(server.node.last().envelope().command()))
                 .usingRecursiveComparison()
                 .withStrictTypeChecking()
                 .isEqualTo(command);
@@ -74,7 +75,7 @@ class WorkCallsTest {
 
     @Test
     void itemsComeWithTheirLeases() {
-        everythingAnswers(WorkCodec.leasedItems(
+        everythingAnswers(ItemReplies.leasedItems(
                 List.of(new LeasedItem(LEASE, Item.of("a")), new LeasedItem(new Lease(3, 1043, 2), Item.of("b")))));
         assertThat(answer("Take queues { label: 'jobs' }"))
                 .isEqualTo("items { lease: '3-1042-1' item: 'a' delivery: 1 }"
@@ -85,20 +86,20 @@ class WorkCallsTest {
     @Test
     void aPushSaysWhetherItsKeyWasUsedBefore() {
         String push = "PushWith queue { label: 'jobs' } items: 'a' delay_millis: 500 key: 'k' key_millis: 9000";
-        everythingAnswers(QueueCodec.number(1));
+        everythingAnswers(QueueReplies.number(1));
         assertDone(push, new QueueCommand.Push(QUEUE, List.of(Item.of("a")), LATER_AND_ONCE));
 
-        everythingAnswers(QueueCodec.number(QueueCommand.STORED_BEFORE));
+        everythingAnswers(QueueReplies.number(QueueCommand.STORED_BEFORE));
         assertThat(answer(push)).isEqualTo("stored_before: true");
     }
 
     @Test
     void aTransactionAnswersForEachOperation() {
-        everythingAnswers(WorkCodec.replies(List.of(
+        everythingAnswers(QueueReplies.replies(List.of(
                 new byte[0],
-                QueueCodec.number(QueueCommand.STORED_BEFORE),
-                QueueCodec.itemsReply(List.of(Item.of("b"))),
-                WorkCodec.leasedItems(List.of(new LeasedItem(LEASE, Item.of("c")))))));
+                QueueReplies.number(QueueCommand.STORED_BEFORE),
+                ItemReplies.items(List.of(Item.of("b"))),
+                ItemReplies.leasedItems(List.of(new LeasedItem(LEASE, Item.of("c")))))));
 
         String results = answer("""
             Transact operations { ack: '3-1042-1' }
@@ -130,10 +131,10 @@ class WorkCallsTest {
         String shown = "{ id: 3 label: 'jobs' ready: 2 leased: 4 delayed: 5 dead: 6 oldest_ready_millis: 7000 bytes: 9"
                 + " items_pushed: 9 items_popped: 3 options { max_deliveries: 20 } waiting: 8 pushes_per_second: 2.5 }";
 
-        everythingAnswers(WorkCodec.details(details));
+        everythingAnswers(QueueReplies.details(details));
         assertThat(answer("GetQueue queue { label: 'jobs' }")).isEqualTo("queue " + shown);
 
-        everythingAnswers(WorkCodec.page(new QueueDetails.Page(List.of(details), 3, false)));
+        everythingAnswers(QueueReplies.page(new QueueDetails.Page(List.of(details), 3, false)));
         assertThat(WorkGrpc.newBlockingStub(server.channel()).listQueues(ListQueuesRequest.getDefaultInstance()))
                 .toIterable()
                 .map(GrpcCall::answer)

@@ -26,7 +26,7 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Caller;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +111,7 @@ class ConsoleAccessTest {
 
     private static boolean isTransaction(Envelope envelope) {
         return envelope.kind() == Envelope.Kind.COMMAND
-                && QueueCodec.decodeCommand(envelope.command()) instanceof QueueCommand.Transaction;
+                && QueueOps.decodeCommand(envelope.command()) instanceof QueueCommand.Transaction;
     }
 
     @Test

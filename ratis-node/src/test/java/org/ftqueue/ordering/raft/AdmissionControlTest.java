@@ -24,7 +24,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 class AdmissionControlTest {
@@ -44,7 +44,7 @@ class AdmissionControlTest {
             Envelope.keepAlive(SESSION),
             Envelope.close(SESSION),
             Envelope.digest(),
-            Envelope.read(Machine.QUEUE, QueueCodec.encode(new QueueCommand.Query.Top(QUEUE, false))),
+            Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Top(QUEUE, false))),
             queue(new QueueCommand.Pop(QUEUE, 1, false)),
             queue(new QueueCommand.Purge(QUEUE)),
             queue(new QueueCommand.Destroy(QUEUE, false)),
@@ -104,7 +104,7 @@ class AdmissionControlTest {
     }
 
     private static Envelope queue(QueueCommand command) {
-        return Envelope.command(Machine.QUEUE, new RequestId(SESSION, 1), 0, QueueCodec.encode(command));
+        return Envelope.command(Machine.QUEUE, new RequestId(SESSION, 1), 0, QueueOps.encode(command));
     }
 
     private static Envelope chat(ChatCommand command) {

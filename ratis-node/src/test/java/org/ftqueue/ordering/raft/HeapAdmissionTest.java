@@ -42,8 +42,8 @@ import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.LogEntryCodec;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +137,7 @@ class HeapAdmissionTest extends BatcherRig {
         while (replica.figures().items() > 0) {
             Outcome taken = client.send(new QueueCommand.Take(List.of(JOBS), 1_000, MINUTE_MILLIS));
             assertThat(taken).isInstanceOf(Outcome.Applied.class);
-            List<QueueCommand> acks = WorkCodec.decodeLeasedItems(((Outcome.Applied) taken).reply()).stream()
+            List<QueueCommand> acks = QueueReplies.decodeLeasedItems(((Outcome.Applied) taken).reply()).stream()
                     .map(LeasedItem::lease)
                     .<QueueCommand>map(QueueCommand.Acknowledge::new)
                     .toList();
@@ -250,7 +250,7 @@ class HeapAdmissionTest extends BatcherRig {
         }
         Outcome last = client.send(new QueueCommand.Take(List.of(JOBS), 999, 1_000));
         List<QueueCommand> operations = new ArrayList<>();
-        WorkCodec.decodeLeasedItems(((Outcome.Applied) last).reply())
+        QueueReplies.decodeLeasedItems(((Outcome.Applied) last).reply())
                 .forEach(item -> operations.add(new QueueCommand.Extend(item.lease(), 1_000)));
         operations.add(new QueueCommand.Take(List.of(JOBS), 999, 600 * MINUTE_MILLIS));
         for (int i = 0; i < 290 && last instanceof Outcome.Applied; i++) {
@@ -318,7 +318,7 @@ class HeapAdmissionTest extends BatcherRig {
         QueueRef large = QueueRef.of(Label.of("large"));
         producer.send(new QueueCommand.SetOptions(large, new QueueOptions(0, Optional.empty())));
         producer.send(new QueueCommand.Push(large, List.of(new byte[1_000_000])));
-        int id = (int) QueueCodec.decodeNumber(((Outcome.Applied) producer.send(Rig.create("large"))).reply());
+        int id = (int) QueueReplies.decodeNumber(((Outcome.Applied) producer.send(Rig.create("large"))).reply());
         List<Client> workers =
                 IntStream.range(0, count).mapToObj(i -> new Client()).toList();
         return together(
@@ -351,7 +351,7 @@ class HeapAdmissionTest extends BatcherRig {
                             Machine.QUEUE,
                             new RequestId(session, number),
                             acknowledging ? number - 1 : 0,
-                            QueueCodec.encode(command))
+                            QueueOps.encode(command))
                     .by(caller);
         }
 

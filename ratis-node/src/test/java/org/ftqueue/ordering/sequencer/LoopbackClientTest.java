@@ -8,7 +8,6 @@ import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.datagram.Datagram;
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Header;
@@ -18,6 +17,7 @@ import org.ftqueue.wire.datagram.RefusalReason;
 import org.ftqueue.wire.datagram.ReplyAddress;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,7 +122,7 @@ class LoopbackClientTest {
         assertThat(answer.correlation()).isEqualTo(77);
         Outcome.Applied size =
                 (Outcome.Applied) ReplyList.decode(answer.bytes()).get(0);
-        assertThat(QueueCodec.decodeNumber(size.reply())).isEqualTo(1);
+        assertThat(QueueReplies.decodeNumber(size.reply())).isEqualTo(1);
     }
 
     @Test

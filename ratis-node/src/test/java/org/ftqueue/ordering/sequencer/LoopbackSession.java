@@ -14,7 +14,8 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** A session of the queue machine, through the member of this process. */
 final class LoopbackSession {
@@ -47,7 +48,7 @@ final class LoopbackSession {
     }
 
     private Envelope command(QueueCommand command) {
-        return Envelope.command(Machine.QUEUE, new RequestId(id, number), number - 1, QueueCodec.encode(command));
+        return Envelope.command(Machine.QUEUE, new RequestId(id, number), number - 1, QueueOps.encode(command));
     }
 
     /** Waits for everything that was pushed. */
@@ -59,15 +60,15 @@ final class LoopbackSession {
     }
 
     static Envelope sizeQuery() {
-        return Envelope.read(Machine.QUEUE, QueueCodec.encode(new QueueCommand.Query.Size(QUEUE)));
+        return Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Size(QUEUE)));
     }
 
     static Envelope topQuery() {
-        return Envelope.read(Machine.QUEUE, QueueCodec.encode(new QueueCommand.Query.Top(QUEUE, false)));
+        return Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Top(QUEUE, false)));
     }
 
     static long sizeAt(LoopbackMember member) {
         Outcome.Applied applied = (Outcome.Applied) member.submit(sizeQuery()).join();
-        return QueueCodec.decodeNumber(applied.reply());
+        return QueueReplies.decodeNumber(applied.reply());
     }
 }

@@ -25,7 +25,7 @@ import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** What the chat machine does, said in the dumbest way: lists and loops, every rule where it is needed. */
 final class ChatModel {
@@ -54,7 +54,7 @@ final class ChatModel {
     /** An answer: the reply's bytes, or the reason of a refusal. */
     record Expected(byte[] reply, Reason reason) {
         static Expected number(long value) {
-            return new Expected(QueueCodec.number(value), null);
+            return new Expected(QueueReplies.number(value), null);
         }
 
         static Expected refusal(Reason reason) {

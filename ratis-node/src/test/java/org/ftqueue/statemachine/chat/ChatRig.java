@@ -28,7 +28,7 @@ import org.ftqueue.api.UserName;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.wire.ChatCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** A chat machine, one entry for each command, and what a client would say. */
 final class ChatRig {
@@ -91,7 +91,7 @@ final class ChatRig {
     }
 
     long number(ChatCommand command) {
-        return QueueCodec.decodeNumber(reply(apply(command)));
+        return QueueReplies.decodeNumber(reply(apply(command)));
     }
 
     // ---- what clients do

@@ -30,8 +30,8 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** One seed of {@link AccessModelTest}. */
 final class AccessRun {
@@ -85,11 +85,11 @@ final class AccessRun {
             Identity caller = CALLERS.get(random.nextInt(CALLERS.size()));
             QueueCommand command = commands.newCommand();
             boolean allowed = may(caller, command);
-            byte[] bytes = QueueCodec.encode(command);
+            byte[] bytes = QueueOps.encode(command);
             Outcome outcome = guarded.apply(at, stampNanos, bytes, access.permissions(Optional.of(caller)));
             check(caller, command, allowed, outcome, allowed ? open.apply(at, stampNanos, bytes) : null, seen);
             if (command instanceof QueueCommand.Take && outcome instanceof Outcome.Applied taken) {
-                commands.taken(WorkCodec.decodeLeasedItems(taken.reply()));
+                commands.taken(QueueReplies.decodeLeasedItems(taken.reply()));
             }
             Query query = commands.query();
             check(caller, query, may(caller, query), now(guarded, query, caller), now(open, query, null), seen);
@@ -98,7 +98,7 @@ final class AccessRun {
     }
 
     private Outcome now(QueueStateMachine machine, Query query, Identity caller) {
-        byte[] bytes = QueueCodec.encode(query);
+        byte[] bytes = QueueOps.encode(query);
         Reading reading = caller == null
                 ? machine.read(at, bytes)
                 : machine.read(at, bytes, access.permissions(Optional.of(caller)));
@@ -157,7 +157,7 @@ final class AccessRun {
         }
         Outcome outcome = now(open, new Query.Details(queue), null);
         return outcome instanceof Outcome.Applied applied
-                ? Optional.of(WorkCodec.decodeDetails(applied.reply()))
+                ? Optional.of(QueueReplies.decodeDetails(applied.reply()))
                         .map(QueueDetails::summary)
                         .map(summary -> summary.label().toString())
                 : Optional.empty();

@@ -8,22 +8,21 @@ import java.util.List;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.queue.store.HeapItemStore;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 /** What leases cost beside the items. */
 class DeliveriesTest {
-    private static final Position ANYWHERE = new Position(1, 0);
-
     @Test
     void leasesThatWereUsedBeforeTheirTimeLeaveNothing() {
-        QueueTable queues = new QueueTable();
+        QueueTable queues = new QueueTable(new HeapItemStore());
         Queue queue = queues.create(Label.of("jobs"), QueueOptions.DEFAULT).orElseThrow();
         Deliveries deliveries = new Deliveries(queues, Ignored.CHANGES);
         Deque<Lease> held = new ArrayDeque<>();
@@ -31,14 +30,20 @@ class DeliveriesTest {
         for (int now = 0; now < 1_000; now++) {
             queue.push(List.of(Item.of(now)));
             Take take = new Take(List.of(QueueRef.of(queue.id())), 1, Lease.MAX_MILLIS);
-            Outcome.Applied taken = (Outcome.Applied) deliveries.take(ANYWHERE, now, take);
-            held.add(WorkCodec.decodeLeasedItems(taken.reply()).get(0).lease());
+            held.addAll(((Result.Leased) apply(deliveries, now, take)).leases());
             withOneLease = now == 0 ? deliveries.schedule().heldBytes() : withOneLease;
             if (held.size() > 2) {
-                assertThat(deliveries.settle(ANYWHERE, now, new Acknowledge(held.poll())))
-                        .isInstanceOf(Outcome.Applied.class);
+                assertThat(apply(deliveries, now, new Acknowledge(held.poll()))).isEqualTo(Result.DONE);
             }
         }
         assertThat(deliveries.schedule().heldBytes()).isEqualTo(withOneLease);
+    }
+
+    private static Result apply(Deliveries deliveries, long now, QueueCommand command) {
+        return deliveries.handlers().stream()
+                .filter(handler -> handler.op() == QueueOps.of(command))
+                .findFirst()
+                .orElseThrow()
+                .apply(new Handler.Call(now, Permissions.ALL), command);
     }
 }

@@ -14,7 +14,8 @@ import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 class QueueListingTest {
@@ -22,7 +23,7 @@ class QueueListingTest {
     private long index;
 
     private void apply(QueueCommand command) {
-        assertThat(machine.apply(new Position(++index, 0), 0, QueueCodec.encode(command)))
+        assertThat(machine.apply(new Position(++index, 0), 0, QueueOps.encode(command)))
                 .isInstanceOf(Outcome.Applied.class);
     }
 
@@ -33,12 +34,12 @@ class QueueListingTest {
     }
 
     private Reading.Later ask(String glob, int afterId, int rows) {
-        byte[] query = QueueCodec.encode(new ListQueues(glob, afterId, rows));
+        byte[] query = QueueOps.encode(new ListQueues(glob, afterId, rows));
         return (Reading.Later) machine.read(new Position(index, 3), query);
     }
 
     private static QueuePage page(Reading.Later reading) {
-        return QueueCodec.decodePage(((Outcome.Applied) reading.evaluation().get()).reply());
+        return QueueReplies.decodePage(((Outcome.Applied) reading.evaluation().get()).reply());
     }
 
     /** As a client does it, page by page to the end. */

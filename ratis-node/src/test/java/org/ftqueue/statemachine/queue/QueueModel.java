@@ -32,8 +32,8 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** What the queue machine does, said in the dumbest way: lists of items that are searched from the start, and copies of all. */
 public final class QueueModel {
@@ -98,7 +98,7 @@ public final class QueueModel {
         private static final Expected NOTHING = new Expected(new byte[0], null);
 
         static Expected number(long value) {
-            return new Expected(QueueCodec.number(value), null);
+            return new Expected(QueueReplies.number(value), null);
         }
 
         static Expected refusal(Reason reason) {
@@ -304,7 +304,7 @@ public final class QueueModel {
         List<Entry> taken = batch(queue, pop.count());
         remove(queue, taken);
         return new Expected(
-                QueueCodec.itemsReply(taken.stream().map(item -> item.bytes).toList()), null);
+                ItemReplies.items(taken.stream().map(item -> item.bytes).toList()), null);
     }
 
     private Expected move(Move move) {
@@ -350,7 +350,7 @@ public final class QueueModel {
         if (take.leaseMillis() == 0) {
             remove(first, taken);
         }
-        return new Expected(WorkCodec.leasedItems(reply), null);
+        return new Expected(ItemReplies.leasedItems(reply), null);
     }
 
     private Expected settle(Settlement settlement) {
@@ -390,7 +390,7 @@ public final class QueueModel {
         for (QueueCommand operation : transaction.operations()) {
             Expected answer = apply(operation);
             if (operation instanceof Take && answer.reason() == Reason.QUEUE_EMPTY) {
-                answer = new Expected(WorkCodec.leasedItems(List.of()), null);
+                answer = new Expected(ItemReplies.leasedItems(List.of()), null);
             }
             if (answer.reason() != null) {
                 queues = before;
@@ -399,7 +399,7 @@ public final class QueueModel {
             }
             replies.add(answer.reply());
         }
-        return new Expected(WorkCodec.replies(replies), null);
+        return new Expected(QueueReplies.replies(replies), null);
     }
 
     // ---- queries
@@ -409,7 +409,7 @@ public final class QueueModel {
             Line found = find(QueueRef.of(id.label()));
             return Expected.number(found == null ? -1 : id(found));
         } else if (query instanceof Query.Limits) {
-            return new Expected(QueueCodec.limitsReply(limits), null);
+            return new Expected(QueueReplies.limitsReply(limits), null);
         } else if (query instanceof Query.Size size) {
             Line queue = find(size.queue());
             return queue == null
@@ -427,7 +427,7 @@ public final class QueueModel {
         byte[] head = queue.ready().get(0).bytes;
         return top.intOnly() && Item.asInt(head).isEmpty()
                 ? Expected.refusal(Reason.NOT_AN_INT)
-                : new Expected(QueueCodec.itemsReply(List.of(head)), null);
+                : new Expected(ItemReplies.items(List.of(head)), null);
     }
 
     private Line find(QueueRef ref) {

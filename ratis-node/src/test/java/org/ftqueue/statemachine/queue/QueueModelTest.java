@@ -24,8 +24,8 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Clever code against dumb code. */
@@ -117,13 +117,13 @@ class QueueModelTest {
             machine.timePasses(stampNanos);
             model.timePasses(stampNanos);
             QueueCommand command = commands.newCommand();
-            Outcome outcome = machine.apply(at, stampNanos, QueueCodec.encode(command));
+            Outcome outcome = machine.apply(at, stampNanos, QueueOps.encode(command));
             assertAgree(seed, at, command, outcome, model.apply(command), seen);
             if (command instanceof QueueCommand.Take && outcome instanceof Outcome.Applied taken) {
-                commands.taken(WorkCodec.decodeLeasedItems(taken.reply()));
+                commands.taken(QueueReplies.decodeLeasedItems(taken.reply()));
             }
             Query query = commands.query();
-            Reading.Now reading = (Reading.Now) machine.read(at, QueueCodec.encode(query));
+            Reading.Now reading = (Reading.Now) machine.read(at, QueueOps.encode(query));
             assertAgree(seed, at, query, reading.outcome(), model.read(query), seen);
             if (random.nextInt(50) == 0) {
                 byte[] snapshot = write(machine.freeze());
@@ -135,10 +135,10 @@ class QueueModelTest {
                 }
             }
         }
-        byte[] all = QueueCodec.encode(new Query.ListQueues("*", 0, Query.MAX_PAGE));
+        byte[] all = QueueOps.encode(new Query.ListQueues("*", 0, Query.MAX_PAGE));
         Reading.Later listing = (Reading.Later) machine.read(new Position(COMMANDS, 0), all);
         byte[] page = ((Outcome.Applied) listing.evaluation().get()).reply();
-        assertThat(QueueCodec.decodePage(page).queues()).as("seed %s", seed).isEqualTo(model.listing());
+        assertThat(QueueReplies.decodePage(page).queues()).as("seed %s", seed).isEqualTo(model.listing());
         assertThat(machine.queueCount()).isEqualTo(model.queueCount());
         assertThat(machine.itemCount()).isEqualTo(model.itemCount());
     }

@@ -19,7 +19,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ class QueueRankingTest {
 
     private void apply(QueueCommand command) {
         machine.timePasses(stampNanos);
-        assertThat(machine.apply(new Position(++index, 0), stampNanos, QueueCodec.encode(command)))
+        assertThat(machine.apply(new Position(++index, 0), stampNanos, QueueOps.encode(command)))
                 .isInstanceOf(Outcome.Applied.class);
     }
 

@@ -21,8 +21,10 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.FrameCodec;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** The sentences of the specification about queues. */
@@ -33,16 +35,16 @@ class QueueStateMachineTest {
     private long index;
 
     private Outcome apply(QueueCommand command) {
-        return machine.apply(new Position(++index, 0), 0, QueueCodec.encode(command));
+        return machine.apply(new Position(++index, 0), 0, QueueOps.encode(command));
     }
 
     private long number(QueueCommand command) {
-        return QueueCodec.decodeNumber(((Outcome.Applied) apply(command)).reply());
+        return QueueReplies.decodeNumber(((Outcome.Applied) apply(command)).reply());
     }
 
     private List<String> pop(int count) {
         byte[] reply = ((Outcome.Applied) apply(new Pop(JOBS, count, false))).reply();
-        return QueueCodec.decodeItems(reply).stream().map(Item::text).toList();
+        return QueueReplies.decodeItems(reply).stream().map(Item::text).toList();
     }
 
     private void assertRejected(Reason reason, QueueCommand command) {
@@ -95,7 +97,7 @@ class QueueStateMachineTest {
 
         for (byte[] item : items) {
             byte[] reply = ((Outcome.Applied) apply(new Pop(JOBS, 1, false))).reply();
-            assertThat(reply).as("%d bytes", item.length).isEqualTo(QueueCodec.itemsReply(List.of(item)));
+            assertThat(reply).as("%d bytes", item.length).isEqualTo(ItemReplies.items(List.of(item)));
         }
         assertThat(machine.heldBytes()).isEqualTo(empty);
     }
@@ -144,7 +146,7 @@ class QueueStateMachineTest {
             }
             Outcome popped = apply(new Pop(JOBS, QueueCommand.MAX_BATCH, false));
             FrameCodec.answer(new WireWriter(), 1, popped);
-            assertThat(QueueCodec.decodeItems(((Outcome.Applied) popped).reply()))
+            assertThat(QueueReplies.decodeItems(((Outcome.Applied) popped).reply()))
                     .hasSizeLessThanOrEqualTo(QueueCommand.MAX_BATCH)
                     .hasSize(
                             itemBytes == 0
@@ -160,8 +162,8 @@ class QueueStateMachineTest {
         List<byte[]> many = new ArrayList<>(Collections.nCopies(QueueCommand.MAX_BATCH, new byte[104]));
         many.set(0, new byte[104 + QueueCommand.MAX_BATCH_BYTES - 104 * QueueCommand.MAX_BATCH]);
         QueueRef longest = QueueRef.of(Label.of("x".repeat(Label.MAX_BYTES)));
-        byte[] command = QueueCodec.encode(new Push(longest, many));
+        byte[] command = QueueOps.encode(new Push(longest, many));
         assertThat(command.length).isLessThanOrEqualTo(Envelope.MAX_COMMAND_BYTES);
-        assertThat(((Push) QueueCodec.decodeCommand(command)).items()).hasSize(QueueCommand.MAX_BATCH);
+        assertThat(((Push) QueueOps.decodeCommand(command)).items()).hasSize(QueueCommand.MAX_BATCH);
     }
 }

@@ -51,8 +51,8 @@ final class CodeTable {
                         CLIENT + "wire/WireWriter.java",
                         CLIENT + "wire/WireException.java"));
         PARTS.put(
-                "binary: commands as bytes (`QueueCodec` and `ChatCodec`, which the log needs in any case)",
-                List.of(CLIENT + "wire/QueueCodec.java", CLIENT + "wire/ChatCodec.java"));
+                "binary: commands as bytes (`wire.queue` and `ChatCodec`, which the log needs in any case)",
+                List.of(CLIENT + "wire/queue", CLIENT + "wire/QueueFields.java", CLIENT + "wire/ChatCodec.java"));
         PARTS.put("gRPC: the server (`edge.grpc`)", List.of(NODE + "edge/grpc"));
         PARTS.put(
                 "gRPC: `ftqueue.proto` and `chat.proto`",

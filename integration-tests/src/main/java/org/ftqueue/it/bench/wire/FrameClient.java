@@ -21,9 +21,10 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** Frames on a connection, one request at a time. Used by whoever waits for the answer, and by its own thread. */
 final class FrameClient implements QueueClient, Connection.Handler {
@@ -48,26 +49,26 @@ final class FrameClient implements QueueClient, Connection.Handler {
     @Override
     public CompletableFuture<?> push(byte[] item) {
         return command(new QueueCommand.Push(queue, List.of(item)))
-                .thenApply(applied -> QueueCodec.decodeNumber(applied.reply()));
+                .thenApply(applied -> QueueReplies.decodeNumber(applied.reply()));
     }
 
     @Override
     public CompletableFuture<?> pop() {
         return command(new QueueCommand.Pop(queue, 1, false))
-                .thenApply(applied -> QueueCodec.decodeItems(applied.reply()));
+                .thenApply(applied -> QueueReplies.decodeItems(applied.reply()));
     }
 
     @Override
     public CompletableFuture<?> size() {
-        byte[] query = QueueCodec.encode(new QueueCommand.Query.Size(queue));
+        byte[] query = QueueOps.encode(new QueueCommand.Query.Size(queue));
         return submit(Envelope.read(Machine.QUEUE, query))
-                .thenApply(applied -> QueueCodec.decodeNumber(applied.reply()));
+                .thenApply(applied -> QueueReplies.decodeNumber(applied.reply()));
     }
 
     private CompletableFuture<Outcome.Applied> command(QueueCommand command) {
         number++;
         RequestId id = new RequestId(session, number);
-        return submit(Envelope.command(Machine.QUEUE, id, number - 1, QueueCodec.encode(command)));
+        return submit(Envelope.command(Machine.QUEUE, id, number - 1, QueueOps.encode(command)));
     }
 
     private CompletableFuture<Outcome.Applied> submit(Envelope envelope) {

@@ -21,7 +21,7 @@ import org.ftqueue.it.check.chat.Shown;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * A chat client of one process: writes down each operation and each message that is pushed to it, once. Operations block
@@ -53,7 +53,7 @@ public final class ChatUser implements AutoCloseable {
         if (!(outcome instanceof Outcome.Applied applied)) {
             throw new IllegalStateException("cannot create " + name + ": " + outcome);
         }
-        return new ChatAccount(QueueCodec.decodeNumber(applied.reply()), user, stored.map(StoredPassword::hash));
+        return new ChatAccount(QueueReplies.decodeNumber(applied.reply()), user, stored.map(StoredPassword::hash));
     }
 
     /** Logs in and has the inbox pushed, from the first message that waits on. */
@@ -62,7 +62,7 @@ public final class ChatUser implements AutoCloseable {
         Ending ending = perform(
                 new ChatOperation.LogIn(account.id()),
                 new ChatCommand.LogIn(account.id(), secret, account.passwordHash()),
-                QueueCodec::decodeNumber);
+                QueueReplies::decodeNumber);
         if (ending instanceof Ending.Answered answered && ChatOperation.applied(answered.result())) {
             LoginId now = new LoginId(account.id(), answered.position(), secret);
             long number = operations;
@@ -93,7 +93,7 @@ public final class ChatUser implements AutoCloseable {
         return perform(
                 new ChatOperation.Acknowledge(named(), through),
                 new ChatCommand.Acknowledge(login(), through),
-                QueueCodec::decodeNumber);
+                QueueReplies::decodeNumber);
     }
 
     /** How many messages the inbox holds. */
@@ -112,7 +112,7 @@ public final class ChatUser implements AutoCloseable {
         return perform(
                 new ChatOperation.Delete(named()),
                 new ChatCommand.DeleteAccount(login(), true),
-                QueueCodec::decodeNumber);
+                QueueReplies::decodeNumber);
     }
 
     /** Why the login is no more, as the node said by itself; empty while it is not known to have ended. */

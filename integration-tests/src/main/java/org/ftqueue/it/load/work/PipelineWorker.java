@@ -16,7 +16,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.load.UserThreads;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Makes each item of one queue an item of the next, in one transaction with the acknowledgement, and is killed all the time. It
@@ -51,7 +51,7 @@ public final class PipelineWorker implements UserThreads.User {
         if (held.isEmpty()) {
             Answer taken = client.takeWaiting(take, WAIT).join();
             held = taken.outcome() instanceof Outcome.Applied applied
-                    ? WorkCodec.decodeLeasedItems(applied.reply())
+                    ? QueueReplies.decodeLeasedItems(applied.reply())
                     : List.of();
         } else {
             List<QueueCommand> operations = moves(held);
@@ -64,8 +64,8 @@ public final class PipelineWorker implements UserThreads.User {
             }
             // What it took is ready for others after a while, if the answer was lost.
             held = done.join().outcome() instanceof Outcome.Applied applied && operations.contains(take)
-                    ? WorkCodec.decodeLeasedItems(
-                            WorkCodec.decodeReplies(applied.reply()).get(operations.size() - 1))
+                    ? QueueReplies.decodeLeasedItems(
+                            QueueReplies.decodeReplies(applied.reply()).get(operations.size() - 1))
                     : List.of();
         }
     }

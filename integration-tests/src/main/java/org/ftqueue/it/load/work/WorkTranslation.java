@@ -10,8 +10,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation;
-import org.ftqueue.wire.QueueCodec;
-import org.ftqueue.wire.WorkCodec;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** Between the operations of a history and what the client library takes and gives. */
 final class WorkTranslation {
@@ -52,12 +51,12 @@ final class WorkTranslation {
     /** What the reply to an applied operation says: the number 0 where it says nothing. */
     static Result result(WorkOperation operation, byte[] reply) {
         if (operation instanceof WorkOperation.Take) {
-            return new Result.Given(WorkCodec.decodeLeasedItems(reply).stream()
+            return new Result.Given(QueueReplies.decodeLeasedItems(reply).stream()
                     .map(item -> new Result.Delivery(
                             item.lease(), Item.asInt(item.item()).orElseThrow()))
                     .toList());
         } else if (operation instanceof WorkOperation.Push || operation instanceof WorkOperation.Purge) {
-            return new Result.Number(QueueCodec.decodeNumber(reply));
+            return new Result.Number(QueueReplies.decodeNumber(reply));
         }
         return new Result.Number(0);
     }

@@ -19,8 +19,8 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.Golden;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,7 +37,7 @@ class GoldenDatagramsTest {
     private static final SessionId SESSION = new SessionId(new Position(2, 0));
 
     private static final QueueCommand.Pop POP = new QueueCommand.Pop(QueueRef.of(9), 1, false);
-    private static final byte[] SIZE = QueueCodec.encode(new QueueCommand.Query.Size(QueueRef.of(1)));
+    private static final byte[] SIZE = QueueOps.encode(new QueueCommand.Query.Size(QueueRef.of(1)));
 
     private static final Map<String, Datagram> DATAGRAMS = new TreeMap<>();
 
@@ -202,7 +202,7 @@ class GoldenDatagramsTest {
     }
 
     private static Envelope command(long number, long through, QueueCommand command) {
-        return Envelope.command(Machine.QUEUE, new RequestId(SESSION, number), through, QueueCodec.encode(command));
+        return Envelope.command(Machine.QUEUE, new RequestId(SESSION, number), through, QueueOps.encode(command));
     }
 
     private static byte[] ascii(String text) {

@@ -11,7 +11,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 
 /** What a client asks for: its share of the pushes, pops and looks at two queues. */
 final class ClientWork {
@@ -41,7 +41,7 @@ final class ClientWork {
             } else {
                 lastRequest++;
                 RequestId id = new RequestId(session, lastRequest);
-                byte[] command = QueueCodec.encode(command());
+                byte[] command = QueueOps.encode(command());
                 operations.add(new Operation(Envelope.command(Machine.QUEUE, id, 0, command), nowNanos));
             }
         }
@@ -72,7 +72,7 @@ final class ClientWork {
         QueueCommand.Query query = random.nextBoolean()
                 ? new QueueCommand.Query.Size(queue())
                 : new QueueCommand.Query.Top(queue(), false);
-        return new Operation(Envelope.read(Machine.QUEUE, QueueCodec.encode(query)), nowNanos);
+        return new Operation(Envelope.read(Machine.QUEUE, QueueOps.encode(query)), nowNanos);
     }
 
     private QueueRef queue() {

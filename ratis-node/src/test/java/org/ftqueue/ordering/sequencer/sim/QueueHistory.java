@@ -16,9 +16,9 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.statemachine.queue.QueueModel;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.wire.Founding;
-import org.ftqueue.wire.QueueCodec;
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Packet;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Whether what the clients saw is linearizable. The order is the witness, so there is nothing to search: replayed on a
@@ -65,14 +65,14 @@ final class QueueHistory {
                 sessions.put(new SessionId(at), 0L);
                 yield new Answer(at, new Expected(new byte[0], null));
             }
-            case READ -> new Answer(at, queues.read(QueueCodec.decodeQuery(envelope.command())));
+            case READ -> new Answer(at, queues.read(QueueOps.decodeQuery(envelope.command())));
             case COMMAND -> {
                 RequestId id = new RequestId(envelope.session(), envelope.number());
                 Answer first = executed.get(id);
                 if (first == null) {
                     long last = sessions.merge(envelope.session(), 1L, Long::sum);
                     Violation.unless(last == id.number(), "%s is ordered as request %d of its session", id, last);
-                    first = new Answer(at, queues.apply(QueueCodec.decodeCommand(envelope.command())));
+                    first = new Answer(at, queues.apply(QueueOps.decodeCommand(envelope.command())));
                     executed.put(id, first);
                 }
                 yield first;

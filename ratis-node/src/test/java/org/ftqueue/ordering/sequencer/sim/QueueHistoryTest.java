@@ -15,9 +15,11 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.sequencer.SequencerSettings;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.datagram.FrameId;
 import org.ftqueue.wire.datagram.Packet;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +47,7 @@ class QueueHistoryTest {
     @Test
     void aRightHistory() {
         open.answer(applied(1, new byte[0]), 5);
-        pushA.answer(applied(3, QueueCodec.number(1)), 50);
+        pushA.answer(applied(3, QueueReplies.number(1)), 50);
         pop.answer(applied(5, items("a")), 60);
         assertThatCode(this::check).doesNotThrowAnyException();
     }
@@ -65,14 +67,14 @@ class QueueHistoryTest {
     @Test
     void aRequestThatIsAskedAgainHasItsFirstAnswer() {
         order(pushA);
-        pushA.answer(applied(3, QueueCodec.number(1)), 70);
+        pushA.answer(applied(3, QueueReplies.number(1)), 70);
         assertThatCode(this::check).doesNotThrowAnyException();
     }
 
     @Test
     void aRequestThatIsExecutedTwice() {
         order(pushA);
-        pushA.answer(applied(6, QueueCodec.number(2)), 70);
+        pushA.answer(applied(6, QueueReplies.number(2)), 70);
         caught("was answered");
     }
 
@@ -84,16 +86,16 @@ class QueueHistoryTest {
 
     @Test
     void anAnswerBeforeAnEarlierPlaceWasInvoked() {
-        pushA.answer(applied(3, QueueCodec.number(1)), 100);
+        pushA.answer(applied(3, QueueReplies.number(1)), 100);
         pop.answer(applied(5, items("a")), 60);
         Operation late = command(5, push("c"), 90);
         order(late);
         order(look(50));
-        late.answer(applied(6, QueueCodec.number(2)), 95);
+        late.answer(applied(6, QueueReplies.number(2)), 95);
         assertThatCode(this::check).doesNotThrowAnyException();
         Operation early = look(65);
         order(early);
-        early.answer(applied(8, QueueCodec.number(2)), 70);
+        early.answer(applied(8, QueueReplies.number(2)), 70);
         caught("before something");
     }
 
@@ -106,11 +108,11 @@ class QueueHistoryTest {
 
     private static Operation command(long number, QueueCommand command, long invokedNanos) {
         RequestId id = new RequestId(SESSION, number);
-        return new Operation(Envelope.command(Machine.QUEUE, id, 0, QueueCodec.encode(command)), invokedNanos);
+        return new Operation(Envelope.command(Machine.QUEUE, id, 0, QueueOps.encode(command)), invokedNanos);
     }
 
     private static Operation look(long invokedNanos) {
-        byte[] size = QueueCodec.encode(new QueueCommand.Query.Size(QUEUE));
+        byte[] size = QueueOps.encode(new QueueCommand.Query.Size(QUEUE));
         return new Operation(Envelope.read(Machine.QUEUE, size), invokedNanos);
     }
 
@@ -119,7 +121,7 @@ class QueueHistoryTest {
     }
 
     private static byte[] items(String item) {
-        return QueueCodec.itemsReply(List.of(Item.of(item)));
+        return ItemReplies.items(List.of(Item.of(item)));
     }
 
     private static Outcome applied(long number, byte[] reply) {

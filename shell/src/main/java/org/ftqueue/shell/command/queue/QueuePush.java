@@ -22,7 +22,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
-import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,7 +103,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         PushOptions options = timing.options();
         Operations operations = new Operations(shell);
         if (shell.cluster().isGroup()) {
-            int around = QueueCodec.encode(new QueueCommand.Push(queue, List.of(new byte[0]), options)).length;
+            int around = QueueOps.encode(new QueueCommand.Push(queue, List.of(new byte[0]), options)).length;
             batches.limit(operations.maxCommandBytes() - around, Integer.BYTES);
         }
         if (options.key().isPresent()) {

@@ -1,10 +1,14 @@
-package org.ftqueue.wire;
+package org.ftqueue.wire.level;
 
 import java.util.Locale;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * From which level on each command, query and kind of request may stand in the order of a cluster. Nodes that lead turn away
@@ -27,54 +31,11 @@ public final class CommandLevels {
             return 1;
         }
         byte[] command = envelope.command();
-        if (command.length == 0) {
-            return UNKNOWN;
+        if (envelope.machine() == Machine.CHAT) {
+            return ChatCodec.isKnown(command) ? 1 : UNKNOWN;
         }
-        return envelope.machine() == Machine.QUEUE ? ofQueue(command[0]) : ofChat(command[0]);
-    }
-
-    private static int ofQueue(int opcode) {
-        return switch (opcode) {
-            case QueueCodec.CREATE,
-                    QueueCodec.DESTROY,
-                    QueueCodec.PUSH,
-                    QueueCodec.POP,
-                    QueueCodec.PURGE,
-                    QueueCodec.SET_LIMITS,
-                    QueueCodec.ID,
-                    QueueCodec.TOP,
-                    QueueCodec.SIZE,
-                    QueueCodec.LIST,
-                    QueueCodec.LIMITS -> 1;
-            case QueueCodec.MOVE,
-                    WorkCodec.PUSH_WITH,
-                    WorkCodec.TAKE,
-                    WorkCodec.ACKNOWLEDGE,
-                    WorkCodec.RELEASE,
-                    WorkCodec.EXTEND,
-                    WorkCodec.REJECT,
-                    WorkCodec.TRANSACTION,
-                    WorkCodec.SET_OPTIONS,
-                    WorkCodec.LIST_DETAILS,
-                    WorkCodec.DETAILS -> 2;
-            default -> UNKNOWN;
-        };
-    }
-
-    private static int ofChat(int opcode) {
-        return switch (opcode) {
-            case ChatCodec.CREATE_ACCOUNT,
-                    ChatCodec.LOG_IN,
-                    ChatCodec.LOG_OUT,
-                    ChatCodec.DELETE_ACCOUNT,
-                    ChatCodec.SEND,
-                    ChatCodec.ACKNOWLEDGE,
-                    ChatCodec.RENEW,
-                    ChatCodec.ACCOUNT,
-                    ChatCodec.LIST,
-                    ChatCodec.INBOX -> 1;
-            default -> UNKNOWN;
-        };
+        Op<?, ?> op = QueueOps.find(command);
+        return op == null ? UNKNOWN : op.level().number();
     }
 
     /**
@@ -86,7 +47,6 @@ public final class CommandLevels {
         return Outcome.rejected(Reason.NOT_YET, name(envelope) + " begins at level " + of(envelope) + ", and " + why);
     }
 
-    /** Two commands share their names with older ones, which are not meant here. */
     private static String name(Envelope envelope) {
         byte[] command = envelope.command();
         if (envelope.machine() == Machine.ACCESS) {
@@ -95,12 +55,8 @@ public final class CommandLevels {
         if (envelope.machine() == Machine.CHAT) {
             return "'" + ChatCodec.operationName(command) + "'";
         }
-        return "'" + QueueCodec.operationName(command) + "'"
-                + switch (command.length == 0 ? 0 : command[0]) {
-                    case WorkCodec.PUSH_WITH -> " with a delay or a key";
-                    case WorkCodec.LIST_DETAILS -> " with details";
-                    default -> "";
-                };
+        Op<?, ?> op = QueueOps.find(command);
+        return op == null ? "'malformed'" : op.title();
     }
 
     /** What a version says that does not know the command or query, in the words of the first release. */

@@ -1,0 +1,110 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.Create;
+import org.ftqueue.api.QueueCommand.Destroy;
+import org.ftqueue.api.QueueCommand.SetLimits;
+import org.ftqueue.api.QueueCommand.SetOptions;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the commands that create, configure, empty and destroy queues. */
+final class Management {
+    private final QueueTable queues;
+    private final List<Schedule> schedules;
+    private final QueueStateMachine.Changes changes;
+
+    /** @param schedules all that may have a time for a queue */
+    Management(QueueTable queues, List<Schedule> schedules, QueueStateMachine.Changes changes) {
+        this.queues = queues;
+        this.schedules = schedules;
+        this.changes = changes;
+    }
+
+    List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(QueueOps.CREATE, this::lacking, (call, create) -> create(create.label())),
+                new Handler<>(
+                        QueueOps.DESTROY,
+                        (access, destroy) -> access.needs(Right.MANAGE, destroy.queue()),
+                        (call, destroy) -> destroy(destroy)),
+                new Handler<>(
+                        QueueOps.PURGE,
+                        (access, purge) -> access.needs(Right.MANAGE, purge.queue()),
+                        (call, purge) -> purge(purge.queue())),
+                new Handler<>(QueueOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
+                new Handler<>(
+                        QueueOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)));
+    }
+
+    /** Creating a queue that exists only tells its id. */
+    private @Nullable String lacking(QueueAccess access, Create create) {
+        QueueRef queue = QueueRef.of(create.label());
+        return queues.read(queue) == null ? access.needs(Right.MANAGE, queue) : access.needsAny(queue);
+    }
+
+    private Result create(Label label) {
+        Queue queue = queues.read(QueueRef.of(label));
+        if (queue == null) {
+            queue = queues.create(label, QueueOptions.DEFAULT).orElse(null);
+        }
+        return queue == null
+                ? new Result.Rejected(
+                        Reason.LIMIT_EXCEEDED, "there are " + queues.size() + " queues, which is the limit")
+                : Result.number(queue.id());
+    }
+
+    private Result destroy(Destroy destroy) {
+        Queue queue = queues.read(destroy.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(destroy.queue());
+        }
+        long size = queue.itemCount();
+        if (destroy.onlyIfEmpty() && size > 0) {
+            return new Result.Rejected(
+                    Reason.QUEUE_NOT_EMPTY, "queue '" + queue.label() + "' holds " + QueueTable.items(size));
+        }
+        queues.remove(queue);
+        schedules.forEach(schedule -> schedule.remove(queue.id()));
+        changes.queueDestroyed(queue.id());
+        return Result.number(size);
+    }
+
+    private Result purge(QueueRef ref) {
+        Queue queue = queues.read(ref);
+        if (queue == null) {
+            return Result.noSuchQueue(ref);
+        }
+        long size = queue.itemCount();
+        queues.purge(queue);
+        return Result.number(size);
+    }
+
+    /** Naming a dead-letter queue adds items to it. */
+    private @Nullable String lacking(QueueAccess access, SetOptions set) {
+        Optional<Label> named = set.options().deadLetters();
+        return QueueAccess.both(
+                access.needs(Right.MANAGE, set.queue()),
+                named.isPresent() ? access.needs(Right.PUSH, QueueRef.of(named.get())) : null);
+    }
+
+    private Result setOptions(SetOptions set) {
+        Queue queue = queues.write(set.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(set.queue());
+        }
+        queue.setOptions(set.options());
+        return Result.DONE;
+    }
+
+    private Result setLimits(SetLimits set) {
+        queues.setLimits(set.limits());
+        return Result.DONE;
+    }
+}

@@ -1,0 +1,100 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Move;
+import org.ftqueue.api.QueueCommand.Pop;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the operations on the first ready items of a queue that leave no lease: pop, move and top. */
+final class Pops {
+    private final QueueTable queues;
+    private final Pushes pushes;
+
+    Pops(QueueTable queues, Pushes pushes) {
+        this.queues = queues;
+        this.pushes = pushes;
+    }
+
+    List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(
+                        QueueOps.POP, (access, pop) -> access.needs(Right.TAKE, pop.queue()), (call, pop) -> pop(pop)),
+                new Handler<>(
+                        QueueOps.MOVE,
+                        (access, move) -> QueueAccess.both(
+                                access.needs(Right.TAKE, move.from()), access.needs(Right.PUSH, move.to())),
+                        (call, move) -> move(call.stampNanos(), move)),
+                new Handler<>(
+                        QueueOps.TOP, (access, top) -> access.needs(Right.READ, top.queue()), (call, top) -> top(top)));
+    }
+
+    private Result pop(Pop pop) {
+        Queue queue = queues.write(pop.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(pop.queue());
+        }
+        Result refusal = refusal(queue, pop.count(), pop.intOnly());
+        if (refusal != null) {
+            return refusal;
+        }
+        return new Result.Items(pop.count() == 1 ? List.of(queue.pop()) : removeFirst(queue, pop.count()));
+    }
+
+    private Result top(Query.Top top) {
+        Queue queue = queues.read(top.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(top.queue());
+        }
+        Result refusal = refusal(queue, 1, top.intOnly());
+        return refusal == null ? new Result.Items(List.of(queue.top())) : refusal;
+    }
+
+    /** Returns null if the queue has a ready item, and its first {@code count} are of the kind that was asked for. */
+    private static @Nullable Result refusal(Queue queue, int count, boolean intOnly) {
+        if (queue.readyCount() == 0) {
+            return new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' is empty");
+        }
+        if (intOnly && !queue.firstItemsMatch(Math.min(count, queue.readyCount()), Body::isInt)) {
+            return new Result.Rejected(
+                    Reason.NOT_AN_INT, "an item of queue '" + queue.label() + "' is not an int; it stays in the queue");
+        }
+        return null;
+    }
+
+    /** Removes up to {@code wanted} ready items, as many as one reply carries: at least one if there is one. */
+    private static List<Body> removeFirst(Queue queue, int wanted) {
+        List<Body> items = new ArrayList<>(Math.min(wanted, 16));
+        long bytes = 0;
+        while (items.size() < wanted && queue.readyCount() > 0) {
+            bytes += queue.top().length();
+            if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
+                break;
+            }
+            items.add(queue.pop());
+        }
+        return items;
+    }
+
+    private Result move(long stampNanos, Move move) {
+        Queue from = queues.read(move.from());
+        Queue to = queues.read(move.to());
+        if (from == null || to == null) {
+            return Result.noSuchQueue(from == null ? move.from() : move.to());
+        }
+        if (from.id() == to.id()) {
+            return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
+        }
+        return queues.allOrNothing(() -> {
+            List<Body> items = removeFirst(queues.write(from.id()), move.count());
+            Result refusal = items.isEmpty() ? null : pushes.append(queues.write(to.id()), stampNanos, items);
+            return refusal == null ? Result.number(items.size()) : refusal;
+        });
+    }
+}

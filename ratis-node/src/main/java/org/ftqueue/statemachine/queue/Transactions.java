@@ -1,0 +1,62 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.Reason;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Handles transactions: applies all steps, or none and answers the first rejection. */
+final class Transactions {
+    private static final Result NO_ITEMS = new Result.Leased(List.of(), List.of());
+
+    private final QueueTable queues;
+    private final Handlers handlers;
+
+    /** @param handlers of the steps */
+    Transactions(QueueTable queues, Handlers handlers) {
+        this.queues = queues;
+        this.handlers = handlers;
+    }
+
+    List<Handler<?>> handlers() {
+        return List.of(new Handler<>(
+                QueueOps.TRANSACTION,
+                (access, transaction) -> access.each(
+                        transaction.operations(),
+                        (same, step) -> handlers.of(step).lacking(same, step)),
+                (call, transaction) -> queues.allOrNothing(() -> apply(call, transaction.operations()))));
+    }
+
+    private Result apply(Handler.Call call, List<QueueCommand> steps) {
+        List<Result.Reply> replies = new ArrayList<>();
+        long bytes = 0;
+        for (QueueCommand step : steps) {
+            Result result = apply(call, step);
+            if (result instanceof Result.Rejected refusal) {
+                String which = "operation " + (replies.size() + 1) + " of " + steps.size();
+                return new Result.Rejected(refusal.reason(), which + ": " + refusal.hint());
+            }
+            Result.Reply reply = (Result.Reply) result;
+            bytes += reply.length();
+            if (bytes > Envelope.MAX_COMMAND_BYTES) {
+                return new Result.Rejected(
+                        Reason.TOO_LARGE,
+                        "the transaction would take more than the " + QueueCommand.MAX_BATCH_BYTES
+                                + " bytes that one answer carries");
+            }
+            replies.add(reply);
+        }
+        return new Result.Steps(replies);
+    }
+
+    private Result apply(Handler.Call call, QueueCommand step) {
+        Result result = handlers.of(step).apply(call, step);
+        boolean tookNothing = step instanceof Take
+                && result instanceof Result.Rejected refusal
+                && refusal.reason() == Reason.QUEUE_EMPTY;
+        return tookNothing ? NO_ITEMS : result;
+    }
+}

@@ -1,0 +1,39 @@
+package org.ftqueue.statemachine.queue.store;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import org.ftqueue.wire.queue.QueueReplies;
+
+/**
+ * Holds the bodies of all items of a replica. Commands add, move and drop bodies; they never read one. Bytes come out in two places
+ * only: into a reply after its command has run, and into a snapshot.
+ *
+ * <p>The same calls must give the same snapshot on every node. The methods that take a body may be called by any thread; the
+ * others by the thread that applies entries.
+ */
+public interface ItemStore extends QueueReplies.Bodies<Body> {
+
+    /** Returns a retained body with the bytes of a push, which must not change afterwards. */
+    Body add(byte[] bytes);
+
+    /** Returns an empty list. */
+    BodyList newList();
+
+    /** Writes a body into a snapshot. */
+    void write(DataOutputStream out, Body body) throws IOException;
+
+    /**
+     * Returns a retained body from what {@link #write} wrote.
+     *
+     * @throws IOException also if the snapshot is damaged
+     */
+    Body read(DataInputStream in) throws IOException;
+
+    /**
+     * Returns a list from what {@link BodyList#writeTo} wrote.
+     *
+     * @throws IOException also if the snapshot is damaged
+     */
+    BodyList readList(DataInputStream in) throws IOException;
+}

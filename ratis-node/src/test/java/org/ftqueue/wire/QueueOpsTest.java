@@ -1,0 +1,72 @@
+package org.ftqueue.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Nothing of a queue operation can be left out. A row without a handler is found by every test of the state machine, which cannot be
+ * constructed then, and one without a line in the protocol page by {@link ProtocolDocumentTest}.
+ */
+class QueueOpsTest {
+
+    @Test
+    void everyRecordHasARow() {
+        List<Class<?>> records = Stream.of(QueueCommand.class, QueueCommand.Query.class)
+                .flatMap(QueueOpsTest::records)
+                .toList();
+        assertThat(QueueOps.all().stream().<Class<?>>map(Op::type).toList())
+                .as("rows of QueueOps")
+                .containsAll(records);
+    }
+
+    private static Stream<Class<?>> records(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses()).flatMap(QueueOpsTest::records)
+                : Stream.of(type);
+    }
+
+    @Test
+    void everyRowHasAGoldenFile() {
+        List<byte[]> golden = Stream.concat(GoldenQueueTest.commandNames(), GoldenQueueTest.queryNames())
+                .map(Golden::bytes)
+                .toList();
+        for (Op<?, ?> op : QueueOps.all()) {
+            assertThat(golden).as("a golden file for %s", op).anyMatch(op::begins);
+        }
+    }
+
+    @Test
+    void everyRowIsInTheTableOfRights() throws IOException {
+        List<String> names = Files.readAllLines(Path.of("docs/access.md")).stream()
+                .dropWhile(line -> !line.equals("## Who needs what"))
+                .dropWhile(line -> !line.startsWith("|"))
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(line -> Arrays.stream(line.split("[|]")[3].split(",")))
+                .map(String::strip)
+                .toList();
+        assertThat(names)
+                .as("operations in docs/access.md")
+                .containsAll(QueueOps.all().stream().map(Op::name).toList());
+    }
+
+    /** A full cluster rejects these and no others, so that it can be drained. */
+    @Test
+    void onlyCreateAndPushAdd() {
+        assertThat(GoldenQueueTest.commands().values().stream()
+                        .filter(command -> QueueOps.steps(command).stream()
+                                .anyMatch(step -> QueueOps.growth(step).kind() == Growth.Kind.ADDS))
+                        .map(command -> QueueOps.of(command).title()))
+                .containsOnly("'create'", "'push'", "'push' with a delay or a key", "'transaction'");
+    }
+}
