@@ -17,6 +17,8 @@ import org.ftqueue.grpc.v1.GetQueueRequest;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
+import org.ftqueue.grpc.v1.MoveRequest;
+import org.ftqueue.grpc.v1.MoveResponse;
 import org.ftqueue.grpc.v1.PushWithRequest;
 import org.ftqueue.grpc.v1.PushWithResponse;
 import org.ftqueue.grpc.v1.QueueOptions;
@@ -120,6 +122,26 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 request.getCommand(),
                 new QueueCommand.Push(
                         Requests.queue(request.getQueue()), WorkRequests.items(request.getItemsList()), options));
+    }
+
+    @Override
+    public void move(MoveRequest request, StreamObserver<MoveResponse> call) {
+        calls.order(
+                call,
+                () -> command(request),
+                outcome -> Responses.of(
+                        outcome,
+                        MoveResponse.getDefaultInstance(),
+                        done -> MoveResponse.Applied.newBuilder().setMoved(Responses.number(done))));
+    }
+
+    static Envelope command(MoveRequest request) {
+        return Requests.command(
+                request.getCommand(),
+                new QueueCommand.Move(
+                        Requests.queue(request.getSource()),
+                        Requests.queue(request.getTarget()),
+                        WorkRequests.atLeastOne(request.getCount())));
     }
 
     @Override

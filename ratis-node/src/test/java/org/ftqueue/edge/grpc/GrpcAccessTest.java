@@ -76,6 +76,7 @@ class GrpcAccessTest {
             Map.entry("Reject", "lease: '1-0-1'"),
             Map.entry("Transact", "operations { ack: '1-0-1' }"),
             Map.entry("SetQueueOptions", "queue { id: 1 } options { max_deliveries: 1 dead_letters: 'jobs' }"),
+            Map.entry("Move", "source { id: 1 } target { id: 1 }"),
             Map.entry("GetQueue", "queue { id: 1 }"),
             Map.entry("ListQueues", ""));
 

@@ -94,6 +94,14 @@ class WorkCallsTest {
     }
 
     @Test
+    void aMoveSaysHowManyItemsItMoved() {
+        everythingAnswers(QueueReplies.number(7));
+        assertThat(answer("Move source { id: 4 } target { label: 'jobs' } count: 10"))
+                .isEqualTo("moved: 7");
+        assertOrdered(new QueueCommand.Move(QueueRef.of(4), QUEUE, 10));
+    }
+
+    @Test
     void aTransactionAnswersForEachOperation() {
         everythingAnswers(QueueReplies.replies(List.of(
                 new byte[0],
