@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -111,7 +112,11 @@ public final class InputBudget {
 
         private void cutOff(String why) {
             if (end()) {
-                cutOff.accept(why);
+                try {
+                    cutOff.accept(why);
+                } catch (RejectedExecutionException threadEnded) {
+                    // Its connection ended with its thread, and the other peers must still be checked.
+                }
             }
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class InputBudgetTest {
@@ -33,6 +34,17 @@ class InputBudgetTest {
         pass(SILENCE.minusNanos(1));
         assertThat(cutOff).isEmpty();
         pass(Duration.ofNanos(1));
+        pass(SILENCE);
+        assertThat(cutOff).containsExactly("stops");
+    }
+
+    @Test
+    void aPeerWhoseThreadHasEndedDoesNotSpareTheOthers() {
+        budget.open(why -> {
+                    throw new RejectedExecutionException("event executor terminated");
+                })
+                .received(1);
+        peer("stops").received(1);
         pass(SILENCE);
         assertThat(cutOff).containsExactly("stops");
     }

@@ -19,6 +19,9 @@ final class ItemWaits {
     private final OpenRequests requests;
     private final Set<Wait> open = ConcurrentHashMap.newKeySet();
 
+    /** Set once the node stops: a wait that begins just then must hear it too. */
+    private volatile Status ending;
+
     private record Wait(
             ServerCallStreamObserver<AwaitItemResponse> call, EventThread thread, LocalView.Waiter waiter) {}
 
@@ -50,18 +53,24 @@ final class ItemWaits {
         Wait wait = new Wait(call, thread, waiter);
         open.add(wait);
         call.setOnCancelHandler(() -> end(wait));
+        if (ending != null) {
+            endAll(ending);
+        }
     }
 
-    private void end(Wait wait) {
-        open.remove(wait);
+    /** Returns whether it was open until now. */
+    private boolean end(Wait wait) {
         wait.waiter().cancel();
+        return open.remove(wait);
     }
 
-    /** Ends all of them with this status. */
+    /** Ends all of them with this status, and those that begin later. */
     void endAll(Status status) {
+        ending = status;
         for (Wait wait : open) {
-            end(wait);
-            wait.thread().execute(() -> wait.call().onError(status.asRuntimeException()));
+            if (end(wait)) {
+                wait.thread().execute(() -> wait.call().onError(status.asRuntimeException()));
+            }
         }
     }
 }

@@ -18,6 +18,9 @@ final class Receiving {
     private final LocalView local;
     private final Set<Inbox> open = ConcurrentHashMap.newKeySet();
 
+    /** Set once the node stops: a call that begins just then must hear it too. */
+    private volatile Status ending;
+
     Receiving(LocalView local) {
         this.local = local;
     }
@@ -32,10 +35,14 @@ final class Receiving {
         call.setOnCancelHandler(() -> thread.execute(inbox::cancelled));
         call.setOnReadyHandler(() -> thread.execute(inbox::readOn));
         thread.execute(() -> inbox.start(view, login, afterId));
+        if (ending != null) {
+            endAll(ending);
+        }
     }
 
-    /** Ends all of them with this status. */
+    /** Ends all of them with this status, and those that begin later. */
     void endAll(Status status) {
+        ending = status;
         for (Inbox inbox : open) {
             inbox.thread.execute(() -> inbox.end(status));
         }
