@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.Create;
 import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.SetLimits;
@@ -86,12 +87,26 @@ final class Management {
         return Result.number(size);
     }
 
-    /** Naming a dead-letter queue adds items to it. */
+    /** Choosing the dead-letter queue moves items, so it needs the rights of a move. Below level 3 it needs no {@code take}. */
     private @Nullable String lacking(QueueAccess access, SetOptions set) {
         Optional<Label> named = set.options().deadLetters();
-        return QueueAccess.both(
+        String lacking = QueueAccess.both(
                 access.needs(Right.MANAGE, set.queue()),
                 named.isPresent() ? access.needs(Right.PUSH, QueueRef.of(named.get())) : null);
+        return lacking == null && queues.isAt(Level.THIRD) && redirects(set)
+                ? access.needs(Right.TAKE, set.queue())
+                : lacking;
+    }
+
+    /** Returns whether dead letters would leave the queue for another one than so far. */
+    private boolean redirects(SetOptions set) {
+        Queue queue = queues.read(set.queue());
+        if (queue == null) {
+            return false;
+        }
+        Optional<Label> target =
+                set.options().deadLettersOf(queue.label()).filter(label -> !label.equals(queue.label()));
+        return target.isPresent() && !target.equals(queue.deadLetters());
     }
 
     private Result setOptions(SetOptions set) {

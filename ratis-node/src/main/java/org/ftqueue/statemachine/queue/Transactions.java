@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.Reason;
@@ -53,7 +54,9 @@ final class Transactions {
     }
 
     private Result apply(Handler.Call call, QueueCommand step) {
-        Result result = handlers.of(step).apply(call, step);
+        // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
+        Handler<?> handler = handlers.of(step);
+        Result result = queues.isAt(Level.THIRD) ? handlers.run(handler, call, step) : handler.apply(call, step);
         boolean tookNothing = step instanceof Take
                 && result instanceof Result.Rejected refusal
                 && refusal.reason() == Reason.QUEUE_EMPTY;

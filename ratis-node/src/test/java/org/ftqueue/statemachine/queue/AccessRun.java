@@ -186,10 +186,22 @@ final class AccessRun {
         } else if (command instanceof QueueCommand.SetOptions set) {
             Optional<Label> dead = set.options().deadLetters();
             return has(caller, Right.MANAGE, set.queue())
-                    && (dead.isEmpty() || has(caller, Right.PUSH, QueueRef.of(dead.get())));
+                    && (dead.isEmpty() || has(caller, Right.PUSH, QueueRef.of(dead.get())))
+                    && (!redirects(set) || has(caller, Right.TAKE, set.queue()));
         }
         assertThat(command).isInstanceOf(QueueCommand.SetLimits.class);
         return isAdmin(caller);
+    }
+
+    private boolean redirects(QueueCommand.SetOptions set) {
+        if (!(now(open, new Query.Details(set.queue()), null) instanceof Outcome.Applied shown)) {
+            return false;
+        }
+        QueueDetails queue = QueueReplies.decodeDetails(shown.reply());
+        Label own = queue.summary().label();
+        Optional<Label> target = set.options().deadLettersOf(own);
+        return !target.equals(Optional.of(own))
+                && !target.equals(queue.options().deadLettersOf(own));
     }
 
     private boolean may(Identity caller, Query query) {
