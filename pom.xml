@@ -652,8 +652,7 @@
         <test.unit>!nothing</test.unit>
         <test.integration>!nothing</test.integration>
         <ftq.size>full</ftq.size>
-        <ftq.size>small</ftq.size>
-    <ftq.sim.seeds>50000</ftq.sim.seeds>
+        <ftq.sim.seeds>50000</ftq.sim.seeds>
         <ftq.sim.datagrams>28</ftq.sim.datagrams>
         <ftq.causal.seeds>20000</ftq.causal.seeds>
         <ftq.damaged.messages>300000</ftq.damaged.messages>
