@@ -59,6 +59,17 @@ class WorkCommandIT {
     }
 
     @Test
+    void aProgramGetsSecretsOnlyByAnOption() {
+        ftq.run("queue", "push", "tasks", "a", "b");
+        FtqCommand worker = DESK.ftq().with("FTQ_PASSWORD", "sesame").with("FTQ_OWN", "plain");
+        String program = " -- sh -c 'echo \"$FTQ_PASSWORD,$FTQ_OWN\"'";
+
+        assertThat(worker.shell("ftq work tasks --count 1" + program)).isEqualTo(new Ended(0, ",plain\n", ""));
+        assertThat(worker.shell("ftq work tasks --count 1 --pass-secrets" + program))
+                .isEqualTo(new Ended(0, "sesame,plain\n", ""));
+    }
+
+    @Test
     void whatFailsComesAgain() throws IOException {
         ftq.run("queue", "push", "tasks", "a");
         Ended failed = work("-o json", "echo why >&2; exit 3");

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.config.CausalConfigFile;
 import org.ftqueue.config.Overrides;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -93,7 +94,7 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
         command.add(home.resolve("bin").resolve("ftq").toString());
         command.addAll(arguments);
         Files.createDirectories(pidFile.getParent());
-        ProcessBuilder builder = new ProcessBuilder(command)
+        ProcessBuilder builder = ChildProcesses.builder(command)
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -190,8 +191,8 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
             return true;
         }
         // The shell's own kill: the program of that name is not installed everywhere, and Java knows two signals.
-        int code = new ProcessBuilder(
-                        "sh", "-c", "kill -s \"$0\" \"$1\"", signal.name(), Long.toString(pid.getAsLong()))
+        int code = ChildProcesses.builder(
+                        List.of("sh", "-c", "kill -s \"$0\" \"$1\"", signal.name(), Long.toString(pid.getAsLong())))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start()

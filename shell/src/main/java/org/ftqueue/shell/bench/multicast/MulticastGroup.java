@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.local.FreePorts;
 
 /** Member processes on this machine: a fresh group for each run, ended with it. */
@@ -50,7 +51,7 @@ public final class MulticastGroup implements AutoCloseable {
             command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
             command.add(new Place(member, ports).word());
             command.addAll(plan.words());
-            members.add(new MemberProcess("member " + member, new ProcessBuilder(command)));
+            members.add(new MemberProcess("member " + member, ChildProcesses.builder(command)));
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -50,7 +51,7 @@ final class BenchWire extends ShellCommand {
                         "the clients that are compared are in the sources only: 'shell/ftq bench wire' in a clone"));
         List<String> command =
                 List.of(program.toString(), "wire", String.valueOf(repetitions), String.valueOf(seconds));
-        int code = new ProcessBuilder(command).inheritIO().start().waitFor();
+        int code = ChildProcesses.builder(command).inheritIO().start().waitFor();
         return code == 0 ? ExitCode.APPLIED : ExitCode.CONFIGURATION;
     }
 

@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.command.support.Part.Missing;
 
 /** What the threads of another Java process of this user do, asked with the tool that a JDK has for it. */
@@ -23,7 +25,7 @@ final class ThreadDump {
             throw new Missing("there is no jcmd next to this java; a JDK has it");
         }
         requireOwnNode(pid);
-        Process process = new ProcessBuilder(tool.toString(), Long.toString(pid), "Thread.print", "-l")
+        Process process = ChildProcesses.builder(List.of(tool.toString(), Long.toString(pid), "Thread.print", "-l"))
                 .redirectErrorStream(true)
                 .start();
         // A paused process never answers, and the tool would wait for it.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.SearchPath;
@@ -45,15 +46,20 @@ final class Program implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
     private final List<String> command;
+    private final Map<String, String> secrets;
     private final Process sender;
 
-    private Program(List<String> command, Process sender) {
+    private Program(List<String> command, Map<String, String> secrets, Process sender) {
         this.command = command;
+        this.secrets = secrets;
         this.sender = sender;
     }
 
-    /** @throws Failure if there is no such program */
-    static Program of(List<String> words, Environment environment) throws IOException {
+    /**
+     * @param secrets variables that each run gets; it inherits none of them otherwise
+     * @throws Failure if there is no such program
+     */
+    static Program of(List<String> words, Map<String, String> secrets, Environment environment) throws IOException {
         String name = words.get(0);
         if (!isThere(name, environment)) {
             throw Failure.configuration(
@@ -62,15 +68,15 @@ final class Program implements AutoCloseable {
                             : "there is no program '" + name + "' on the PATH");
         }
         if (!SearchPath.has("setsid", environment)) {
-            return new Program(words, null);
+            return new Program(words, secrets, null);
         }
-        Process sender = new ProcessBuilder("setsid", "sh", "-c", SENDER)
+        Process sender = ChildProcesses.builder(List.of("setsid", "sh", "-c", SENDER))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(words);
-        return new Program(List.copyOf(command), sender);
+        return new Program(List.copyOf(command), secrets, sender);
     }
 
     private static boolean isThere(String name, Environment environment) {
@@ -87,7 +93,8 @@ final class Program implements AutoCloseable {
         Path file = Files.createTempFile("ftq-work-", "");
         try {
             Files.write(file, input);
-            ProcessBuilder builder = new ProcessBuilder(command).redirectInput(file.toFile());
+            ProcessBuilder builder = ChildProcesses.builder(command).redirectInput(file.toFile());
+            builder.environment().putAll(secrets);
             builder.environment().putAll(variables);
             Process run = begin(builder);
             send("BEGUN", run);

@@ -2,7 +2,9 @@ package org.ftqueue.shell.command.work;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -14,6 +16,8 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
+import org.ftqueue.env.ChildProcesses;
+import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -22,6 +26,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.tls.Tls;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -92,6 +97,12 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
             description = "Longest run; the program is ended then, and has failed. 1h.")
     private Duration limit;
 
+    @Option(
+            names = "--pass-secrets",
+            description =
+                    "Give the program FTQ_ACCESS_KEY, FTQ_PASSWORD and private keys in FTQ_ variables (default: it gets none).")
+    private boolean passSecrets;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         List<String> arguments = own.root().commandLine().getParseResult().originalArgs();
@@ -110,9 +121,26 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         WorkOptions options = Invocation.checked(() -> options(labels));
         Stream.concat(labels.stream().map(Label::of), Stream.ofNullable(to))
                 .forEach(label -> requireQueue(label, shell));
-        try (Program program = Program.of(words.subList(labels.size(), words.size()), shell.environment())) {
+        try (Program program =
+                Program.of(words.subList(labels.size(), words.size()), secrets(shell), shell.environment())) {
             return work(options, program, shell);
         }
+    }
+
+    /** With the access key that is in use, also if it came from a file. */
+    private Map<String, String> secrets(Invocation shell) {
+        if (!passSecrets) {
+            return Map.of();
+        }
+        Map<String, String> secrets =
+                new HashMap<>(ChildProcesses.secrets(shell.environment().variables()));
+        shell.cluster()
+                .nodes()
+                .get(0)
+                .tls()
+                .flatMap(Tls::key)
+                .ifPresent(key -> secrets.put(ClusterChoice.KEY_VARIABLE, key.text()));
+        return secrets;
     }
 
     private WorkOptions options(List<String> labels) {

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.env.Clock;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.RunSettings;
@@ -85,7 +86,7 @@ public final class RealRun implements AutoCloseable {
             words.add(directory.path().toString());
             words.add(MachineNames.name(machine));
             words.add(Integer.toString(firstPort == 0 ? 0 : firstPort + machine));
-            return new ProcessBuilder(words);
+            return ChildProcesses.builder(words);
         }
     }
 
