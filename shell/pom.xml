@@ -108,6 +108,18 @@
                   <arg file="src/assembly/licences"/>
                   <arg file="../conf/systemd/ftq@.service"/>
                 </java>
+                <!-- The README and the manual, with the paths that they have in the distribution. -->
+                <copy file="../README.md" todir="${project.build.directory}/packaging/manual" overwrite="true" encoding="UTF-8">
+                  <filterchain>
+                    <replacestring from="ratis-node/docs/" to="docs/"/>
+                    <replacestring from="shell/docs/" to="docs/"/>
+                    <replacestring from="shell/ftq" to="bin/ftq"/>
+                  </filterchain>
+                </copy>
+                <copy todir="${project.build.directory}/packaging/manual/docs" overwrite="true">
+                  <fileset dir="../ratis-node/docs"/>
+                  <fileset dir="docs"/>
+                </copy>
                 <!-- The client as Maven gets it from a repository: with its POM, the parent of that, and checksums. -->
                 <copy todir="${project.build.directory}/packaging/maven/org/ftqueue" overwrite="true">
                   <fileset dir="../ratis-node/client/target" includes="ftqueue-client-${project.version}.jar"/>
@@ -131,7 +143,7 @@
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>
-            <!-- bin/ conf/ lib/, as a directory that shell/ftq runs and as a tar.gz to carry away. -->
+            <!-- bin/ conf/ lib/, as a directory that shell/ftq runs and as a tar.gz with one top directory. -->
             <id>distribution</id>
             <phase>package</phase>
             <goals>
@@ -143,6 +155,7 @@
               <attach>false</attach>
               <descriptors>
                 <descriptor>src/assembly/distribution.xml</descriptor>
+                <descriptor>src/assembly/archive.xml</descriptor>
               </descriptors>
               <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
@@ -170,7 +183,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/ftqueue-${project.version}</src>
-                  <excludes>bin/ftq,lib/make-class-archive,lib/classes.*,licences.txt,conf/jvm.options,conf/logback.xml,conf/systemd/**</excludes>
+                  <excludes>bin/ftq,lib/make-class-archive,lib/classes.*,licences.txt,licences/Apache-2.0.txt,licences/LGPL-2.1.txt,README.md,docs/**,conf/jvm.options,conf/logback.xml,conf/systemd/**</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/ftqueue</prefix>
@@ -223,7 +236,7 @@
                 <data>
                   <type>file</type>
                   <src>${project.build.directory}/packaging/ftq@.service</src>
-                  <dst>/lib/systemd/system/ftq@.service</dst>
+                  <dst>/usr/lib/systemd/system/ftq@.service</dst>
                 </data>
                 <data>
                   <type>file</type>

@@ -28,7 +28,7 @@ END
   for i in 1 2 3; do
     until ftq-ready 730$i; do kill -0 ${pids[i]}; done
   done
-  ftq queue create jobs
+  /usr/bin/tini -s -- ftq queue create jobs
   ftq queue push jobs hello world
   leader=$(ftq cluster members | sed -n "s/^n\([0-9]\).*leader.*/\1/p")
   kill -KILL ${pids[leader]}

@@ -23,15 +23,16 @@ final class Licences {
     private static final Pattern TEXT =
             Pattern.compile("(?i)(.*/)?(licen[cs]e|notice|copying)[^/]*(?<!\\.class)(?<!/)");
 
-    /** Stands on every Debian system and in many of the jars. */
+    /** Many of the jars have it; the distribution has it once. */
     private static final Pattern APACHE = Pattern.compile(
             "(?s)\\s*Apache License\\s+Version 2\\.0, January 2004.*?END OF TERMS AND CONDITIONS(\\s+APPENDIX.*?limitations under the License\\.)?\\s*");
 
     private static final String HEAD = """
             Copyright the authors of FTQueue. FTQueue itself comes without a licence: ask whom you have it from before you pass it on.
 
-            It brings the libraries below, each under its own licence. The texts and notices follow. That of the Apache License 2.0 is
-            /usr/share/common-licenses/Apache-2.0 on Debian, http://www.apache.org/licenses/LICENSE-2.0 elsewhere.
+            It brings the libraries below, each under its own licence. Their notices and texts follow. The full texts of the Apache
+            License 2.0, the Eclipse Public License 2.0 and the GNU LGPL 2.1 are in the directory licences. With the Debian package they
+            are /usr/share/common-licenses/Apache-2.0, /usr/share/ftqueue/licences/EPL-2.0.txt and /usr/share/common-licenses/LGPL-2.1.
 
             """;
 

@@ -49,9 +49,9 @@ class ImageBuildTest {
     private Path build(String version, String name) throws Exception {
         Path root = directory.resolve("root.tar");
         if (!Files.exists(root)) {
-            Path hostname = Files.writeString(directory.resolve("debian_version"), "12");
-            assertThat(run("tar", "-cf", root, "-C", directory, hostname.getFileName())
-                            .code())
+            Files.createFile(
+                    Files.createDirectories(directory.resolve("usr/bin")).resolve("tini"));
+            assertThat(run("tar", "-cf", root, "-C", directory, "usr/bin/tini").code())
                     .isZero();
         }
         Path archive = directory.resolve(name + ".tar");
@@ -77,7 +77,7 @@ class ImageBuildTest {
 
         assertThat(image.problems()).isEmpty();
         assertThat(image.blobs()).as("layers, config and manifest").hasSize(3 + 2);
-        assertThat(files(image, 0)).containsExactly("debian_version");
+        assertThat(files(image, 0)).containsExactly("usr/bin/tini");
         assertThat(files(image, 1)).containsExactly("opt/ftqueue/lib/netty-4.2.jar");
         assertThat(files(image, 2))
                 .containsExactlyInAnyOrder(
@@ -95,7 +95,7 @@ class ImageBuildTest {
 
         assertThat(config)
                 .containsEntry("User", "10001:10001")
-                .containsEntry("Entrypoint", List.of("/opt/ftqueue/bin/ftq"))
+                .containsEntry("Entrypoint", List.of("/usr/bin/tini", "--", "/opt/ftqueue/bin/ftq"))
                 .containsEntry("Volumes", Map.of("/var/lib/ftqueue", Map.of()))
                 .containsEntry("StopSignal", "SIGTERM");
         assertThat((List<?>) config.get("Env")).anyMatch("FTQ_DATA=/var/lib/ftqueue"::equals);
@@ -124,6 +124,30 @@ class ImageBuildTest {
 
         Files.delete(layer);
         assertThat(image.problems()).containsExactly(layer.getFileName() + " is missing");
+    }
+
+    @Test
+    void anArchiveWithOrWithoutATopDirectoryGivesTheSameImage() throws Exception {
+        Path expected = build("9.1", "image");
+        Path archive = directory.resolve("ftqueue.tar.gz");
+        Path image = directory.resolve("from-archive.tar");
+
+        for (Path from : List.of(directory, directory.resolve("built-9.1"))) {
+            run("tar", "-czf", archive, "-C", from, from.equals(directory) ? "built-9.1" : ".");
+            assertThat(run(BUILD, "--root", directory.resolve("root.tar"), "--output", image, archive))
+                    .isEqualTo(new Ended(0, image + "\n"));
+            assertThat(image).hasSameBinaryContentAs(expected);
+        }
+    }
+
+    @Test
+    void aKeptRootWithoutAnInitProcessIsRefused() throws Exception {
+        Path root = directory.resolve("old-root.tar");
+        run("tar", "-cf", root, "-C", distribution("9.1"), "licences.txt");
+
+        assertThat(run(BUILD, "--root", root, distribution("9.1")))
+                .isEqualTo(new Ended(
+                        7, "build: " + root + " has no /usr/bin/tini; delete that file, and it is made again\n"));
     }
 
     @Test
