@@ -2,23 +2,18 @@
 #   docker compose up --detach
 #   docker compose exec n1 ftq queue create jobs
 #   docker compose exec n1 ftq queue push jobs hello
+# From this machine, with the binary ports 7201 to 7203 (gRPC: 7401 to 7403):
+#   (umask 077; docker compose run --rm -T certificates 'cat certs/operator.pem' > operator.pem)
+#   ftq queue pop jobs --connect 127.0.0.1:7201,127.0.0.1:7202 --certificate operator.pem
 # The console: https://127.0.0.1:7301/, behind a certificate that the browser does not know.
 name: ftqueue
 
 x-ftq: &ftq
   image: ftqueue:0.3.0
   pull_policy: never
-  volumes:
-    - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
-    - certificates:/etc/ftqueue/certs
-    - data:/var/lib/ftqueue
 
 x-node: &node
   <<: *ftq
-  # What 'docker compose exec n1 ftq …' talks to, and as whom.
-  environment:
-    FTQ_CONNECT: n1:7201,n2:7201,n3:7201
-    FTQ_CERTIFICATE: /etc/ftqueue/certs/operator.pem
   depends_on:
     certificates: {condition: service_completed_successfully}
   healthcheck: {test: [CMD, ftq-ready], interval: 10s, timeout: 5s, start_period: 1m}
@@ -26,26 +21,61 @@ x-node: &node
   restart: unless-stopped
 
 services:
-  # Makes them the first time, and ends.
+  # Makes the certificates the first time, gives each node its own, and exits. No other service has the key of the CA.
   certificates:
     <<: *ftq
+    # New volumes belong to root.
+    user: "0"
     working_dir: /etc/ftqueue
-    entrypoint: [bash, -c]
+    volumes:
+      - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
+      - certificates:/etc/ftqueue/certs
+      - certificate-n1:/etc/ftqueue/n1
+      - certificate-n2:/etc/ftqueue/n2
+      - certificate-n3:/etc/ftqueue/n3
+    entrypoint: [bash, -e, -c]
     command:
-      - "[ -e certs/operator.pem ] || ftq -e 'cert init --config cluster.yaml; cert node --config cluster.yaml; cert client operator'"
+      - |
+        if [ ! -e certs/operator.pem ]; then
+          ftq cert init --config cluster.yaml
+          for node in n1 n2 n3; do ftq cert node $$node --config cluster.yaml --host $$node,localhost,127.0.0.1; done
+          ftq cert client operator
+        fi
+        for node in n1 n2 n3; do install -o 10001 -g 10001 -m 0600 certs/$$node.pem $$node/; done
   n1:
     <<: *node
     command: node start --config /etc/ftqueue/cluster.yaml --id n1 --bootstrap
-    ports: ["127.0.0.1:7301:7301"]
+    # What 'docker compose exec n1 ftq …' talks to, and as whom.
+    environment: {FTQ_CONNECT: "n1:7201,n2:7201,n3:7201", FTQ_CERTIFICATE: /etc/ftqueue/certs/n1.pem}
+    volumes:
+      - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
+      - certificate-n1:/etc/ftqueue/certs:ro
+      - data-n1:/var/lib/ftqueue
+    ports: ["127.0.0.1:7201:7201", "127.0.0.1:7301:7301", "127.0.0.1:7401:7401"]
   n2:
     <<: *node
     command: node start --config /etc/ftqueue/cluster.yaml --id n2 --bootstrap
-    ports: ["127.0.0.1:7302:7301"]
+    environment: {FTQ_CONNECT: "n1:7201,n2:7201,n3:7201", FTQ_CERTIFICATE: /etc/ftqueue/certs/n2.pem}
+    volumes:
+      - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
+      - certificate-n2:/etc/ftqueue/certs:ro
+      - data-n2:/var/lib/ftqueue
+    ports: ["127.0.0.1:7202:7201", "127.0.0.1:7302:7301", "127.0.0.1:7402:7401"]
   n3:
     <<: *node
     command: node start --config /etc/ftqueue/cluster.yaml --id n3 --bootstrap
-    ports: ["127.0.0.1:7303:7301"]
+    environment: {FTQ_CONNECT: "n1:7201,n2:7201,n3:7201", FTQ_CERTIFICATE: /etc/ftqueue/certs/n3.pem}
+    volumes:
+      - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
+      - certificate-n3:/etc/ftqueue/certs:ro
+      - data-n3:/var/lib/ftqueue
+    ports: ["127.0.0.1:7203:7201", "127.0.0.1:7303:7301", "127.0.0.1:7403:7401"]
 
 volumes:
   certificates:
-  data:
+  certificate-n1:
+  certificate-n2:
+  certificate-n3:
+  data-n1:
+  data-n2:
+  data-n3:

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,8 +25,14 @@ class ContainerFilesTest {
     private static final Path COMPOSE = Path.of("../conf/compose");
     private static final Path KUBERNETES = Path.of("../conf/kubernetes");
 
-    /** In place of {@code ftq}: prints each of its words on a line. */
-    private static final String STAND_IN = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n";
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+    /** In place of a program: prints its command line, and fails if that contains {@code $FAILING}. */
+    private static final String STAND_IN = """
+            #!/bin/sh
+            echo "${0##*/} $*"
+            case "$*" in *"${FAILING:-nothing fails}"*) exit 1 ;; esac
+            """;
 
     @TempDir
     private Path directory;
@@ -51,20 +55,41 @@ class ContainerFilesTest {
         return tree instanceof List<?> list ? list.stream().flatMap(element -> values(element, key)) : Stream.empty();
     }
 
-    private static void assertIsCommand(String... words) {
-        TestEnvironment.tree().parseArgs(words);
+    private static Object value(Object tree, String key) {
+        List<Object> found = values(tree, key).toList();
+        assertThat(found).as(key).hasSize(1);
+        return found.get(0);
     }
 
-    /** What a shell script would run, which has a stand-in for {@code ftq}. */
-    private List<String> wordsOf(String script, Map<String, String> variables) throws Exception {
-        Path program = Files.writeString(directory.resolve("ftq"), STAND_IN);
-        assertThat(program.toFile().setExecutable(true)).isTrue();
+    private static List<Object> resources(String kind) throws IOException {
+        List<?> items = (List<?>) value(documents(KUBERNETES.resolve("ftqueue.yaml")), "items");
+        return items.stream()
+                .filter(item -> ((Map<?, ?>) item).get("kind").equals(kind))
+                .map(Object.class::cast)
+                .toList();
+    }
+
+    private static Map<?, ?> service(String name) throws IOException {
+        return (Map<?, ?>) ((Map<?, ?>) value(documents(COMPOSE.resolve("compose.yaml")), "services")).get(name);
+    }
+
+    private static void assertIsCommand(String line) {
+        assertThat(line).startsWith("ftq ");
+        TestEnvironment.tree().parseArgs(line.substring("ftq ".length()).split(" "));
+    }
+
+    /** The command lines that a shell script runs, with stand-ins for the programs. */
+    private List<String> linesOf(String script, Map<String, String> variables, int exitCode) throws Exception {
+        for (String name : List.of("ftq", "kubectl", "install")) {
+            Path program = Files.writeString(directory.resolve(name), STAND_IN);
+            assertThat(program.toFile().setExecutable(true)).isTrue();
+        }
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", script).directory(directory.toFile());
         shell.environment().putAll(variables);
         shell.environment().merge("PATH", directory.toString(), (path, first) -> first + ":" + path);
         Process process = shell.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes());
-        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
         return output.lines().toList();
     }
 
@@ -76,57 +101,119 @@ class ContainerFilesTest {
     }
 
     @Test
-    void composeRunsCommands() throws Exception {
-        List<Object> commands =
-                values(documents(COMPOSE.resolve("compose.yaml")), "command").toList();
+    void composeMakesCertificatesAndHandsEachNodeItsOwn() throws Exception {
+        Map<?, ?> setup = service("certificates");
+        String script = ((List<?>) setup.get("command")).get(0).toString().replace("$$", "$");
 
-        assertThat(commands).hasSize(1 + 3);
-        List<String> certificates = wordsOf((String) ((List<?>) commands.get(0)).get(0), Map.of());
-        assertThat(certificates).hasSize(2).startsWith("-e");
-        for (String command : certificates.get(1).split("; ")) {
-            assertIsCommand(command.split(" "));
+        List<String> lines = linesOf(script, Map.of(), 0);
+
+        assertThat(lines).hasSize(5 + 3);
+        lines.subList(0, 5).forEach(ContainerFilesTest::assertIsCommand);
+        for (String node : NODES) {
+            assertThat(lines).contains("install -o 10001 -g 10001 -m 0600 certs/" + node + ".pem " + node + "/");
+            assertThat(setup.get("volumes").toString()).contains("certificate-" + node + ":/etc/ftqueue/" + node);
         }
-        commands.stream().skip(1).forEach(command -> assertIsCommand(((String) command).split(" ")));
     }
 
     @Test
-    void podsRunCommandsWithTheirOwnNode() throws Exception {
-        List<Object> manifest = documents(KUBERNETES.resolve("ftqueue.yaml"));
-        Map<String, String> variables = new HashMap<>();
-        values(manifest, "env")
-                .flatMap(list -> ((List<?>) list).stream())
-                .map(Map.class::cast)
-                .filter(variable -> variable.containsKey("value"))
-                .forEach(variable -> variables.put(
-                        variable.get("name").toString(),
-                        variable.get("value").toString().replace("$(INDEX)", "2")));
-        List<List<String>> run = new ArrayList<>();
-        for (Object command : values(manifest, "command").toList()) {
-            List<?> words = (List<?>) command;
-            assertThat(words.subList(0, 2)).hasToString("[bash, -c]");
-            run.add(wordsOf(words.get(2).toString(), variables));
-        }
+    void aComposeNodeHasOnlyItsOwnVolumesAndPublishesItsPortsOnLoopback() throws Exception {
+        for (String node : NODES) {
+            Map<?, ?> service = service(node);
 
-        assertThat(run)
-                .containsExactlyInAnyOrder(
-                        words("node start --config /etc/ftqueue/cluster.yaml --id n2 --join"),
-                        words("cluster drain n2 --deadline 30s"));
-        run.forEach(words -> assertIsCommand(words.toArray(String[]::new)));
+            assertIsCommand("ftq " + service.get("command"));
+            assertThat(service.get("command").toString()).contains("--id " + node);
+            assertThat(service.get("volumes"))
+                    .isEqualTo(List.of(
+                            "./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z",
+                            "certificate-" + node + ":/etc/ftqueue/certs:ro",
+                            "data-" + node + ":/var/lib/ftqueue"));
+            assertThat(service.get("ports"))
+                    .hasToString("[127.0.0.1:720N:7201, 127.0.0.1:730N:7301, 127.0.0.1:740N:7401]"
+                            .replace("N", node.substring(1)));
+        }
     }
 
-    private static List<String> words(String line) {
-        return Arrays.asList(line.split(" "));
+    @Test
+    void podsRunCommandsWithTheirOwnNodeUnderAnInitProcess() throws Exception {
+        Object n2 = resources("StatefulSet").get(1);
+        assertThat(values(n2, "fieldPath")).containsExactly("metadata.labels['node']");
+        List<List<?>> commands =
+                values(n2, "command").<List<?>>map(List.class::cast).toList();
+        List<String> run = new ArrayList<>();
+        for (List<?> words : commands) {
+            run.addAll(linesOf(words.get(words.size() - 1).toString(), Map.of("NODE", "n2"), 0));
+        }
+
+        assertThat(commands.get(0).subList(0, 4)).hasToString("[tini, --, bash, -c]");
+        assertThat(run)
+                .containsExactly(
+                        "ftq node start --config /etc/ftqueue/cluster.yaml --id n2 --join",
+                        "ftq cluster drain n2 --deadline 30s");
+        run.forEach(ContainerFilesTest::assertIsCommand);
+    }
+
+    @Test
+    void eachPodMountsOneSecretWhichCertManagerIssuesToItsNode() throws IOException {
+        List<Object> sets = resources("StatefulSet");
+        List<Object> certificates = documents(KUBERNETES.resolve("cert-manager.yaml"));
+
+        assertThat(sets).hasSameSizeAs(NODES);
+        for (int i = 0; i < NODES.size(); i++) {
+            String node = NODES.get(i);
+            assertThat(value(sets.get(i), "replicas")).isEqualTo(1);
+            assertThat(values(sets.get(i), "node")).containsExactly(node, node);
+            assertThat(value(sets.get(i), "secretName"))
+                    .isEqualTo("ftqueue-" + node)
+                    .isEqualTo(value(certificates.get(i), "secretName"));
+            assertThat(value(certificates.get(i), "commonName")).isEqualTo(node);
+            assertThat(value(certificates.get(i), "subject"))
+                    .hasToString("{organizations=[demo], organizationalUnits=[nodes]}");
+            assertThat(value(certificates.get(i), "usages").toString()).contains("server auth", "client auth");
+        }
+    }
+
+    @Test
+    void kubernetesRestartsNoPodByItselfAndEvictionsLeaveAMajority() throws IOException {
+        assertThat(resources("StatefulSet"))
+                .allSatisfy(set -> assertThat(value(set, "updateStrategy")).isEqualTo(Map.of("type", "OnDelete")));
+        assertThat(value(resources("PodDisruptionBudget"), "minAvailable")).isEqualTo(2);
+    }
+
+    @Test
+    void theRestartScriptDeletesNoPodWhoseDrainWasRefusedOrWhosePredecessorIsNotReady() throws Exception {
+        String script = Files.readString(KUBERNETES.resolve("restart-nodes"));
+
+        assertThat(linesOf(script, Map.of("FAILING", "drain n2"), 1))
+                .containsExactly(
+                        "kubectl exec ftqueue-n1-0 -- ftq cluster drain n1 --deadline 2m",
+                        "kubectl delete pod ftqueue-n1-0",
+                        "kubectl wait --for=condition=Ready pod/ftqueue-n1-0 --timeout=10m",
+                        "kubectl exec ftqueue-n2-0 -- ftq cluster drain n2 --deadline 2m");
+        assertThat(linesOf(script, Map.of("FAILING", "Ready pod/ftqueue-n1-0"), 1))
+                .hasSize(3);
+        assertThat(linesOf(script, Map.of(), 0)).hasSize(3 * 3);
+    }
+
+    @Test
+    void clientsHaveAServiceOfReadyPodsWithBothPorts() throws IOException {
+        Object clients = resources("Service").get(1);
+
+        assertThat(values(clients, "publishNotReadyAddresses")).isEmpty();
+        assertThat(values(clients, "port")).containsExactly(7201, 7401);
     }
 
     @Test
     void nodesAreReachedByTheNamesOfTheirContainersOrPods() {
         assertThat(hosts(COMPOSE)).containsExactly("n1", "n2", "n3");
-        assertThat(hosts(KUBERNETES)).containsExactly("ftqueue-1.ftqueue", "ftqueue-2.ftqueue", "ftqueue-3.ftqueue");
+        assertThat(hosts(KUBERNETES))
+                .containsExactly("ftqueue-n1-0.ftqueue", "ftqueue-n2-0.ftqueue", "ftqueue-n3-0.ftqueue");
     }
 
     private static List<String> hosts(Path files) {
         ClusterConfig cluster = ClusterConfigFile.read(files.resolve("cluster.yaml"));
         assertThat(cluster.tls()).isPresent();
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(node.endpoints().grpc()).contains(node.host() + ":7401"));
         return cluster.nodes().stream().map(NodeConfig::host).toList();
     }
 }
