@@ -214,6 +214,10 @@ public final class StateMachineHost implements ReplicatedStateMachine {
      */
     private Outcome refusal(Position at, Envelope request) {
         Outcome denied = denial(at, request);
+        if (denied == null && level.isAtLeast(Level.THIRD)) {
+            // Whichever machine is named: the fingerprint of a request does not cover that.
+            denied = queues.refusalOfPast(at, request.command(), access.permissions(request.caller()));
+        }
         return denied == null || !level.isAbove(Level.SECOND)
                 ? denied
                 : Outcome.rejected(

@@ -20,6 +20,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
@@ -138,6 +139,22 @@ class AccessControlTest {
         assertRejected(Reason.SESSION_EXPIRED, rig.by(BEN, again));
         assertThat(rig.by(ANN, again)).usingRecursiveComparison().isEqualTo(popped);
         assertApplied(rig.by(ANN, Rig.request(session, 3, 0, push("b"))));
+    }
+
+    @Test
+    void itsItemsAreNotShownUnderAnotherMachineOrForADestroyedQueue() {
+        SessionId session = rig.open();
+        QueueCommand popById = new QueueCommand.Pop(QueueRef.of(1), 1, false);
+        assertApplied(rig.command(session, 1, 0, push("secret")));
+        Outcome popped = rig.command(session, 2, 0, popById);
+        enable();
+        Envelope asChat = Envelope.command(Machine.CHAT, new RequestId(session, 2), 0, QueueOps.encode(popById));
+        assertRejected(Reason.SESSION_EXPIRED, rig.by(BEN, asChat));
+
+        assertApplied(rig.by(ANN, Rig.request(session, 3, 0, new QueueCommand.Destroy(JOBS, false))));
+        Envelope again = Rig.request(session, 2, 0, popById);
+        assertRejected(Reason.SESSION_EXPIRED, rig.by(BEN, again));
+        assertThat(rig.by(ANN, again)).usingRecursiveComparison().isEqualTo(popped);
     }
 
     /** It was on its way while access control was enabled. */

@@ -9,23 +9,44 @@ import org.ftqueue.statemachine.access.Permissions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the rights of one caller on queues. Each check returns null if the caller passes, and otherwise words what it lacks. An id
- * that no queue has needs no right: the answer is that there is no such queue.
+ * Checks the rights of one caller on queues. Each check returns null if the caller passes, and otherwise words what it lacks.
  */
-record QueueAccess(QueueTable queues, Permissions caller) {
+record QueueAccess(QueueTable queues, Permissions caller, UnknownId unknownId) {
+
+    /** The right that is needed for an id that no queue has. */
+    enum UnknownId {
+        /** For an operation that runs now: the answer is that there is no such queue. */
+        NEEDS_NOTHING,
+        /** For the remembered answer of an operation, which may hold items of the destroyed queue. */
+        NEEDS_ADMIN
+    }
+
+    QueueAccess(QueueTable queues, Permissions caller) {
+        this(queues, caller, UnknownId.NEEDS_NOTHING);
+    }
 
     /** Checks one right on one queue. */
     @Nullable
     String needs(Right right, QueueRef ref) {
         Label label = label(ref);
-        return label == null || caller.has(right, label) ? null : "the right '" + right.word() + "' on queue " + ref;
+        if (label == null) {
+            return needsForUnknownId();
+        }
+        return caller.has(right, label) ? null : "the right '" + right.word() + "' on queue " + ref;
     }
 
     /** Checks for any right on one queue. */
     @Nullable
     String needsAny(QueueRef ref) {
         Label label = label(ref);
-        return label == null || !caller.on(label).isEmpty() ? null : "a right on queue " + ref;
+        if (label == null) {
+            return needsForUnknownId();
+        }
+        return caller.on(label).isEmpty() ? "a right on queue " + ref : null;
+    }
+
+    private @Nullable String needsForUnknownId() {
+        return unknownId == UnknownId.NEEDS_ADMIN ? needsAdmin() : null;
     }
 
     /** Checks that the caller may know whether a queue has items: it may take or read them. */

@@ -116,6 +116,20 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
+    /**
+     * Returns null if the caller may see the answer that this command once got. Unlike {@link #refusal}, it lets only admins pass for
+     * the id of a queue that was destroyed since, whose rights are no longer known.
+     */
+    public Outcome refusalOfPast(Position at, byte[] command, Permissions caller) {
+        try {
+            QueueCommand decoded = QueueOps.decodeCommand(command);
+            QueueAccess access = new QueueAccess(queues, caller, QueueAccess.UnknownId.NEEDS_ADMIN);
+            return outcomeOrNull(at, access.denial(handlers.of(command).lacking(access, decoded)));
+        } catch (WireException malformed) {
+            return null;
+        }
+    }
+
     private Outcome outcome(Position at, Result result) {
         return result instanceof Result.Rejected refusal
                 ? Outcome.rejected(at, refusal.reason(), refusal.hint())
