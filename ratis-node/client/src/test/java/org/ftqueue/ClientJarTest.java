@@ -21,6 +21,8 @@ import org.ftqueue.client.MemberProbe;
 import org.ftqueue.client.StateReader;
 import org.ftqueue.client.Worker;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.wire.QueueCodec;
+import org.ftqueue.wire.WorkCodec;
 import org.junit.jupiter.api.Test;
 
 /** The client jar holds only classes that a client can reach. */
@@ -34,6 +36,8 @@ class ClientJarTest {
             ClusterProbe.class,
             MemberProbe.class,
             StateReader.class,
+            QueueCodec.class,
+            WorkCodec.class,
             TextLines.class);
 
     @Test

@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.statemachine.chat.RandomChat;
 import org.ftqueue.statemachine.queue.RandomCommands;
+import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /**
@@ -68,7 +69,11 @@ public final class RandomRequests {
         } else if (!level.isAbove(Level.FIRST)) {
             return queues.command();
         }
-        return dice < 35 ? access.command(level) : queues.newCommand();
+        if (dice < 35) {
+            return access.command(level);
+        }
+        QueueCommand command = queues.newCommand();
+        return QueueOps.of(command).level().isAbove(level) ? queues.command() : command;
     }
 
     /** Without queues, accounts and logins, nothing else happens. */

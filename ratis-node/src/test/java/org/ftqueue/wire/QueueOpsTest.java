@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.Op;
@@ -36,6 +37,7 @@ class QueueOpsTest {
                 : Stream.of(type);
     }
 
+    /** {@code GoldenQueueTest} encodes a record to each golden file, so a row that no record is sent by fails here, too. */
     @Test
     void everyRowHasAGoldenFile() {
         List<byte[]> golden = Stream.concat(GoldenQueueTest.commandNames(), GoldenQueueTest.queryNames())
@@ -44,6 +46,20 @@ class QueueOpsTest {
         for (Op<?, ?> op : QueueOps.all()) {
             assertThat(golden).as("a golden file for %s", op).anyMatch(op::begins);
         }
+    }
+
+    /** Replicas of a released version stop at an opcode that they do not know. */
+    @Test
+    void releasedLevelsGetNoNewOpcodes() {
+        assertThat(opcodesOf(Level.FIRST)).containsExactly(1, 2, 3, 4, 5, 6, 0x41, 0x42, 0x43, 0x44, 0x45);
+        assertThat(opcodesOf(Level.SECOND)).containsExactly(7, 8, 9, 10, 11, 12, 13, 14, 15, 0x46, 0x47);
+    }
+
+    private static List<Integer> opcodesOf(Level level) {
+        return QueueOps.all().stream()
+                .filter(op -> op.level().equals(level))
+                .map(Op::opcode)
+                .toList();
     }
 
     @Test

@@ -328,7 +328,12 @@ class ArchitectureTest {
 
     @Test
     void packagesDoNotKnowEachOtherInCircles() {
-        check(slices().matching("org.ftqueue.(**)").should().beFreeOfCycles());
+        check(slices().matching("org.ftqueue.(**)")
+                .should()
+                .beFreeOfCycles()
+                // Released names that only delegate.
+                .ignoreDependency(
+                        isOneOf(ROOT + "wire.QueueCodec", ROOT + "wire.WorkCodec"), DescribedPredicate.alwaysTrue()));
     }
 
     private static DescribedPredicate<JavaClass> isOneOf(String... names) {

@@ -332,7 +332,7 @@ public final class FtqClient implements AutoCloseable {
     /**
      * Does all operations in one step, or none if one is refused.
      *
-     * @return what each answered, as its own codec reads it
+     * @return what each answered, for {@link Op#decodeReply} of its row
      */
     public CompletableFuture<List<byte[]>> transaction(List<QueueCommand> operations) {
         return call(QueueOps.TRANSACTION, new QueueCommand.Transaction(operations));
