@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.AsciiString;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -80,6 +81,7 @@ final class HttpCodec {
     private static final class OneRequestDecoder extends HttpRequestDecoder {
         private boolean stopped;
         private long consumedBytes;
+        private int fields;
 
         OneRequestDecoder() {
             super(new HttpDecoderConfig()
@@ -97,6 +99,14 @@ final class HttpCodec {
                 consumedBytes += before - in.readableBytes();
                 stopped = out.stream().anyMatch(LastHttpContent.class::isInstance);
             }
+        }
+
+        @Override
+        protected AsciiString splitHeaderName(byte[] line, int start, int length) {
+            if (++fields > HttpLimits.FIELDS) {
+                throw new TooLongHttpHeaderException();
+            }
+            return super.splitHeaderName(line, start, length);
         }
 
         /** Decoded bytes count up to the size of the longest head: beyond it they are body, or were dropped. */
@@ -133,7 +143,9 @@ final class HttpCodec {
             return new Refused(Page.URI_TOO_LONG, "a request line has at most " + HttpLimits.HEAD_BYTES + " bytes");
         } else if (failure instanceof TooLongHttpHeaderException) {
             return new Refused(
-                    Page.HEADERS_TOO_LARGE, "the header fields have at most " + HttpLimits.HEAD_BYTES + " bytes");
+                    Page.HEADERS_TOO_LARGE,
+                    "a request has at most " + HttpLimits.FIELDS + " header fields, with at most "
+                            + HttpLimits.HEAD_BYTES + " bytes together");
         } else if (failure != null) {
             return new Refused(Page.BAD_REQUEST, SYNTAX);
         }
@@ -190,6 +202,7 @@ final class HttpCodec {
         body = new ByteArrayOutputStream(0);
         decoder.stopped = false;
         decoder.consumedBytes = 0;
+        decoder.fields = 0;
         return new Complete(new HttpRequest(begun.method(), begun.target(), begun.last(), begun.fields(), whole));
     }
 

@@ -10,4 +10,7 @@ package org.ftqueue.edge.http;
 record HttpLimits(int connections, int bodyBytes, long idleMillis) {
     /** Longest request line, and most bytes of all header fields together. */
     static final int HEAD_BYTES = 16_384;
+
+    /** Most header and trailer fields of a request together. Even an empty one takes about 100 bytes of heap. */
+    static final int FIELDS = 200;
 }

@@ -87,6 +87,8 @@ class HttpConnectionTest {
                 Arguments.of("chunk size ends with LF", CHUNKED + "1\na\r\n0\r\n\r\n", 400),
                 Arguments.of("long line", "GET /" + tooLong, 414),
                 Arguments.of("long field", GET + "A: " + tooLong, 431),
+                Arguments.of("many empty fields", GET + "a:\r\n".repeat(1_000), 431),
+                Arguments.of("many empty trailers", CHUNKED + "0\r\n" + "a:\r\n".repeat(1_000), 431),
                 Arguments.of("many fields", GET + "A: b\r\n".repeat(HttpLimits.HEAD_BYTES), 431),
                 Arguments.of(
                         "long body, announced",
@@ -115,6 +117,14 @@ class HttpConnectionTest {
     void everyValidHostIsAccepted(String host) {
         assertThat(client.write("GET /a HTTP/1.1\r\nHost: " + host + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 200 OK\r\n");
+    }
+
+    @Test
+    void eachRequestMayHave200Fields() {
+        String request = GET + "a:\r\n".repeat(199) + "\r\n";
+
+        assertThat(client.write(request)).startsWith("HTTP/1.1 200 ");
+        assertThat(client.write(request)).startsWith("HTTP/1.1 200 ");
     }
 
     @Test
