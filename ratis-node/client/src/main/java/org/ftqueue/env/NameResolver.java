@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -27,12 +28,20 @@ public final class NameResolver {
     /** A caller waits no longer for a name: the system has asked a second server by then. */
     private static final int LIMIT_MILLIS = 10_000;
 
+    /** Clients choose names, too, when they ask a node to relay. Beyond this, the one that was not used for longest is forgotten. */
+    private static final int MAX_NAMES = 1_024;
+
     private static final NameResolver SYSTEM = new NameResolver(InetAddress::getAllByName);
     private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
 
     private final Lookup lookup;
-    private final Map<String, Name> names = new ConcurrentHashMap<>();
+    private final Map<String, Name> names = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Name> eldest) {
+            return size() > MAX_NAMES;
+        }
+    });
     private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.named("name-lookup"));
 
     /** Asks a name service. */

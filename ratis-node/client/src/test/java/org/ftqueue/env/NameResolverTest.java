@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,6 +82,28 @@ class NameResolverTest {
         awaitKnown(two, three);
         names.failed(HOST, one);
         assertThat(names.known(HOST)).containsExactly(two, three);
+    }
+
+    /** Clients choose names, too: those to which they ask a node to relay. */
+    @Test
+    void ofTooManyNamesThoseThatWereNotUsedForLongestAreForgotten() throws IOException {
+        AtomicBoolean answers = new AtomicBoolean(true);
+        NameResolver many = new NameResolver(host -> {
+            if (!answers.get()) {
+                throw new UnknownHostException(host);
+            }
+            return new InetAddress[] {one};
+        });
+        many.await(HOST);
+        for (int i = 0; i < 1_100; i++) {
+            many.await(i + ".test");
+            many.failed(HOST, two);
+        }
+
+        answers.set(false);
+
+        assertThat(many.await(HOST)).containsExactly(one);
+        assertThatThrownBy(() -> many.await("0.test")).hasMessageContaining("no address is known");
     }
 
     @Test
