@@ -10,6 +10,7 @@ import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -168,7 +169,8 @@ final class BinaryMessages {
                 new ClientFrame.Change(1, new ClusterChange.Upgrade()),
                 new ClientFrame.AskDigest(1, 9),
                 new ClientFrame.AskCopy(1, 9),
-                new ClientFrame.ReadCopy(1, 9));
+                new ClientFrame.ReadCopy(1, 9),
+                new ClientFrame.Relay(1, new HostAndPort("127.0.0.1", 1)));
     }
 
     private static Envelope command(Machine machine, byte[] command) {

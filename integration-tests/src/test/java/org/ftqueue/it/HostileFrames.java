@@ -32,6 +32,11 @@ final class HostileFrames implements HostilePeer {
     };
     private static final List<ClientFrame> WHOLE = BinaryMessages.frames();
 
+    /** With one octet changed, a relay can name another machine, and the node would connect to it. */
+    private static final List<ClientFrame> CHANGEABLE = WHOLE.stream()
+            .filter(frame -> !(frame instanceof ClientFrame.Relay))
+            .toList();
+
     private final NodeAddress address;
 
     HostileFrames(NodeAddress address) {
@@ -82,7 +87,7 @@ final class HostileFrames implements HostilePeer {
 
     /** One octet is another one: text that is no UTF-8, lengths that are too long. */
     private static byte[] changed(Random random) {
-        byte[] body = body(WHOLE.get(random.nextInt(WHOLE.size())));
+        byte[] body = body(CHANGEABLE.get(random.nextInt(CHANGEABLE.size())));
         body[random.nextInt(body.length)] = (byte) (random.nextBoolean() ? 0xFF : random.nextInt());
         return body;
     }
