@@ -94,6 +94,18 @@ tests:
       - {eval_time: 15m, alertname: FtqueueCertificateEnds, exp_alerts: []}
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_certificate_renewal_refused{job="ftqueue", instance="n1:7301"}', values: '1x10 0x10'}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: FtqueueCertificateRenewalRefused
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'n1:7301 refuses its new certificate files'
+              description: 'Its log says why. It uses the old certificate; fix the files before it restarts.'
+      - {eval_time: 15m, alertname: FtqueueCertificateRenewalRefused, exp_alerts: []}
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_short_of_room{job="ftqueue", instance="n1:7301"}', values: '0x4 1x6 0x20'}
     alert_rule_test:
       - eval_time: 8m

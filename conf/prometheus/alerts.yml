@@ -60,6 +60,14 @@ groups:
           summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
           description: Renew it with 'ftq cert renew'; the node reads the new file without a restart.
 
+      - alert: FtqueueCertificateRenewalRefused
+        expr: ftqueue_certificate_renewal_refused == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} refuses its new certificate files'
+          description: Its log says why. It uses the old certificate; fix the files before it restarts.
+
   - name: ftqueue-room
     rules:
       - alert: FtqueueShortOfRoom

@@ -28,6 +28,7 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
@@ -117,6 +118,8 @@ final class BinaryMessages {
                 new AccessCommand.Revoke("nobody", Rights.ALL, Optional.of("no*")),
                 new AccessCommand.AddKey("00000000", "nobody", "00".repeat(32), 0, 1),
                 new AccessCommand.RevokeKey("00000000"),
+                new AccessCommand.RevokeCertificate(new RevokedCertificate("0", "nobody")),
+                new AccessCommand.ReinstateCertificate("0"),
                 new AccessCommand.CloseSessions(List.of(SessionId.parse("987654321-0")), Long.MAX_VALUE));
     }
 
@@ -124,6 +127,7 @@ final class BinaryMessages {
         return List.of(
                 new AccessCommand.Query.Show(),
                 new AccessCommand.Query.Keys(),
+                new AccessCommand.Query.RevokedCertificates(),
                 new AccessCommand.Query.Sessions(SessionId.NONE, 1));
     }
 

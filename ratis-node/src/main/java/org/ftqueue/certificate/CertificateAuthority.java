@@ -37,7 +37,18 @@ public record CertificateAuthority(CertifiedKey identity) {
 
     /** The same with keys that are there, of kind EC or RSA. */
     public static CertificateAuthority create(X500Principal name, Validity validity, KeyPair keys) {
-        byte[] extensions = Extensions.ofAuthority(keys.getPublic()).encoded();
+        return selfSigned(name, validity, keys, 0);
+    }
+
+    /** A new one that may have {@linkplain #intermediate intermediate CAs}, as the root of a company has. */
+    public static CertificateAuthority createRoot(X500Principal name, Validity validity) {
+        return selfSigned(name, validity, newKeys(), 1);
+    }
+
+    private static CertificateAuthority selfSigned(
+            X500Principal name, Validity validity, KeyPair keys, int intermediates) {
+        byte[] extensions =
+                Extensions.ofAuthority(keys.getPublic(), intermediates).encoded();
         Signer signer = Signer.of(keys.getPrivate());
         byte[] content = content(signer, name, validity, name, keys.getPublic(), extensions);
         X509Certificate certificate = parse(signer.signed(content, keys.getPrivate()));
@@ -47,12 +58,21 @@ public record CertificateAuthority(CertifiedKey identity) {
     /** A new key with its certificate. */
     public CertifiedKey issue(Profile profile, Validity validity) {
         KeyPair keys = newKeys();
-        X509Certificate issuer = identity.certificate();
-        byte[] extensions =
-                Extensions.of(profile).linking(keys.getPublic(), issuer).encoded();
+        Extensions extensions = Extensions.of(profile).linking(keys.getPublic(), identity.certificate());
+        return certify(profile.subject(), validity, keys, extensions);
+    }
+
+    /** A new CA below this one, which has to be a {@linkplain #createRoot root}. */
+    public CertificateAuthority intermediate(X500Principal name, Validity validity) {
+        KeyPair keys = newKeys();
+        Extensions extensions = Extensions.ofAuthority(keys.getPublic(), 0).issuedBy(identity.certificate());
+        return new CertificateAuthority(certify(name, validity, keys, extensions));
+    }
+
+    private CertifiedKey certify(X500Principal subject, Validity validity, KeyPair keys, Extensions extensions) {
         Signer signer = Signer.of(identity.key());
-        byte[] content = content(
-                signer, issuer.getSubjectX500Principal(), validity, profile.subject(), keys.getPublic(), extensions);
+        X500Principal issuer = identity.certificate().getSubjectX500Principal();
+        byte[] content = content(signer, issuer, validity, subject, keys.getPublic(), extensions.encoded());
         List<X509Certificate> chain = new ArrayList<>(List.of(parse(signer.signed(content, identity.key()))));
         chain.addAll(identity.chain());
         return new CertifiedKey(keys.getPrivate(), chain);

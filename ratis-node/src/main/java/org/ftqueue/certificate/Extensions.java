@@ -26,10 +26,10 @@ final class Extensions {
 
     private Extensions() {}
 
-    /** Of an authority that issues to nodes and clients, and to no other authority. */
-    static Extensions ofAuthority(PublicKey key) {
+    /** @param intermediates how many CAs may stand between it and the nodes and clients */
+    static Extensions ofAuthority(PublicKey key, int intermediates) {
         return new Extensions()
-                .critical(BASIC_CONSTRAINTS, Der.sequence(Der.yes(), Der.integer(BigInteger.ZERO)))
+                .critical(BASIC_CONSTRAINTS, Der.sequence(Der.yes(), Der.integer(BigInteger.valueOf(intermediates))))
                 .critical(KEY_USAGE, Der.flags(SIGNS_CERTIFICATES_AND_REVOCATIONS))
                 .add(SUBJECT_KEY, Der.octets(identifier(key)));
     }
@@ -48,8 +48,11 @@ final class Extensions {
 
     /** Which key is certified, and which one does it: who builds a chain finds the right one among renewed ones. */
     Extensions linking(PublicKey subject, X509Certificate issuer) {
-        return add(SUBJECT_KEY, Der.octets(identifier(subject)))
-                .add(AUTHORITY_KEY, Der.sequence(Der.tagged(Der.CONTEXT, identifierOf(issuer))));
+        return add(SUBJECT_KEY, Der.octets(identifier(subject))).issuedBy(issuer);
+    }
+
+    Extensions issuedBy(X509Certificate issuer) {
+        return add(AUTHORITY_KEY, Der.sequence(Der.tagged(Der.CONTEXT, identifierOf(issuer))));
     }
 
     /** As the issuer's certificate says, which other programs may have made. */

@@ -62,7 +62,13 @@ public final class ClusterConfigFile {
         }
         config.tls().ifPresent(tls -> {
             out.append("tls:\n");
-            line(out, "  ", ConfigKeys.CERTIFICATE, quoted(tls.certificate().toString()));
+            line(
+                    out,
+                    "  ",
+                    ConfigKeys.CERTIFICATE,
+                    quoted(tls.files().certificate().toString()));
+            tls.files().key().ifPresent(key -> line(out, "  ", ConfigKeys.PRIVATE_KEY, quoted(key.toString())));
+            tls.files().authority().ifPresent(ca -> line(out, "  ", ConfigKeys.AUTHORITY, quoted(ca.toString())));
             line(out, "  ", ConfigKeys.TLS_MODE, tls.mode());
         });
         RaftConfig raft = config.raft();

@@ -45,6 +45,8 @@ public final class ConfigExample {
         out.append(
                 "\n# Nodes with certificates speak TLS at every port. 'ftq cert init' begins to make some.\n#tls:\n");
         out.leftOut("  ", ConfigKeys.CERTIFICATE, "certs");
+        out.leftOut("  ", ConfigKeys.PRIVATE_KEY, "tls.key");
+        out.leftOut("  ", ConfigKeys.AUTHORITY, "ca.crt");
         out.leftOut("  ", ConfigKeys.TLS_MODE, ConfigKeys.TLS_MODE.says());
         out.append("\nraft:\n");
         for (ConfigKey<?> key : ConfigKeys.FILE.of(Section.RAFT)) {

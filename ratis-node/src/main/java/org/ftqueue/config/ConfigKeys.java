@@ -67,8 +67,16 @@ final class ConfigKeys {
             "certificate",
             ValueType.path(),
             "no TLS",
-            "The file with the node's private key, its certificate and the authority's, or the directory in which n1.pem"
-                    + " is that of n1. With it every port speaks TLS. A file that changes is read again.");
+            "The file with the node's certificate and its intermediate CAs, or a directory with n1.pem for n1, or with"
+                    + " tls.crt, tls.key and ca.crt. With it every port speaks TLS. A file that changes is read again.");
+    static final ConfigKey<String> PRIVATE_KEY = follows(
+            Section.TLS, "key", ValueType.path(), "in the certificate's file", "The file with the node's private key.");
+    static final ConfigKey<String> AUTHORITY = follows(
+            Section.TLS,
+            "authority",
+            ValueType.path(),
+            "the self-signed ones in the certificate's file",
+            "The file with the CAs that are trusted, roots or intermediates. No other CA is.");
     static final ConfigKey<TlsConfig.Mode> TLS_MODE = follows(
             Section.TLS,
             "mode",
@@ -161,6 +169,8 @@ final class ConfigKeys {
                     LINE_PORT,
                     HTTP_PORT,
                     CERTIFICATE,
+                    PRIVATE_KEY,
+                    AUTHORITY,
                     TLS_MODE,
                     ELECTION_MIN,
                     ELECTION_MAX,

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.tls.PemSource;
+import org.ftqueue.tls.TlsFiles;
 
 /** Makes records of settings, and finds what is wrong between them. */
 final class ConfigRecords {
@@ -65,14 +67,35 @@ final class ConfigRecords {
     }
 
     private Optional<TlsConfig> tls(Path directory) {
-        Optional<String> certificate = settings.read(ConfigKeys.CERTIFICATE, "");
+        Optional<PemSource> certificate = pem(ConfigKeys.CERTIFICATE, directory);
         if (certificate.isEmpty()) {
-            settings.reject(ConfigKeys.TLS_MODE.path(), "has no meaning without " + ConfigKeys.CERTIFICATE.path());
+            for (ConfigKey<?> key : List.of(ConfigKeys.PRIVATE_KEY, ConfigKeys.AUTHORITY, ConfigKeys.TLS_MODE)) {
+                settings.reject(key.path(), "has no meaning without " + ConfigKeys.CERTIFICATE.path());
+            }
             return Optional.empty();
         }
         return Optional.of(new TlsConfig(
-                path(ConfigKeys.CERTIFICATE, certificate.get(), directory),
+                new TlsFiles(
+                        certificate.get(),
+                        pem(ConfigKeys.PRIVATE_KEY, directory),
+                        pem(ConfigKeys.AUTHORITY, directory)),
                 settings.read(ConfigKeys.TLS_MODE, "", TlsConfig.Mode.REQUIRED)));
+    }
+
+    /** Only a variable may hold the text itself: files and command lines are shown to others. */
+    private Optional<PemSource> pem(ConfigKey<String> key, Path directory) {
+        return settings.read(key, "").map(value -> {
+            String variable = Overrides.variable(key.path());
+            Optional<String> secret = settings.secret(key.path());
+            boolean ofVariable = settings.given(key.path()).orElseThrow().origin() instanceof Origin.Variable;
+            if (ofVariable && secret.filter(PemSource::isText).isPresent()) {
+                return PemSource.text(variable, secret.get());
+            }
+            if (secret.isPresent()) {
+                settings.reject(key.path(), "must be a path, not " + value + "; " + variable + " takes PEM text");
+            }
+            return PemSource.file(path(key, value, directory));
+        });
     }
 
     /** Where a relative path starts: at the file that says it, and otherwise where the command runs. */

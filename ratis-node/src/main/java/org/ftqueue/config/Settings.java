@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.ftqueue.tls.Secrets;
 
 /** What was said, flat, and what became of it. Values said later replace those said earlier. */
 final class Settings {
     private final ConfigErrors errors = new ConfigErrors();
     private final Map<String, Setting> given = new HashMap<>();
+    private final Map<String, String> secrets = new HashMap<>();
     private final Set<String> spoiled = new HashSet<>();
     private final Map<String, Origin> entries = new LinkedHashMap<>();
     private final List<Setting> effective = new ArrayList<>();
@@ -42,8 +44,16 @@ final class Settings {
         given(path).ifPresent(setting -> errors.add(setting, problem));
     }
 
+    /** A secret in the value is replaced, so that neither messages nor the list of settings can have it. */
     void put(Setting setting) {
-        given.put(setting.path(), setting);
+        String shown = Secrets.hide(setting.value());
+        given.put(setting.path(), new Setting(setting.path(), shown, setting.origin()));
+        secrets.compute(setting.path(), (path, before) -> shown.equals(setting.value()) ? null : setting.value());
+    }
+
+    /** The value as it was given, if it is a secret. */
+    Optional<String> secret(String path) {
+        return Optional.ofNullable(secrets.get(path));
     }
 
     /** Something stands there that is wrong in a way that was told already. */

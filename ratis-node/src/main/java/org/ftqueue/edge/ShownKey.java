@@ -1,5 +1,6 @@
 package org.ftqueue.edge;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Reason;
@@ -38,7 +39,10 @@ public final class ShownKey {
                     if (closed) {
                         return;
                     }
-                    if (failure == null) {
+                    Optional<String> tooMany = failure == null ? connection.countFor(holder.name()) : Optional.empty();
+                    if (tooMany.isPresent()) {
+                        end.accept(new RejectedException(Reason.ACCESS_DENIED, tooMany.get()));
+                    } else if (failure == null) {
                         connection.identified();
                         hold(holder, end);
                         known.accept(new Origin(holder, Origin.of(connection).address()));

@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.tls.Tls;
 
@@ -53,6 +54,11 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
     /** To be called when a caller without a certificate has shown a good access key. Any thread. */
     public static void identified(Channel channel) {
         ChannelBridge.identified(channel);
+    }
+
+    /** Counts the connection for the holder of its access key, and returns the refusal if that has too many. Any thread. */
+    public static Optional<String> countFor(Channel channel, String client) {
+        return ChannelBridge.countFor(channel, client);
     }
 
     /** Takes the place of this handler; what the caller has sent follows. */
@@ -147,7 +153,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
 
     private void judge(ChannelHandlerContext context) {
         try {
-            Caller caller = tls.caller(security.orElseThrow().engine().getSession());
+            Caller caller = admit(context.channel());
             if (certified && caller.equals(Caller.ANONYMOUS) && !takesKeys() && !tls.isOptional()) {
                 throw new CertificateException("this port wants a certificate, and the caller showed none");
             }
@@ -156,6 +162,16 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
         } catch (CertificateException e) {
             refuse(context, e.getMessage());
         }
+    }
+
+    private Caller admit(Channel channel) throws CertificateException {
+        // Past all handlers: gRPC would wait for its streams to end.
+        ChannelHandlerContext socket = channel.pipeline().firstContext();
+        Admission.Ticket ticket =
+                tls.admission().atClientPort(security.orElseThrow().engine().getSession(), socket::close);
+        channel.attr(ChannelBridge.TICKET).set(ticket);
+        channel.closeFuture().addListener(closed -> ticket.close());
+        return ticket.caller();
     }
 
     /** Once the caller is let in, or is told why not, or has gone. */

@@ -84,6 +84,7 @@ public final class FtqNode implements AutoCloseable {
     private final ExecutorService background = Executors.newSingleThreadExecutor(DaemonThreads.named("background"));
     private final PasswordThread passwords = new PasswordThread(new PasswordHashing(Randomness.system()));
     private final RaftEngine engine;
+    private final Optional<CertificateGuard> guard;
     private final StateCopies copies;
     private final NodeView view;
     private final BinaryServer binary;
@@ -157,7 +158,12 @@ public final class FtqNode implements AutoCloseable {
     private static Tls tls(String cluster, NodeId id, TlsConfig config, EventLog events) {
         try {
             return Tls.ofNode(
-                    config.fileOf(id), cluster, id.value(), config.mode() == TlsConfig.Mode.OPTIONAL, events::notice);
+                    config.filesOf(id),
+                    cluster,
+                    id.value(),
+                    config.mode() == TlsConfig.Mode.OPTIONAL,
+                    events::notice,
+                    events::warning);
         } catch (IOException e) {
             throw new NodeStartException("node " + id + " cannot start: " + e.getMessage(), e);
         }
@@ -201,6 +207,8 @@ public final class FtqNode implements AutoCloseable {
                 this::halt,
                 metrics.raft(),
                 events);
+        this.guard = sockets.tls()
+                .map(tls -> CertificateGuard.install(tls, engine, replica, identity, timer, background, this::halt));
         this.copies = new StateCopies(directory, replica::freeze);
         this.view = new NodeView(config, self, engine, replica, copies, identity, clock);
         LeaderLinks links = new LeaderLinks(sockets, view::binaryAddress, view);
@@ -235,7 +243,7 @@ public final class FtqNode implements AutoCloseable {
         metrics.show(view::state, patience);
         metrics.showQueues(queues::counted);
         sockets.tls()
-                .ifPresent(tls -> metrics.showCertificate(() -> tls.identity().end()));
+                .ifPresent(tls -> metrics.showCertificate(() -> tls.identity().end(), tls::isRenewalRefused));
         engine.onLeadershipChange(this::leadershipChanged);
         engine.onRemoval(new End()::removed);
     }
@@ -263,6 +271,7 @@ public final class FtqNode implements AutoCloseable {
             identity.recall(storage.stopped());
         }
         engine.start();
+        guard.ifPresent(CertificateGuard::begin);
         compareAddresses();
         listeners.open(Stage.WITH_ENGINE);
         listeners.open(Stage.LAST);

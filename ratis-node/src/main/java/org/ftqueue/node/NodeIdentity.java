@@ -42,6 +42,7 @@ import org.ftqueue.ordering.raft.RaftMember;
  * @param awaited     nodes that were named when the cluster began and that this one has not met yet
  * @param level       that the cluster is known to have reached; a version that cannot do it must not start here
  * @param guarded     access control is on, as far as this node has heard
+ * @param revoked     serial numbers of the revoked certificates, as far as this node has heard
  */
 record NodeIdentity(
         String cluster,
@@ -53,7 +54,8 @@ record NodeIdentity(
         boolean member,
         Set<NodeId> awaited,
         Level level,
-        boolean guarded) {
+        boolean guarded,
+        Set<String> revoked) {
     /** Of the whole directory, for a cluster at the first level. No release had 1 and 2. */
     private static final int FIRST_FORMAT = 3;
 
@@ -67,11 +69,13 @@ record NodeIdentity(
     /** Stays in all formats, so that a version that is too old can say which one is not. */
     private static final String NEEDS = "needs";
 
+    private static final String REVOKED = "revokedCertificates";
     private static final String BETWEEN_IDS = " ";
     private static final JsonFactory JSON = new JsonFactory();
 
     NodeIdentity {
         awaited = Collections.unmodifiableSet(new TreeSet<>(awaited));
+        revoked = Collections.unmodifiableSet(new TreeSet<>(revoked));
     }
 
     /** One of those that a cluster begins with. */
@@ -81,7 +85,17 @@ record NodeIdentity(
                 .filter(other -> !other.equals(id))
                 .collect(Collectors.toSet());
         return new NodeIdentity(
-                cluster, id, 1, Optional.empty(), firstGroup(cluster), true, true, others, Level.FIRST, false);
+                cluster,
+                id,
+                1,
+                Optional.empty(),
+                firstGroup(cluster),
+                true,
+                true,
+                others,
+                Level.FIRST,
+                false,
+                Set.of());
     }
 
     /**
@@ -101,7 +115,8 @@ record NodeIdentity(
                 false,
                 cluster.membership().awaited(),
                 cluster.levels().cluster(),
-                false);
+                false,
+                Set.of());
     }
 
     /**
@@ -111,7 +126,8 @@ record NodeIdentity(
     static NodeIdentity heir(String cluster, NodeId id, UUID clusterId, Level level) {
         UUID group =
                 UUID.nameUUIDFromBytes(("ftqueue group 0 of cluster " + clusterId).getBytes(StandardCharsets.UTF_8));
-        return new NodeIdentity(cluster, id, 1, Optional.of(clusterId), group, false, true, Set.of(), level, false);
+        return new NodeIdentity(
+                cluster, id, 1, Optional.of(clusterId), group, false, true, Set.of(), level, false, Set.of());
     }
 
     /** The group of a cluster that was not made out of another one follows from its name. */
@@ -121,25 +137,44 @@ record NodeIdentity(
 
     NodeIdentity withClusterId(UUID newClusterId) {
         return new NodeIdentity(
-                cluster, id, incarnation, Optional.of(newClusterId), group, founder, member, awaited, level, guarded);
+                cluster,
+                id,
+                incarnation,
+                Optional.of(newClusterId),
+                group,
+                founder,
+                member,
+                awaited,
+                level,
+                guarded,
+                revoked);
     }
 
     NodeIdentity asMember() {
-        return new NodeIdentity(cluster, id, incarnation, clusterId, group, founder, true, awaited, level, guarded);
+        return new NodeIdentity(
+                cluster, id, incarnation, clusterId, group, founder, true, awaited, level, guarded, revoked);
     }
 
     NodeIdentity atLevel(Level reached) {
-        return new NodeIdentity(cluster, id, incarnation, clusterId, group, founder, member, awaited, reached, guarded);
+        return new NodeIdentity(
+                cluster, id, incarnation, clusterId, group, founder, member, awaited, reached, guarded, revoked);
     }
 
     NodeIdentity guarded(boolean now) {
-        return new NodeIdentity(cluster, id, incarnation, clusterId, group, founder, member, awaited, level, now);
+        return new NodeIdentity(
+                cluster, id, incarnation, clusterId, group, founder, member, awaited, level, now, revoked);
+    }
+
+    NodeIdentity withRevoked(Set<String> now) {
+        return new NodeIdentity(
+                cluster, id, incarnation, clusterId, group, founder, member, awaited, level, guarded, now);
     }
 
     NodeIdentity met(NodeId other) {
         Set<NodeId> others = new TreeSet<>(awaited);
         others.remove(other);
-        return new NodeIdentity(cluster, id, incarnation, clusterId, group, founder, member, others, level, guarded);
+        return new NodeIdentity(
+                cluster, id, incarnation, clusterId, group, founder, member, others, level, guarded, revoked);
     }
 
     /** Whether this directory's node is one of them, not only one that had its id. */
@@ -238,6 +273,9 @@ record NodeIdentity(
                 fields.put("accessControl", true);
             }
         }
+        if (!revoked.isEmpty()) {
+            fields.put(REVOKED, String.join(BETWEEN_IDS, revoked));
+        }
         fields.put("formatVersion", level.isAbove(Level.FIRST) ? LEVEL_FORMAT : FIRST_FORMAT);
         return fields;
     }
@@ -282,7 +320,10 @@ record NodeIdentity(
                             .map(NodeId::new)
                             .collect(Collectors.toSet()),
                     level,
-                    fields.getOrDefault("accessControl", "false").equals("true"));
+                    fields.getOrDefault("accessControl", "false").equals("true"),
+                    Stream.of(fields.getOrDefault(REVOKED, "").split(BETWEEN_IDS))
+                            .filter(serial -> !serial.isEmpty())
+                            .collect(Collectors.toSet()));
         } catch (IllegalArgumentException | JacksonException e) {
             throw new NodeStartException(
                     file + " is damaged: " + e.getMessage().lines().findFirst().orElse(""), e);

@@ -65,6 +65,11 @@ public final class EventLog {
         LOG.info("{}", line);
     }
 
+    /** Something that the operator has to fix, while the node goes on. */
+    public void warning(String line) {
+        LOG.warn("{}", line);
+    }
+
     /** @param address who called the port of the other nodes, and does not speak as they do */
     public void stranger(String address) {
         LOG.warn(

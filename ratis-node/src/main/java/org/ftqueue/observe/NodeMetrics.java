@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.QueueOverview;
 
@@ -60,7 +61,10 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** Adds when the node's certificate ends; {@code end} is called by any thread, and may tell of a new one. */
-    public void showCertificate(Supplier<Instant> end) {
+    public void showCertificate(Supplier<Instant> end, BooleanSupplier renewalRefused) {
+        Gauge.builder("ftqueue_certificate_renewal_refused", () -> renewalRefused.getAsBoolean() ? 1 : 0)
+                .description("1 while the node refuses its changed certificate files and uses the old certificate")
+                .register(registry);
         Gauge.builder("ftqueue_certificate_end_time_seconds", () -> end.get().getEpochSecond())
                 .description("End of the node's certificate, since 1970")
                 .register(registry);

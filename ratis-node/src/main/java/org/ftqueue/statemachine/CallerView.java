@@ -8,6 +8,7 @@ import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectedException;
 
 /** What one caller may see of a replica. */
 record CallerView(Replica replica, Identity caller) implements LocalView {
@@ -18,7 +19,8 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
 
     @Override
     public Outcome adminRefusal() {
-        return replica.adminRefusal(caller);
+        Outcome behind = replica.refusalWhileBehind(caller);
+        return behind == null ? replica.adminRefusal(caller) : behind;
     }
 
     @Override
@@ -33,11 +35,16 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
 
     @Override
     public Outcome staleRead(Machine machine, byte[] query) {
-        return replica.staleRead(machine, query, caller);
+        Outcome behind = replica.refusalWhileBehind(caller);
+        return behind == null ? replica.staleRead(machine, query, caller) : behind;
     }
 
     @Override
     public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
+        Outcome.Rejected behind = replica.refusalWhileBehind(caller);
+        if (behind != null) {
+            throw new RejectedException(behind.reason(), behind.hint());
+        }
         return replica.awaitItem(queue, afterIndex, ticket, wake, caller);
     }
 

@@ -2,10 +2,12 @@ package org.ftqueue.statemachine;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +43,8 @@ import org.ftqueue.statemachine.queue.QueueStateMachine;
  */
 public final class Replica implements ReplicatedStateMachine, LocalView {
     private static final int DIGESTS_REMEMBERED = 64;
+    private static final String BEHIND =
+            "this node was restarted, and does not know the current rights until it has caught up with a leader";
 
     private final Executor background;
     private final StateMachineHost host;
@@ -53,10 +57,25 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     private volatile Optional<Level> level = Optional.empty();
 
     private volatile boolean accessControlled;
+    private volatile Set<String> revokedCertificates = Collections.emptySet();
+
+    /** Null where callers have no certificates; so is the next. */
+    private volatile Restart restart;
+
+    private volatile Runnable revocationsChanged;
 
     private final QueueStateMachine queues;
     private final ChatStateMachine chat;
     private final TrafficMeter traffic;
+
+    /** What the node knows about the time before it was started. Called on any thread, never under the replica's lock. */
+    public interface Restart {
+        /** Returns whether entries that were applied before the restart may not have been applied again. */
+        boolean isBehind();
+
+        /** Returns whether access control was on. */
+        boolean wasAccessControlled();
+    }
 
     /** Of a node that does not tell how fast its queues are. */
     public Replica(Executor background) {
@@ -183,6 +202,37 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             level = Optional.of(host.level());
         }
         accessControlled = host.access().isEnabled();
+        // The same set until it changes.
+        if (revokedCertificates != host.access().revokedCertificates()) {
+            revokedCertificates = host.access().revokedCertificates();
+            if (revocationsChanged != null) {
+                revocationsChanged.run();
+            }
+        }
+    }
+
+    /**
+     * From now on, judges neither keys nor rights while the node is behind.
+     *
+     * @param changed called when {@link #revokedCertificates} may have changed, under the replica's lock; must not block
+     */
+    public void guard(Restart start, Runnable changed) {
+        restart = start;
+        revocationsChanged = changed;
+    }
+
+    /** The serial numbers of the revoked certificates, as far as this node has applied its log. As {@link #level}. */
+    public Set<String> revokedCertificates() {
+        return revokedCertificates;
+    }
+
+    /** Null unless the caller's rights may have been revoked in entries that are not applied again yet. Members have all. */
+    Outcome.Rejected refusalWhileBehind(Identity caller) {
+        boolean refused = restart != null
+                && caller.kind() != Identity.Kind.NODE
+                && restart.isBehind()
+                && (accessControlled || restart.wasAccessControlled());
+        return refused ? new Outcome.Rejected(Optional.empty(), Reason.NO_LEADER, BEHIND) : null;
     }
 
     /**
@@ -224,8 +274,13 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public synchronized Identity holder(String keyId, String hash) {
-        return host.access().holder(host.stampNanos(), keyId, hash);
+    public Identity holder(String keyId, String hash) {
+        if (restart != null && restart.isBehind()) {
+            throw new RejectedException(Reason.BUSY, BEHIND);
+        }
+        synchronized (this) {
+            return host.access().holder(host.stampNanos(), keyId, hash);
+        }
     }
 
     /** Of a caller without a certificate. */

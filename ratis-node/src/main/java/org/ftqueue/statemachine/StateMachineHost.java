@@ -183,7 +183,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                 yield new StateMachine.Reading.Now(
                         AccessCodec.isAboutSessions(request)
                                 ? sessionAdmin(at, caller).list(request)
-                                : access.read(at, stampNanos, caller, query));
+                                : isBeforeRevocations(request)
+                                        ? access.unknownRequest(at, caller, request)
+                                        : access.read(at, stampNanos, caller, query));
             }
         };
     }
@@ -204,8 +206,14 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             case ACCESS ->
                 AccessCodec.isAboutSessions(request)
                         ? sessionAdmin(at, request.caller()).close(request)
-                        : access.apply(at, stampNanos, request.caller(), command);
+                        : isBeforeRevocations(request)
+                                ? access.unknownRequest(at, request.caller(), request)
+                                : access.apply(at, stampNanos, request.caller(), command);
         };
+    }
+
+    private boolean isBeforeRevocations(Envelope request) {
+        return AccessCodec.isAboutCertificates(request) && !level.isAtLeast(Level.THIRD);
     }
 
     /**
@@ -247,9 +255,8 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             return null;
         }
         if (level.isAbove(Level.FIRST)) {
-            if (AccessCodec.isAboutSessions(request)) {
-                // A leader of the second release orders every request for access control; SessionAdmin answers as it
-                // does.
+            if (request.machine() == Machine.ACCESS) {
+                // A leader of the second release orders every request for access control; the answer is its replicas'.
                 return null;
             }
             throw new NewerVersionException("entry " + at.index() + " has a request that is not known at level "
@@ -405,7 +412,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         List<StateMachine.Frozen> parts =
                 new ArrayList<>(List.of(sessions.freeze(level), queues.freeze(), chat.freeze()));
         if (level.isAtLeast(Level.SECOND)) {
-            parts.add(access.freeze());
+            parts.add(access.freeze(level));
         }
         return new HostSnapshot(index, chain.value(), level, stampNanos, clusterId, parts);
     }
@@ -424,7 +431,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         queues.restore(in);
         chat.restore(in);
         if (level.isAtLeast(Level.SECOND)) {
-            access.restore(in);
+            access.restore(in, level);
         } else {
             access.clear();
         }

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.tls.PemSource;
+import org.ftqueue.tls.TlsFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,9 +102,30 @@ class ClusterConfigFileTest {
 
         NodeId node = new NodeId("n2");
         Path file = Files.createFile(directory.resolve("mine.pem"));
-        assertThat(new TlsConfig(file, TlsConfig.Mode.REQUIRED).fileOf(node)).isEqualTo(file);
-        assertThat(new TlsConfig(directory, TlsConfig.Mode.REQUIRED).fileOf(node))
-                .isEqualTo(directory.resolve("n2.pem"));
+        assertThat(new TlsConfig(file, TlsConfig.Mode.REQUIRED).filesOf(node)).isEqualTo(TlsFiles.of(file));
+        assertThat(new TlsConfig(directory, TlsConfig.Mode.REQUIRED).filesOf(node))
+                .isEqualTo(TlsFiles.of(directory.resolve("n2.pem")));
+    }
+
+    @Test
+    void keyAndAuthorityAreFilesOfTheirOwnOrTextInAVariable() throws Exception {
+        String three = SECURED.replace("mode: optional", "key: tls.key, authority: ca.crt");
+        TlsFiles files = TlsFiles.of(Path.of("/conf/certs"))
+                .withKey(PemSource.file(Path.of("/conf/tls.key")))
+                .withAuthority(PemSource.file(Path.of("/conf/ca.crt")));
+        assertThat(parse(three).tls().orElseThrow().files()).isEqualTo(files);
+        assertThat(parse(ClusterConfigFile.write(parse(three)))).isEqualTo(parse(three));
+
+        String pem = "-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----\n";
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), three);
+        ClusterConfig config = ClusterConfigFile.read(file, new Overrides(List.of(), Map.of("FTQ_TLS_KEY", pem)))
+                .config();
+        assertThat(config.tls().orElseThrow().files().key()).contains(PemSource.text("FTQ_TLS_KEY", pem));
+        assertThat(config + ClusterConfigFile.write(config)).doesNotContain("c2VjcmV0");
+        assertThat(mistakes(three.replace("tls.key", '"' + pem.replace('\n', ' ') + '"'))
+                        .toString())
+                .contains("FTQ_TLS_KEY takes PEM text")
+                .doesNotContain("c2VjcmV0");
     }
 
     @Test
@@ -192,7 +216,8 @@ class ClusterConfigFileTest {
 
     @Test
     void everyKeyIsWritten() {
-        String written = ClusterConfigFile.write(parse(GOOD)) + ClusterConfigFile.write(parse(SECURED));
+        String written = ClusterConfigFile.write(parse(GOOD))
+                + ClusterConfigFile.write(parse(SECURED.replace("mode:", "key: k, authority: a, mode:")));
         assertThat(ConfigKeys.FILE.keys()).allSatisfy(key -> assertThat(written).contains(key.name() + ": "));
     }
 

@@ -72,6 +72,17 @@ class NodeIdentityTest {
     }
 
     @Test
+    void revokedCertificatesAreWrittenOnlyWhileThereAreAny() throws Exception {
+        NodeIdentity none = claimed().atLevel(Level.THIRD);
+        none.withRevoked(Set.of("60", "5f")).write(directory());
+        assertThat(directory().resolve("node.json")).content().contains("\"revokedCertificates\" : \"5f 60\"");
+        assertThat(NodeIdentity.read(directory()).revoked()).containsExactly("5f", "60");
+        none.write(directory());
+        assertThat(directory().resolve("node.json")).content().doesNotContain("revoked");
+        assertThat(NodeIdentity.read(directory())).isEqualTo(none);
+    }
+
+    @Test
     void anEmptyDirectoryIsRefusedAndStaysEmpty() {
         assertThat(refusedStart(N1))
                 .isEqualTo(

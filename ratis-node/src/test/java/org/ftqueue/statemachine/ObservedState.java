@@ -34,7 +34,7 @@ public final class ObservedState {
         try (DataOutputStream out = new DataOutputStream(digest)) {
             rig.queues.freeze().writeTo(out);
             rig.chat.freeze().writeTo(out);
-            rig.host.access().freeze().writeTo(out);
+            rig.host.access().freeze(Level.NEWEST).writeTo(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

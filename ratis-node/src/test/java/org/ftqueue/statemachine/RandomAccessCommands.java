@@ -8,6 +8,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
@@ -20,6 +21,12 @@ record RandomAccessCommands(Random random) {
         if (level.isAbove(Level.SECOND) && random.nextInt(8) == 0) {
             return new AccessCommand.CloseSessions(
                     Stream.generate(this::session).limit(50).toList(), random.nextInt(2) * 60_000L);
+        }
+        if (level.isAbove(Level.SECOND) && random.nextInt(8) == 0) {
+            String serialNumber = Integer.toString(random.nextInt(4));
+            return random.nextBoolean()
+                    ? new AccessCommand.RevokeCertificate(new RevokedCertificate(serialNumber, client()))
+                    : new AccessCommand.ReinstateCertificate(serialNumber);
         }
         return switch (random.nextInt(7)) {
             case 0 -> new AccessCommand.Enable();

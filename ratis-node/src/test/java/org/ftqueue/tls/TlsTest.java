@@ -97,12 +97,16 @@ class TlsTest {
         assertThat(log).hasSize(2).last().asString().contains("belongs to node n2");
 
         TestIdentities.EXPIRED_NODE.at(file);
-        assertThat(node.identity().certificate()).isNotEqualTo(before);
-        assertThat(log).hasSize(3).last().asString().endsWith("is a new one, of node n1");
+        assertThat(node.identity().certificate()).isEqualTo(before);
+        assertThat(log).hasSize(3).last().asString().contains("node n1 ended on 2021");
 
         Files.delete(file);
-        assertThat(node.identity().certificate()).isNotEqualTo(before);
+        assertThat(node.identity().certificate()).isEqualTo(before);
         assertThat(log).hasSize(4).last().asString().startsWith("there is no file");
+
+        TestIdentities.N1.at(file);
+        assertThat(node.isRenewalRefused()).isFalse();
+        assertThat(log).hasSize(5).last().asString().endsWith("is a new one, of node n1");
     }
 
     @ParameterizedTest

@@ -43,6 +43,10 @@ enum Decoders {
     ACCESS_COMMAND("AccessCodec.decodeCommand", AccessCodec::decodeCommand, GoldenAccessTest.commandNames()),
     ACCESS_QUERY("AccessCodec.decodeQuery", AccessCodec::decodeQuery, GoldenAccessTest.queryNames()),
     ACCESS_KEYS("AccessCodec.decodeKeys", AccessCodec::decodeKeys, Stream.of("access-reply-keys")),
+    ACCESS_REVOKED(
+            "AccessCodec.decodeRevokedCertificates",
+            AccessCodec::decodeRevokedCertificates,
+            Stream.of("access-reply-revoked-certificates")),
     ACCESS_SESSIONS("AccessCodec.decodeSessions", AccessCodec::decodeSessions, Stream.of("access-reply-sessions")),
     ACCESS_RULES("AccessCodec.decodeRules", AccessCodec::decodeRules, Stream.of("access-reply-rules")),
     SENT("ChatCodec.decodeSent", ChatCodec::decodeSent, Stream.of("chat-reply-sent")),

@@ -78,6 +78,9 @@ public final class Campaign implements AutoCloseable {
         if (plan.tls()) {
             own.add(Own.CERTIFICATE);
         }
+        if (plan.intermediateCa()) {
+            own.add(Own.INTERMEDIATE_CA);
+        }
         progress.accept("starting " + plan.nodes() + " nodes");
         this.cluster = TestCluster.start(
                 distribution, new ClusterSpec(plan.nodes(), raft, own, 0, 0).withSnapshotEvery(SNAPSHOT_EVERY_ENTRIES));

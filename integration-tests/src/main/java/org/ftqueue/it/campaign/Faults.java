@@ -124,6 +124,11 @@ public final class Faults {
         private boolean tls;
 
         @Option(
+                names = "--intermediate-ca",
+                description = "As --tls, under an intermediate CA and with the files of cert-manager.")
+        private boolean intermediateCa;
+
+        @Option(
                 names = "--mutant",
                 description = "Break a server with this bug, by what shows it; '--mutant list' names them.")
         private String mutant;
@@ -148,7 +153,17 @@ public final class Faults {
                     .filter(kind -> !possible.contains(kind))
                     .forEach(kind -> System.err.println("left out, since only the superuser can do it: " + kind));
             int count = faults == null ? possible.size() : faults;
-            Plan plan = new Plan(chosen, nodes, count, possible, clients, users, workers, brief, tls);
+            Plan plan = new Plan(
+                    chosen,
+                    nodes,
+                    count,
+                    possible,
+                    clients,
+                    users,
+                    workers,
+                    brief,
+                    tls || intermediateCa,
+                    intermediateCa);
             RunFiles files = place.files();
             files.begin(plan);
             return execute(plan, Distribution.ofSystemProperty(), files);
@@ -168,7 +183,17 @@ public final class Faults {
             Mutant bug = Mutant.named(mutant)
                     .orElseThrow(() ->
                             new IllegalArgumentException("'" + mutant + "' is no mutant; '--mutant list' names them"));
-            Plan plan = new Plan(chosen, nodes, bug.kinds().size(), bug.kinds(), clients, users, workers, false, tls);
+            Plan plan = new Plan(
+                    chosen,
+                    nodes,
+                    bug.kinds().size(),
+                    bug.kinds(),
+                    clients,
+                    users,
+                    workers,
+                    false,
+                    tls || intermediateCa,
+                    intermediateCa);
             RunFiles files = place.files();
             files.begin(plan);
             System.err.println("a server with a bug: " + bug.bug());

@@ -19,6 +19,7 @@ import org.ftqueue.it.fault.FaultKind;
  * @param workers of other queues; they take items under leases
  * @param brief   every fault stays as shortly as one of its kind may, and the next one comes at once
  * @param tls     every connection is over TLS
+ * @param intermediateCa with TLS, the certificates are of an intermediate CA, which is the only trusted one
  */
 public record Plan(
         long seed,
@@ -29,7 +30,8 @@ public record Plan(
         int users,
         int workers,
         boolean brief,
-        boolean tls) {
+        boolean tls,
+        boolean intermediateCa) {
     /** One fault of a plan: it stays for so long, and the next one comes so long after it was healed. */
     public record Step(FaultKind kind, int millis, int restMillis, SplittableRandom random) {}
 

@@ -145,7 +145,8 @@ public record RunFiles(Path directory) {
                 // Runs of earlier versions had none.
                 Integer.parseInt(properties.getProperty("workers", "0")),
                 Boolean.parseBoolean(properties.getProperty("brief")),
-                Boolean.parseBoolean(properties.getProperty("tls")));
+                Boolean.parseBoolean(properties.getProperty("tls")),
+                Boolean.parseBoolean(properties.getProperty("intermediateCa")));
     }
 
     private static List<String> lines(Plan plan) {
@@ -158,7 +159,8 @@ public record RunFiles(Path directory) {
                 "users=" + plan.users(),
                 "workers=" + plan.workers(),
                 "brief=" + plan.brief(),
-                "tls=" + plan.tls());
+                "tls=" + plan.tls(),
+                "intermediateCa=" + plan.intermediateCa());
     }
 
     private void pack(String file, String text) throws IOException {

@@ -172,7 +172,9 @@ final class RunReport {
                                 plan.clients(),
                                 plan.users(),
                                 plan.workers(),
-                                (plan.brief() ? " --brief" : "") + (plan.tls() ? " --tls" : ""),
+                                (plan.brief() ? " --brief" : "")
+                                        + (plan.tls() ? " --tls" : "")
+                                        + (plan.intermediateCa() ? " --intermediate-ca" : ""),
                                 kinds)));
     }
 

@@ -36,6 +36,8 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         HOST,
         /** A certificate, and every connection is over TLS. */
         CERTIFICATE,
+        /** With a certificate: it is of an intermediate CA, the only trusted one, and in the files of cert-manager. */
+        INTERMEDIATE_CA,
         /** A JDWP port on loopback, for {@link Debugger}. */
         DEBUG_PORT
     }

@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.certificate.CertificateAuthority;
 import org.ftqueue.certificate.Profile;
@@ -25,14 +26,19 @@ public final class Identities {
     private final String cluster;
     private final Path directory;
     private final CertificateAuthority authority;
+    private final boolean intermediate;
     private final Tls client;
 
     /** @param directory where the files of the nodes are; made here */
-    Identities(String cluster, Path directory, List<NodeId> nodes) {
+    Identities(String cluster, Path directory, List<NodeId> nodes, boolean intermediate) {
         this.cluster = cluster;
         this.directory = directory;
-        this.authority =
-                CertificateAuthority.create(new CertificateName(cluster, Role.OTHER, "authority").subject(), VALIDITY);
+        this.intermediate = intermediate;
+        X500Principal name = new CertificateName(cluster, Role.OTHER, "authority").subject();
+        this.authority = intermediate
+                ? CertificateAuthority.createRoot(new X500Principal("CN=root"), VALIDITY)
+                        .intermediate(name, VALIDITY)
+                : CertificateAuthority.create(name, VALIDITY);
         try {
             Files.createDirectories(directory);
             this.client = Tls.ofClient(issue(Role.CLIENT, "tester"));
@@ -48,13 +54,25 @@ public final class Identities {
                 role == Role.NODE ? Purpose.NODE : Purpose.CLIENT,
                 List.of());
         try {
-            Path file = Files.createFile(
-                    directory.resolve(name + ".pem"),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            return Files.writeString(file, authority.issue(profile, VALIDITY).pem());
+            String pem = authority.issue(profile, VALIDITY).pem();
+            if (!intermediate) {
+                return write(directory.resolve(name + ".pem"), pem);
+            }
+            // The key, the holder's certificate, the intermediate CA's, the root's.
+            String[] blocks = pem.split("(?=-----BEGIN)");
+            Path own = Files.createDirectory(directory.resolve(name));
+            write(own.resolve("tls.key"), blocks[0]);
+            write(own.resolve("tls.crt"), blocks[1] + blocks[2]);
+            write(own.resolve("ca.crt"), blocks[2]);
+            return own;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Path write(Path file, String text) throws IOException {
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return Files.writeString(file, text);
     }
 
     /** Has a file for each node. */

@@ -111,7 +111,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Certificates for all nodes, in the cluster's directory, and for clients. */
     public Identities certify() {
-        return new Identities(config.name(), directory.resolve("certs"), nodes());
+        return new Identities(config.name(), directory.resolve("certs"), nodes(), spec.has(Own.INTERMEDIATE_CA));
     }
 
     /** From its next start on, each node speaks TLS in this way. */

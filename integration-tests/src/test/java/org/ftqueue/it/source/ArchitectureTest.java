@@ -45,7 +45,7 @@ class ArchitectureTest {
             Map.entry("tls", List.of()),
             Map.entry("env", List.of("api", "tls")),
             Map.entry("text", List.of()),
-            Map.entry("config", List.of("api", "text")),
+            Map.entry("config", List.of("api", "text", "tls")),
             Map.entry("observe", List.of("api")),
             Map.entry("ordering", List.of("api")),
             Map.entry("ordering.raft", List.of("ordering", "api", "wire", "config", "env", "observe", "tls")),
@@ -118,7 +118,7 @@ class ArchitectureTest {
             Map.entry("lab.clock", List.of("org.snakeyaml.")),
             Map.entry("lab.page", List.of("com.fasterxml.jackson.core.")),
             Map.entry("lab.causal.record", List.of("com.fasterxml.jackson.core.")),
-            Map.entry("node", List.of("com.fasterxml.jackson.core.")));
+            Map.entry("node", List.of("com.sun.management.", "com.fasterxml.jackson.core.")));
 
     /** Beside the product: generated code, its shell, and these tests. */
     private static final List<String> OTHERS =

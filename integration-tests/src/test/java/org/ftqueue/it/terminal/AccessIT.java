@@ -66,6 +66,7 @@ class AccessIT {
                     billing);
             aProgramIsServedWithAKeyUntilThatIsRevoked(Path.of(cluster));
             anAdminClosesTheSessionOfAClientThatGoesOn(Path.of(cluster), billing);
+            aCertificateIsRefusedWhileItIsRevoked(billing);
             ftq.done("cluster", "verify");
             ftq.done("local", "kill", "leader");
             refused("needs the right 'admin'", "access", "disable", "--certificate", billing);
@@ -80,6 +81,17 @@ class AccessIT {
         } finally {
             ftq.done("local", "stop", "--dir", cluster);
         }
+    }
+
+    private void aCertificateIsRefusedWhileItIsRevoked(String certificate) {
+        ftq.done("access", "revoke-certificate", certificate);
+        String listed = ftq.done("access", "revoked-certificates");
+        assertThat(listed).matches("[0-9a-f]{32}\tclient billing\n");
+        // Returns when every node has applied the revocation.
+        ftq.done("cluster", "verify");
+        refused("was revoked", "queue", "size", "invoices", "--certificate", certificate);
+        ftq.done("access", "reinstate-certificate", listed.split("\t")[0]);
+        assertThat(ftq.done("access", "revoked-certificates")).isEmpty();
     }
 
     private void anAdminClosesTheSessionOfAClientThatGoesOn(Path cluster, String certificate) throws IOException {

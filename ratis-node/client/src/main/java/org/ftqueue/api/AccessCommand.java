@@ -133,6 +133,33 @@ public sealed interface AccessCommand {
         }
     }
 
+    /**
+     * Makes the nodes refuse a certificate and close its connections. Answer: nothing; {@link Reason#LIMIT_EXCEEDED} if too many
+     * are revoked. From level 3 on.
+     */
+    record RevokeCertificate(RevokedCertificate certificate) implements AccessCommand {
+        public RevokeCertificate {
+            Objects.requireNonNull(certificate, "certificate");
+        }
+
+        @Override
+        public String toString() {
+            return "revoke certificate " + certificate.serialNumber();
+        }
+    }
+
+    /** Undoes a {@link RevokeCertificate}. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if there was none. From level 3 on. */
+    record ReinstateCertificate(String serialNumber) implements AccessCommand {
+        public ReinstateCertificate {
+            RevokedCertificate.requireSerialNumber(serialNumber);
+        }
+
+        @Override
+        public String toString() {
+            return "reinstate certificate " + serialNumber;
+        }
+    }
+
     private static void requireId(String id) {
         if (!Identity.isKeyId(id)) {
             throw new IllegalArgumentException(
@@ -147,6 +174,9 @@ public sealed interface AccessCommand {
 
         /** Answer: a {@link KeyInfo} for each access key. */
         record Keys() implements Query {}
+
+        /** Answer: each {@link RevokedCertificate}. From level 3 on. */
+        record RevokedCertificates() implements Query {}
 
         /**
          * Lists open sessions in order of their ids. Answer: a {@link SessionInfo.Page}. From level 3 on.

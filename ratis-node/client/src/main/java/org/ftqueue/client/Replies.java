@@ -11,6 +11,7 @@ import org.ftqueue.api.Outcome.Applied;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Sent;
 import org.ftqueue.api.SessionInfo;
 import org.ftqueue.wire.AccessCodec;
@@ -48,6 +49,11 @@ public final class Replies {
     /** Of the query for access keys. */
     public static List<KeyInfo> accessKeys(Applied applied) {
         return AccessCodec.decodeKeys(applied.reply());
+    }
+
+    /** Decodes the answer to the query for revoked certificates. */
+    public static List<RevokedCertificate> revokedCertificates(Applied applied) {
+        return AccessCodec.decodeRevokedCertificates(applied.reply());
     }
 
     /** Decodes the answer to the query for sessions. */

@@ -12,6 +12,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.AttributeKey;
 import java.util.Optional;
+import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Caller;
 
 /** A Netty channel as a {@link Connection}. */
@@ -21,6 +22,9 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
 
     /** Set by a server on a connection whose caller was admitted without a certificate, to show an access key. */
     static final AttributeKey<Runnable> ON_IDENTIFIED = AttributeKey.valueOf("onIdentified");
+
+    /** Set by a server on a connection that it has admitted over TLS. */
+    static final AttributeKey<Admission.Ticket> TICKET = AttributeKey.valueOf("ticket");
 
     private final Channel channel;
     private final Handler handler;
@@ -92,6 +96,16 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
         if (task != null) {
             task.run();
         }
+    }
+
+    @Override
+    public Optional<String> countFor(String client) {
+        return countFor(channel, client);
+    }
+
+    /** As {@link #countFor(String)}. Any thread. */
+    static Optional<String> countFor(Channel channel, String client) {
+        return Optional.ofNullable(channel.attr(TICKET).get()).flatMap(ticket -> ticket.countFor(client));
     }
 
     @Override

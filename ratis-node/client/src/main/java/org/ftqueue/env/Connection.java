@@ -1,5 +1,6 @@
 package org.ftqueue.env;
 
+import java.util.Optional;
 import org.ftqueue.tls.Caller;
 
 /** One TCP connection. Everything but {@link #thread()} is for its own thread only. */
@@ -37,6 +38,11 @@ public interface Connection {
 
     /** To be called when a caller without a certificate has shown a good access key: only few others are let in at a time. */
     void identified();
+
+    /** Counts it for the holder of its access key. Returns the refusal if that client has too many connections. */
+    default Optional<String> countFor(String client) {
+        return Optional.empty();
+    }
 
     /** What happens to a connection. All calls come on its thread. */
     interface Handler {

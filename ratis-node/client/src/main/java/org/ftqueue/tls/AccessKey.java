@@ -18,6 +18,7 @@ public record AccessKey(String text) {
 
     private static final int ID_BYTES = 4;
     private static final int SECRET_BYTES = 32;
+    private static final int TAG_DIGITS = 8;
 
     /** What {@link #of} needs. */
     public static final int RANDOM_BYTES = ID_BYTES + SECRET_BYTES;
@@ -33,9 +34,9 @@ public record AccessKey(String text) {
         }
     }
 
-    /** Reads a key, with or without space and line ends around it. */
+    /** Reads a key, with or without a byte-order mark, space and line ends around it. */
     public static AccessKey parse(String text) {
-        return new AccessKey(text.strip());
+        return new AccessKey(text.replace("\uFEFF", "").strip());
     }
 
     /** A new one. The client makes it, so that no node, log or backup ever has it. */
@@ -48,15 +49,41 @@ public record AccessKey(String text) {
                 PREFIX + hex.formatHex(random, 0, ID_BYTES) + "_" + hex.formatHex(random, ID_BYTES, RANDOM_BYTES));
     }
 
+    /**
+     * Returns the key whose last 16 digits, in place of random ones, tell a client which cluster it may be shown to: 8 mark it as
+     * such a key, and 8 depend on the name. 192 random bits remain, and nodes need not know the difference.
+     */
+    public AccessKey forCluster(String name) {
+        return new AccessKey(markedPart() + tag(markedPart() + name));
+    }
+
+    /** Returns false if it was made for a cluster of another name. */
+    boolean mayBeFor(String name) {
+        return !text.startsWith(markedPart()) || equals(forCluster(name));
+    }
+
+    private String markedPart() {
+        String random = text.substring(0, text.length() - 2 * TAG_DIGITS);
+        return random + tag(random);
+    }
+
+    private static String tag(String of) {
+        return sha256(of).substring(0, TAG_DIGITS);
+    }
+
     public String id() {
         return text.substring(PREFIX.length(), PREFIX.length() + 2 * ID_BYTES);
     }
 
-    /** The SHA-256 of the text, in hexadecimal. Nobody guesses 256 random bits, so it needs neither salt nor repetition. */
+    /** The SHA-256 of the text, in hexadecimal. Nobody guesses 192 random bits, so it needs neither salt nor repetition. */
     public String hash() {
+        return sha256(text);
+    }
+
+    private static String sha256(String text) {
         try {
             return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.US_ASCII)));
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every JDK has SHA-256", impossible);
         }

@@ -4,39 +4,21 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertPathValidator;
-import java.security.cert.CertPathValidatorException;
-import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.CertificateNotYetValidException;
-import java.security.cert.PKIXParameters;
-import java.security.cert.PKIXReason;
-import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -48,55 +30,43 @@ import javax.net.ssl.X509TrustManager;
  */
 public final class Tls {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-    private static final int MOST_REMEMBERED = 1_000;
     private static final int HANDSHAKE_RECORD = 0x16;
 
-    private final Path file;
+    private final TlsFiles files;
 
     /** What a node's file has to say; a client's says what it likes. */
     private final Optional<CertificateName> node;
 
     private final Optional<AccessKey> key;
+
+    /** The name of the cluster that a client was told to expect. */
+    private final Optional<String> cluster;
+
     private final boolean optional;
     private final X509TrustManager trust = new NodesOnly(this);
-    private final Consumer<String> log;
+    private final Admission admission = new Admission(this);
     private final Consumer<String> reports;
-    private Loaded loaded;
+    private final CurrentIdentity current;
 
-    /**
-     * @param version of the file, as far as its directory tells
-     * @param trusted those that an authority here signed itself: to check that takes as long as the rest of a handshake
-     * @param made    what others have made of the identity
-     */
-    private record Loaded(
-            String version,
-            IdentityFile identity,
-            SSLContext context,
-            Set<Certificate> trusted,
-            Map<Class<?>, Object> made) {
-        Loaded(String version, IdentityFile identity, SSLContext context) {
-            this(version, identity, context, ConcurrentHashMap.newKeySet(), new ConcurrentHashMap<>());
-        }
-
-        void remember(Certificate certificate) {
-            if (trusted.size() >= MOST_REMEMBERED) {
-                trusted.clear();
-            }
-            trusted.add(certificate);
-        }
-    }
+    /** The cluster of the first node that passed; null until then. */
+    private final AtomicReference<String> firstCluster = new AtomicReference<>();
 
     private Tls(
-            Path file, Optional<CertificateName> node, Optional<AccessKey> key, boolean optional, Consumer<String> log)
+            TlsFiles named,
+            Optional<CertificateName> node,
+            Optional<AccessKey> key,
+            Optional<String> cluster,
+            boolean optional,
+            Consumer<String> log,
+            Consumer<String> warnings)
             throws IOException {
-        this.file = file;
+        this.files = named.resolved();
         this.node = node;
         this.key = key;
+        this.cluster = cluster;
         this.optional = optional;
-        this.log = log;
         this.reports = new RareLines(log);
-        this.loaded = load(version());
-        IdentityFile.warning(file).ifPresent(log);
+        this.current = new CurrentIdentity(files, this::read, trust, log, warnings);
     }
 
     /**
@@ -106,86 +76,110 @@ public final class Tls {
      */
     public static Tls ofNode(Path file, String cluster, String id, boolean optional, Consumer<String> log)
             throws IOException {
+        return ofNode(TlsFiles.of(file), cluster, id, optional, log, log);
+    }
+
+    /**
+     * As above. A node starts with a certificate that others will refuse, because a renewal may be about to arrive.
+     *
+     * @param warnings hears what is wrong with the files
+     */
+    public static Tls ofNode(
+            TlsFiles files,
+            String cluster,
+            String id,
+            boolean optional,
+            Consumer<String> log,
+            Consumer<String> warnings)
+            throws IOException {
         CertificateName name = new CertificateName(cluster, CertificateName.Role.NODE, id);
-        return new Tls(file, Optional.of(name), Optional.empty(), optional, log);
+        Tls tls = new Tls(files, Optional.of(name), Optional.empty(), Optional.empty(), optional, log, warnings);
+        Optional<Path> keyFile = tls.files.keySource().path();
+        if (keyFile.isPresent()) {
+            IdentityFile.warning(keyFile.get()).ifPresent(warnings);
+        }
+        tls.current().fault().ifPresent(fault -> warnings.accept(tls.files + ": " + fault));
+        return tls;
     }
 
     /** @throws IOException if the file is no identity, with one line that says why */
     public static Tls ofClient(Path file) throws IOException {
-        return new Tls(file, Optional.empty(), Optional.empty(), false, line -> {});
+        return ofClient(TlsFiles.of(file));
+    }
+
+    /** @throws IOException if the files are no identity, with one line that says why */
+    public static Tls ofClient(TlsFiles files) throws IOException {
+        return client(files, Optional.empty(), Optional.empty());
     }
 
     /**
-     * A client that is known by an access key.
+     * A client that is known by an access key. It shows the key to one cluster only: that of {@link #inCluster}, else the one
+     * that the key was {@linkplain AccessKey#forCluster made for}, else the first one that it reaches.
      *
      * @param file with the certificate of the authority that it trusts; another one, or a private key, is not used
      * @throws IOException if the file has none, with one line that says why
      */
     public static Tls ofClient(Path file, AccessKey key) throws IOException {
-        return new Tls(file, Optional.empty(), Optional.of(key), false, line -> {});
+        return ofClient(TlsFiles.of(file), key);
     }
 
-    private String version() {
-        try {
-            BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-            return now.lastModifiedTime() + " " + now.size() + " " + now.fileKey();
-        } catch (IOException e) {
-            return "none";
+    /** As above; only the trusted CAs of the files are used. */
+    public static Tls ofClient(TlsFiles files, AccessKey key) throws IOException {
+        return client(files, Optional.of(key), Optional.empty());
+    }
+
+    /**
+     * Returns the same client, which ends the handshake with nodes of any other cluster than the one of this name.
+     *
+     * @throws IOException if the files can no longer be read
+     */
+    public Tls inCluster(String name) throws IOException {
+        if (isNode()) {
+            throw new IllegalStateException("a node belongs to the cluster in its certificate");
         }
+        return client(files, key, Optional.of(name));
     }
 
-    private Loaded load(String version) throws IOException {
-        IdentityFile identity = key.isPresent() ? IdentityFile.trusted(file) : IdentityFile.read(file);
+    private static Tls client(TlsFiles files, Optional<AccessKey> key, Optional<String> cluster) throws IOException {
+        return new Tls(files, Optional.empty(), key, cluster, false, line -> {}, line -> {});
+    }
+
+    private IdentityFile read() throws IOException {
+        IdentityFile identity = key.isPresent() ? IdentityFile.trusted(files) : IdentityFile.read(files);
         CertificateName name = CertificateName.of(identity.certificate());
         if (node.isPresent() && !node.get().equals(name)) {
-            throw new IOException(file + " belongs to " + name + " of cluster '" + CertificateName.shown(name.cluster())
+            throw new IOException(files + " belongs to " + name + " of cluster '"
+                    + CertificateName.shown(name.cluster())
                     + "', not to " + node.get() + " of cluster '" + node.get().cluster()
                     + "'; the subject of a node's certificate is O=CLUSTER, OU=nodes, CN=ID");
         }
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] own = key.isPresent() ? new KeyManager[0] : new KeyManager[] {new OwnKey(identity)};
-            context.init(own, new TrustManager[] {trust}, null);
-            return new Loaded(version, identity, context);
-        } catch (GeneralSecurityException e) {
-            throw new IOException(file + " cannot be used for TLS: " + e.getMessage(), e);
-        }
+        return identity;
     }
 
-    private synchronized Loaded current() {
-        String version = version();
-        if (!version.equals(loaded.version)) {
-            try {
-                loaded = load(version);
-                log.accept("the certificate in " + file + " is a new one, of " + loaded.identity);
-            } catch (IOException e) {
-                // Said once for each change. A file that is being written has another version when it is complete.
-                log.accept(e.getMessage() + "; the certificate that was there before stays in use");
-                loaded = new Loaded(version, loaded.identity, loaded.context);
-            }
-        }
-        return loaded;
+    CurrentIdentity.Loaded current() {
+        return current.get();
     }
 
-    /** The same file for the same purpose is the same identity, whenever it was read. */
+    /** The same files for the same purpose are the same identity, whenever they were read. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Tls that
-                && file.equals(that.file)
+                && files.equals(that.files)
                 && node.equals(that.node)
                 && key.equals(that.key)
+                && cluster.equals(that.cluster)
                 && optional == that.optional;
     }
 
     @Override
     public int hashCode() {
-        return file.hashCode();
+        return files.hashCode();
     }
 
     /** Without its secrets. */
     @Override
     public String toString() {
-        return file.toString();
+        return files.toString();
     }
 
     /** Who a client is that has no certificate: to be shown to nodes only, so over connections of this. */
@@ -216,20 +210,40 @@ public final class Tls {
         report("a caller at " + host + ": " + line);
     }
 
-    /** Where the identity is read from. */
+    /** Where the certificate is read from; for PEM text, the name that stands for it. */
     public Path file() {
-        return file;
+        return files.certificate().path().orElseGet(() -> Path.of(files.toString()));
     }
 
-    /** What the file holds now. */
+    /** Where the identity is read from. */
+    public TlsFiles files() {
+        return files;
+    }
+
+    /** What the files hold now. */
     public IdentityFile identity() {
-        return current().identity;
+        return current().identity();
+    }
+
+    /** Whether the files have changed in a way that is not taken, so that the old certificate is still in use. */
+    public boolean isRenewalRefused() {
+        return current.isRenewalRefused();
+    }
+
+    /** The name of the cluster in the certificate of the first node that passed; empty until then. */
+    public Optional<String> clusterReached() {
+        return Optional.ofNullable(firstCluster.get());
+    }
+
+    /** Who may connect to this node, and stay connected. */
+    public Admission admission() {
+        return admission;
     }
 
     /** What is made once of what the file holds now. */
     public <T> T ofIdentity(Class<T> type, Function<IdentityFile, T> maker) {
-        Loaded now = current();
-        return type.cast(now.made.computeIfAbsent(type, none -> maker.apply(now.identity)));
+        CurrentIdentity.Loaded now = current();
+        return type.cast(now.made().computeIfAbsent(type, none -> maker.apply(now.identity())));
     }
 
     /** Judges nodes for a client, and lets a server take every certificate. */
@@ -244,7 +258,7 @@ public final class Tls {
 
     /** For a connection to a node. */
     public SSLEngine clientEngine() {
-        SSLEngine engine = current().context.createSSLEngine();
+        SSLEngine engine = current().context().createSSLEngine();
         engine.setUseClientMode(true);
         engine.setSSLParameters(parameters(false));
         return engine;
@@ -252,7 +266,7 @@ public final class Tls {
 
     /** @param asks whether the other side is asked for a certificate; it may have none all the same */
     public SSLEngine serverEngine(boolean asks) {
-        SSLEngine engine = current().context.createSSLEngine();
+        SSLEngine engine = current().context().createSSLEngine();
         engine.setUseClientMode(false);
         engine.setSSLParameters(parameters(asks));
         return engine;
@@ -262,7 +276,7 @@ public final class Tls {
     public SSLSocket clientSocket(Socket socket) throws IOException {
         String host = socket.getInetAddress().getHostAddress();
         SSLSocket secured =
-                (SSLSocket) current().context.getSocketFactory().createSocket(socket, host, socket.getPort(), true);
+                (SSLSocket) current().context().getSocketFactory().createSocket(socket, host, socket.getPort(), true);
         secured.setSSLParameters(parameters(false));
         return secured;
     }
@@ -280,89 +294,79 @@ public final class Tls {
      * @throws CertificateException if its certificate is not to be believed; the message tells people why
      */
     public Caller caller(SSLSession session) throws CertificateException {
+        List<X509Certificate> chain = chain(session);
+        return chain.isEmpty() ? Caller.ANONYMOUS : judge(chain);
+    }
+
+    /** What the other side has shown; empty if it has no certificate. */
+    static List<X509Certificate> chain(SSLSession session) {
         try {
-            return judge(session.getPeerCertificates());
+            return x509(session.getPeerCertificates());
         } catch (SSLPeerUnverifiedException none) {
-            return Caller.ANONYMOUS;
+            return List.of();
         }
     }
 
+    private static List<X509Certificate> x509(Certificate... chain) {
+        return Stream.of(chain).map(X509Certificate.class::cast).toList();
+    }
+
     /**
-     * Whose certificate it is.
+     * Whose certificate it is. Whether a node is a member is for {@link #admission} to say.
      *
      * @param chain the certificate, then those between it and its authority
      * @throws CertificateException if it is not to be believed; the message tells people why
      */
     public Caller judge(Certificate... chain) throws CertificateException {
-        Loaded now = current();
-        IdentityFile own = now.identity;
-        X509Certificate certificate = (X509Certificate) chain[0];
-        CertificateName name = CertificateName.of(certificate);
-        String subject = "the certificate of " + name;
-        requireCluster(subject, name, CertificateName.of(own.certificate()));
-        try {
-            certificate.checkValidity();
-        } catch (CertificateExpiredException e) {
-            throw new CertificateException(
-                    subject + " ended on " + certificate.getNotAfter().toInstant() + "; it needs a new one", e);
-        } catch (CertificateNotYetValidException e) {
-            throw new CertificateException(
-                    subject + " begins on " + certificate.getNotBefore().toInstant()
-                            + " only; is the clock right on both machines?",
-                    e);
+        return judge(x509(chain));
+    }
+
+    private Caller judge(List<X509Certificate> chain) throws CertificateException {
+        CurrentIdentity.Loaded now = current();
+        CertificateName name = CertificateName.of(chain.get(0));
+        String subject = Trust.subject(chain);
+        CertificateName own = CertificateName.of(now.identity().certificate());
+        if (own.role() != CertificateName.Role.OTHER) {
+            requireCluster(subject, name, own.cluster());
         }
-        if (!now.trusted.contains(certificate)) {
-            int length = requireAuthority(subject, List.of(chain), own.authorities());
-            if (length == 1) {
-                now.remember(certificate);
-            }
+        Optional<String> fault = now.trust().fault(chain).or(() -> admission.revocation(chain));
+        if (fault.isPresent()) {
+            throw new CertificateException(fault.get());
         }
         if (name.name().isEmpty()) {
             throw new CertificateException(subject + " is of no use here: its subject needs a common name (CN)");
         }
-        return name.role() == CertificateName.Role.NODE ? Caller.node(name.name()) : Caller.client(name.name());
+        if (name.role() != CertificateName.Role.NODE) {
+            return Caller.client(name.name());
+        }
+        requireExpectedCluster(subject, name);
+        return Caller.node(name.name());
     }
 
     /** An authority of a company may serve several clusters. */
-    private static void requireCluster(String subject, CertificateName name, CertificateName own)
+    private static void requireCluster(String subject, CertificateName name, String expected)
             throws CertificateException {
-        if (name.role() != CertificateName.Role.OTHER
-                && own.role() != CertificateName.Role.OTHER
-                && !name.cluster().equals(own.cluster())) {
+        if (name.role() != CertificateName.Role.OTHER && !name.cluster().equals(expected)) {
             throw new CertificateException(subject + " is for cluster '" + CertificateName.shown(name.cluster())
-                    + "', and this is cluster '" + own.cluster() + "'");
+                    + "', and this is cluster '" + expected + "'");
         }
     }
 
-    /** @return how many certificates were shown below that of the authority */
-    private static int requireAuthority(String subject, List<Certificate> chain, List<X509Certificate> authorities)
-            throws CertificateException {
-        List<Certificate> path =
-                chain.stream().takeWhile(each -> !authorities.contains(each)).toList();
-        if (path.isEmpty()) {
-            return 0;
+    /** This is part of the handshake, so it comes before a client sends its access key. */
+    private void requireExpectedCluster(String subject, CertificateName name) throws CertificateException {
+        String found = subject + " is for cluster '" + CertificateName.shown(name.cluster()) + "', ";
+        if (cluster.isPresent() && !cluster.get().equals(name.cluster())) {
+            throw new CertificateException(found + "not for '" + cluster.get()
+                    + "'; check the address, or name the cluster with --cluster-name");
         }
-        try {
-            PKIXParameters trust = new PKIXParameters(authorities.stream()
-                    .map(authority -> new TrustAnchor(authority, null))
-                    .collect(Collectors.toSet()));
-            trust.setRevocationEnabled(false);
-            CertPathValidator.getInstance("PKIX")
-                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), trust);
-            return path.size();
-        } catch (CertPathValidatorException e) {
-            boolean stranger = Stream.of(PKIXReason.NO_TRUST_ANCHOR, BasicReason.INVALID_SIGNATURE)
-                    .anyMatch(e.getReason()::equals);
-            X509Certificate last = (X509Certificate) path.get(path.size() - 1);
-            String issuer = CertificateName.shown(last.getIssuerX500Principal().getName());
+        if (cluster.isEmpty() && key.isPresent() && !key.get().mayBeFor(name.cluster())) {
+            throw new CertificateException(found + "and " + key.get()
+                    + " was made for another one; check the address, or name the cluster with --cluster-name");
+        }
+        String first = firstCluster.updateAndGet(known -> known == null ? name.cluster() : known);
+        if (key.isPresent() && !first.equals(name.cluster())) {
             throw new CertificateException(
-                    subject + " was signed by '" + issuer + "', "
-                            + (stranger
-                                    ? "which is no authority that is trusted here"
-                                    : "and fails: " + e.getMessage()),
-                    e);
-        } catch (GeneralSecurityException e) {
-            throw new CertificateException(subject + " cannot be checked: " + e.getMessage(), e);
+                    found + "and " + key.get() + " is in use with '" + CertificateName.shown(first) + "'");
         }
     }
 }

@@ -11,6 +11,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SessionInfo;
@@ -24,9 +25,12 @@ public final class AccessCodec {
     private static final int ADD_KEY = 5;
     private static final int REVOKE_KEY = 6;
     private static final int CLOSE_SESSIONS = 7;
+    private static final int REVOKE_CERTIFICATE = 8;
+    private static final int REINSTATE_CERTIFICATE = 9;
     private static final int SHOW = 0x41;
     private static final int KEYS = 0x42;
     private static final int SESSIONS = 0x43;
+    private static final int REVOKED_CERTIFICATES = 0x44;
     private static final int HASH_BYTES = 32;
 
     /** In place of the time that is left of a key without an end. */
@@ -59,6 +63,10 @@ public final class AccessCodec {
         } else if (command instanceof AccessCommand.CloseSessions close) {
             out.u8(CLOSE_SESSIONS).u64(close.idleMillis()).u16(close.sessions().size());
             close.sessions().forEach(id -> sessionId(out, id));
+        } else if (command instanceof AccessCommand.RevokeCertificate revoke) {
+            revoked(out.u8(REVOKE_CERTIFICATE), revoke.certificate());
+        } else if (command instanceof AccessCommand.ReinstateCertificate reinstate) {
+            out.u8(REINSTATE_CERTIFICATE).text8(reinstate.serialNumber());
         }
         return out.toByteArray();
     }
@@ -68,6 +76,9 @@ public final class AccessCodec {
             return sessionId(new WireWriter(16).u8(SESSIONS), list.after())
                     .u16(list.rows())
                     .toByteArray();
+        }
+        if (query instanceof AccessCommand.Query.RevokedCertificates) {
+            return new byte[] {REVOKED_CERTIFICATES};
         }
         return new WireWriter(1)
                 .u8(query instanceof AccessCommand.Query.Keys ? KEYS : SHOW)
@@ -101,6 +112,8 @@ public final class AccessCodec {
                 long idleMillis = in.count64("idle time");
                 yield new AccessCommand.CloseSessions(in.list(in.u16("sessions"), AccessCodec::sessionId), idleMillis);
             }
+            case REVOKE_CERTIFICATE -> new AccessCommand.RevokeCertificate(revoked(in));
+            case REINSTATE_CERTIFICATE -> new AccessCommand.ReinstateCertificate(in.text8("serial number"));
             default -> throw new WireException("opcode " + opcode + " is no access command");
         };
     }
@@ -114,6 +127,7 @@ public final class AccessCodec {
         return switch (opcode) {
             case SHOW -> new AccessCommand.Query.Show();
             case KEYS -> new AccessCommand.Query.Keys();
+            case REVOKED_CERTIFICATES -> new AccessCommand.Query.RevokedCertificates();
             case SESSIONS -> new AccessCommand.Query.Sessions(sessionId(in), in.u16("rows"));
             default -> throw new WireException("opcode " + opcode + " is no access query");
         };
@@ -135,6 +149,15 @@ public final class AccessCodec {
                         || request.kind() == Envelope.Kind.READ && opcode == SESSIONS);
     }
 
+    /** Returns whether the request changes or lists the revoked certificates. */
+    public static boolean isAboutCertificates(Envelope request) {
+        int opcode = request.command().length == 0 ? 0 : request.command()[0];
+        return request.machine() == Machine.ACCESS
+                && (request.kind() == Envelope.Kind.COMMAND
+                                && (opcode == REVOKE_CERTIFICATE || opcode == REINSTATE_CERTIFICATE)
+                        || request.kind() == Envelope.Kind.READ && opcode == REVOKED_CERTIFICATES);
+    }
+
     /** What the bytes of a command or query ask for, in one word; {@code malformed} if they cannot be read. */
     public static String operationName(byte[] bytes) {
         return switch (bytes.length == 0 ? 0 : bytes[0]) {
@@ -146,6 +169,9 @@ public final class AccessCodec {
             case REVOKE_KEY -> "access-revoke-key";
             case CLOSE_SESSIONS -> "access-close-sessions";
             case SESSIONS -> "access-sessions";
+            case REVOKE_CERTIFICATE -> "access-revoke-certificate";
+            case REINSTATE_CERTIFICATE -> "access-reinstate-certificate";
+            case REVOKED_CERTIFICATES -> "access-revoked-certificates";
             case SHOW -> "access-show";
             case KEYS -> "access-keys";
             default -> "malformed";
@@ -186,6 +212,26 @@ public final class AccessCodec {
         long made = in.count64("made");
         long left = in.i64("left");
         return new KeyInfo(id, name, made, left == FOR_EVER ? OptionalLong.empty() : OptionalLong.of(left));
+    }
+
+    public static byte[] revokedCertificates(List<RevokedCertificate> certificates) {
+        WireWriter out = new WireWriter(256);
+        out.u16(certificates.size());
+        certificates.forEach(certificate -> revoked(out, certificate));
+        return out.toByteArray();
+    }
+
+    public static List<RevokedCertificate> decodeRevokedCertificates(byte[] reply) {
+        return new WireReader(reply)
+                .whole("revoked certificates", in -> in.list(in.u16("certificates"), AccessCodec::revoked));
+    }
+
+    private static void revoked(WireWriter out, RevokedCertificate certificate) {
+        out.text8(certificate.serialNumber()).text8(certificate.note());
+    }
+
+    private static RevokedCertificate revoked(WireReader in) {
+        return new RevokedCertificate(in.text8("serial number"), in.text8("note"));
     }
 
     public static byte[] sessions(SessionInfo.Page page) {

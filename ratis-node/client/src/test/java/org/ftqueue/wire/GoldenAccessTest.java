@@ -15,6 +15,7 @@ import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** As {@link GoldenQueueTest}, for access control. */
 class GoldenAccessTest {
     private static final long MADE_MILLIS = 1_800_000_000_000L;
+    private static final RevokedCertificate LOST = new RevokedCertificate("5f3a", "lost");
     private static final SessionId FIRST = SessionId.parse("5-0");
     private static final SessionId SECOND = SessionId.parse("300-2");
 
@@ -45,6 +47,8 @@ class GoldenAccessTest {
                         TimeUnit.DAYS.toMillis(90)));
         commands.put("access-revoke-key", new AccessCommand.RevokeKey("1a2b3c4d"));
         commands.put("access-close-sessions", new AccessCommand.CloseSessions(List.of(FIRST, SECOND), 60_000));
+        commands.put("access-revoke-certificate", new AccessCommand.RevokeCertificate(LOST));
+        commands.put("access-reinstate-certificate", new AccessCommand.ReinstateCertificate("5f3a"));
         return commands;
     }
 
@@ -54,6 +58,8 @@ class GoldenAccessTest {
                 new AccessCommand.Query.Show(),
                 "access-query-keys",
                 new AccessCommand.Query.Keys(),
+                "access-query-revoked-certificates",
+                new AccessCommand.Query.RevokedCertificates(),
                 "access-query-sessions",
                 new AccessCommand.Query.Sessions(FIRST, 1_000)));
     }
@@ -82,6 +88,11 @@ class GoldenAccessTest {
         assertGolden("access-reply-keys", keys, AccessCodec::keys, AccessCodec::decodeKeys);
         AccessRules rules = new AccessRules(true, List.of(new AccessGrant("ann", Rights.of(Right.ADMIN), "*")));
         assertGolden("access-reply-rules", rules, AccessCodec::rules, AccessCodec::decodeRules);
+        assertGolden(
+                "access-reply-revoked-certificates",
+                List.of(LOST),
+                AccessCodec::revokedCertificates,
+                AccessCodec::decodeRevokedCertificates);
         SessionInfo.Page page = new SessionInfo.Page(
                 List.of(
                         new SessionInfo(FIRST, Optional.empty(), 60_000, 0, 0),

@@ -8,6 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
@@ -73,6 +74,12 @@ final class CallOrigin implements ServerInterceptor {
         Context context = Context.current();
         KeyCall<Q, R> waiting = new KeyCall<>(call, origin, keys, currentThread.get());
         waiting.begin(text, caller, (holder, checked) -> {
+            Optional<String> tooMany = Optional.ofNullable(call.getAttributes().get(CallerCheck.COUNT))
+                    .flatMap(count -> count.apply(holder.name()));
+            if (tooMany.isPresent()) {
+                checked.close(Status.RESOURCE_EXHAUSTED.withDescription(tooMany.get()), new Metadata());
+                return new ServerCall.Listener<>() {};
+            }
             Runnable identified = call.getAttributes().get(CallerCheck.IDENTIFIED);
             if (identified != null) {
                 identified.run();

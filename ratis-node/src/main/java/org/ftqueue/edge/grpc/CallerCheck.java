@@ -6,6 +6,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.Optional;
+import java.util.function.Function;
 import org.ftqueue.tls.Caller;
 
 /** Refuses the calls of those who may not call. */
@@ -15,6 +17,9 @@ final class CallerCheck implements ServerInterceptor {
 
     /** To be run when a caller without a certificate has shown a good access key, or the connection is closed soon. */
     static final Attributes.Key<Runnable> IDENTIFIED = Attributes.Key.create("identified");
+
+    /** Counts the connection for the holder of an access key; returns the refusal if that client has too many. */
+    static final Attributes.Key<Function<String, Optional<String>>> COUNT = Attributes.Key.create("count");
 
     /** Why another one was not. */
     static final Attributes.Key<String> REFUSAL = Attributes.Key.create("refusal");

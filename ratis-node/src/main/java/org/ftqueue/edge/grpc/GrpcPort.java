@@ -72,7 +72,9 @@ final class GrpcPort implements InternalProtocolNegotiator.ProtocolNegotiator {
 
         @Override
         protected void admitted(ChannelHandlerContext context, Caller caller) {
-            Attributes.Builder known = Attributes.newBuilder().set(CallerCheck.CALLER, caller);
+            Attributes.Builder known = Attributes.newBuilder()
+                    .set(CallerCheck.CALLER, caller)
+                    .set(CallerCheck.COUNT, client -> countFor(context.channel(), client));
             if (caller.equals(Caller.ANONYMOUS) && !optional) {
                 Future<?> end =
                         context.executor().schedule(() -> context.channel().close(), KEY_SECONDS, TimeUnit.SECONDS);

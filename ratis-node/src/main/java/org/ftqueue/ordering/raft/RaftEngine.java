@@ -367,6 +367,13 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                         disk.snapshots().latestIndex());
     }
 
+    /** The index of the last entry in the log or its snapshot, -1 if there is none; empty while it is not open. Any thread. */
+    public Optional<Long> lastLogIndex() {
+        return division()
+                .filter(open -> submission.isOpen())
+                .map(open -> open.getRaftLog().getNextIndex() - 1);
+    }
+
     /** Who belongs to the cluster: by the log, and before there is one by what the founders were told. Any thread. */
     public Membership membership() {
         return division()

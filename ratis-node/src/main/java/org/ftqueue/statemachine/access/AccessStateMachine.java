@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -21,6 +24,7 @@ import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.TextSize;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.level.CommandLevels;
 
 /**
  * Who may do what. While it is on, at least one client is {@link Right#ADMIN}; nodes always are, which is the way in for
@@ -47,13 +51,29 @@ public final class AccessStateMachine {
 
     private AccessRules rules = new AccessRules(false, List.of());
     private final KeyTable keys = new KeyTable();
+    private final RevocationTable revocations = new RevocationTable();
 
     /** Derived from the grants. */
     private long grantHeapBytes;
 
-    /** Returns the bytes of heap that grants and keys take. */
+    /** Returns the bytes of heap that grants, keys and revocations take. */
     public long heldBytes() {
-        return grantHeapBytes + keys.heapBytes();
+        return grantHeapBytes + keys.heapBytes() + revocations.heapBytes();
+    }
+
+    /** Returns the serial numbers of the revoked certificates. The set never changes, and may be read on any thread. */
+    public Set<String> revokedCertificates() {
+        return revocations.serialNumbers();
+    }
+
+    /**
+     * Returns the answer of a replica of FTQueue 0.2.0 to a request about certificates, which its leader orders without knowing it.
+     * For use below level 3.
+     */
+    public Outcome unknownRequest(Position at, Optional<Identity> caller, Envelope request) {
+        Outcome refusal =
+                request.kind() == Envelope.Kind.COMMAND ? permissions(caller).adminRefusal(at) : null;
+        return refusal == null ? Outcome.rejected(at, Reason.MALFORMED, CommandLevels.unknown(request)) : refusal;
     }
 
     public boolean isEnabled() {
@@ -126,6 +146,10 @@ public final class AccessStateMachine {
             return keys.add(at, stampNanos, add);
         } else if (command instanceof AccessCommand.RevokeKey revoke) {
             return keys.revoke(at, revoke.id());
+        } else if (command instanceof AccessCommand.RevokeCertificate revoke) {
+            return revocations.revoke(at, revoke.certificate());
+        } else if (command instanceof AccessCommand.ReinstateCertificate reinstate) {
+            return revocations.reinstate(at, reinstate.serialNumber());
         }
         enabled = false;
         return changed(at);
@@ -237,7 +261,7 @@ public final class AccessStateMachine {
 
     // ---- queries
 
-    /** All rules for an admin, for others their own; keys for an admin only. */
+    /** All rules for an admin, for others their own; keys and revocations for an admin only. */
     public Outcome read(Position at, long stampNanos, Optional<Identity> caller, byte[] bytes) {
         AccessCommand.Query query;
         try {
@@ -248,6 +272,12 @@ public final class AccessStateMachine {
         if (query instanceof AccessCommand.Query.Keys) {
             Outcome refusal = permissions(caller).adminRefusal(at);
             return refusal == null ? new Outcome.Applied(at, AccessCodec.keys(keys.list(stampNanos))) : refusal;
+        }
+        if (query instanceof AccessCommand.Query.RevokedCertificates) {
+            Outcome refusal = permissions(caller).adminRefusal(at);
+            return refusal == null
+                    ? new Outcome.Applied(at, AccessCodec.revokedCertificates(revocations.list()))
+                    : refusal;
         }
         Optional<Identity> who = caller.map(Identity::withoutKey);
         List<AccessGrant> shown = permissions(caller).isAdmin()
@@ -260,17 +290,21 @@ public final class AccessStateMachine {
 
     // ---- snapshots
 
-    public StateMachine.Frozen freeze() {
+    public StateMachine.Frozen freeze(Level level) {
         AccessRules frozen = rules;
         StateMachine.Frozen frozenKeys = keys.freeze();
+        StateMachine.Frozen frozenRevocations = revocations.freeze();
         return out -> {
             SnapshotFormat.writeBytes(out, AccessCodec.rules(frozen));
             frozenKeys.writeTo(out);
+            if (level.isAtLeast(Level.THIRD)) {
+                frozenRevocations.writeTo(out);
+            }
         };
     }
 
-    /** Replaces rules and keys by what {@link #freeze} wrote. */
-    public void restore(DataInputStream in) throws IOException {
+    /** Replaces everything by what {@link #freeze} wrote at this level. */
+    public void restore(DataInputStream in, Level level) throws IOException {
         AccessRules stored;
         try {
             stored = AccessCodec.decodeRules(SnapshotFormat.readBytes(in, "access rules", MAX_SNAPSHOT_BYTES));
@@ -284,6 +318,9 @@ public final class AccessStateMachine {
                         .put(grant.pattern(), grant.rights()));
         derive();
         keys.restore(in);
+        if (level.isAtLeast(Level.THIRD)) {
+            revocations.restore(in);
+        }
     }
 
     /** To the rules of a cluster at the first level, which has none. */
@@ -292,5 +329,6 @@ public final class AccessStateMachine {
         rights.clear();
         derive();
         keys.clear();
+        revocations.clear();
     }
 }

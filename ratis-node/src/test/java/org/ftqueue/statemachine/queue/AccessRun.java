@@ -230,10 +230,10 @@ final class AccessRun {
         String end = reason == null ? "" : reason == Reason.ACCESS_DENIED ? " denied" : " " + reason;
         seen.add(command.getClass().getSimpleName() + end);
         if (random.nextInt(10) == 0) {
-            byte[] snapshot = write(access.freeze());
+            byte[] snapshot = write(access.freeze(Level.NEWEST));
             access = new AccessStateMachine();
-            access.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
-            assertThat(write(access.freeze())).isEqualTo(snapshot);
+            access.restore(new DataInputStream(new ByteArrayInputStream(snapshot)), Level.NEWEST);
+            assertThat(write(access.freeze(Level.NEWEST))).isEqualTo(snapshot);
         }
     }
 

@@ -14,9 +14,12 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.GroupConfigFile;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.config.TlsConfig;
 import org.ftqueue.node.StoredClusterId;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
+import org.ftqueue.tls.TlsFiles;
 
 /**
  * The cluster that a command talks to, and who said so.
@@ -52,8 +55,14 @@ public record ClusterChoice(
 
     public static final String VARIABLE = "FTQ_CONNECT";
 
-    /** Names the file with the user's certificate. */
+    /** Names the file with the user's certificate, or holds its PEM text; so do the next two. */
     public static final String CERTIFICATE_VARIABLE = "FTQ_CERTIFICATE";
+
+    public static final String PRIVATE_KEY_VARIABLE = "FTQ_PRIVATE_KEY";
+    public static final String AUTHORITY_VARIABLE = "FTQ_AUTHORITY";
+
+    /** Holds the name that nodes must have in their certificates. */
+    public static final String CLUSTER_NAME_VARIABLE = "FTQ_CLUSTER_NAME";
 
     /** Holds the user's access key, or names a file with it. */
     public static final String KEY_VARIABLE = "FTQ_ACCESS_KEY";
@@ -182,21 +191,50 @@ public record ClusterChoice(
         Credentials remembered = source == Source.CURRENT && config.isEmpty()
                 ? environment.state().credentialsFor(new ClusterPlace(NodeAddress.join(nodes)))
                 : Credentials.NONE;
-        Optional<Path> named = options.certificate()
-                .or(() -> variable(CERTIFICATE_VARIABLE, environment)
-                        .map(text -> HomePath.of(text, environment.variables())));
-        Optional<Path> certificate = named.or(remembered::certificate);
+        Optional<PemSource> named = source(options.certificate(), CERTIFICATE_VARIABLE, environment);
+        // What was remembered belongs to the certificate that was remembered.
+        Credentials kept = named.isPresent() ? Credentials.NONE : remembered;
+        Optional<PemSource> privateKey = source(options.privateKey(), PRIVATE_KEY_VARIABLE, environment)
+                .or(() -> kept.privateKey().map(PemSource::file));
+        Optional<PemSource> authority = source(options.authority(), AUTHORITY_VARIABLE, environment)
+                .or(() -> kept.authority().map(PemSource::file));
+        Optional<TlsFiles> files = named.or(() -> kept.certificate().map(PemSource::file))
+                .map(certificate -> new TlsFiles(certificate, privateKey, authority))
+                .or(() -> nodes.get(0)
+                        .tls()
+                        .map(Tls::files)
+                        .map(own -> authority.map(own::withAuthority).orElse(own)));
         Optional<AccessKey> key = options.key().map(Credentials::read);
-        if (key.isEmpty() && !(options.certificate().isPresent() && options.hasPrivateKey())) {
+        if (key.isEmpty() && !options.hasPrivateKey()) {
             key = variable(KEY_VARIABLE, environment)
                     .map(text -> key(text, environment))
-                    .or(() -> named.isPresent()
-                            ? Optional.empty()
-                            : remembered.key().map(Credentials::read));
+                    .or(() -> kept.key().map(Credentials::read));
         }
-        return key.map(shown -> as(certificate, shown))
-                .orElseGet(() ->
-                        certificate.map(file -> as(() -> Tls.ofClient(file))).orElse(this));
+        Optional<String> name = options.clusterName()
+                .or(() -> variable(CLUSTER_NAME_VARIABLE, environment))
+                .or(remembered::clusterName);
+        if (key.isPresent()) {
+            TlsFiles trusted = files.or(
+                            () -> authority.map(ca -> TlsFiles.of(ca).withAuthority(ca)))
+                    .orElseThrow(() -> Failure.configuration("an access key is for nodes that prove who they are: name"
+                            + " the certificate of their authority with --authority FILE or --certificate FILE"));
+            AccessKey shown = key.get();
+            return as(() -> Tls.ofClient(trusted, shown), name.or(() -> config.map(ClusterConfig::name)));
+        }
+        if (files.isEmpty() && (privateKey.isPresent() || authority.isPresent())) {
+            throw Failure.configuration(
+                    "a private key or an authority is named, but neither --certificate nor --access-key says who you are");
+        }
+        boolean asBefore = files.equals(nodes.get(0).tls().map(Tls::files)) && name.isEmpty();
+        return files.isEmpty() || asBefore ? this : as(() -> Tls.ofClient(files.get()), name);
+    }
+
+    private Optional<PemSource> source(Optional<Path> option, String variable, Environment environment) {
+        return option.map(PemSource::file)
+                .or(() -> variable(variable, environment)
+                        .map(text -> PemSource.isText(text)
+                                ? PemSource.text(variable, text)
+                                : PemSource.file(HomePath.of(text, environment.variables()))));
     }
 
     private Optional<String> variable(String name, Environment environment) {
@@ -205,7 +243,9 @@ public record ClusterChoice(
     }
 
     private static AccessKey key(String text, Environment environment) {
-        Path file = text.startsWith(AccessKey.PREFIX) ? null : HomePath.of(text, environment.variables());
+        Path file = text.replace("\uFEFF", "").strip().startsWith(AccessKey.PREFIX)
+                ? null
+                : HomePath.of(text, environment.variables());
         if (file != null && !Files.exists(file)) {
             // Whatever it is, it may be a secret.
             throw Failure.configuration(KEY_VARIABLE + " is neither an access key, which begins with "
@@ -214,21 +254,14 @@ public record ClusterChoice(
         return file == null ? Credentials.parse(text, KEY_VARIABLE) : Credentials.read(file);
     }
 
-    private ClusterChoice as(Optional<Path> certificate, AccessKey key) {
-        Path authority = certificate
-                .or(() -> nodes.get(0).tls().map(Tls::file))
-                .orElseThrow(() -> Failure.configuration("an access key is for nodes that prove who they are: name the"
-                        + " certificate of their authority with --certificate FILE"));
-        return as(() -> Tls.ofClient(authority, key));
-    }
-
     private interface Identity {
         Tls read() throws IOException;
     }
 
-    private ClusterChoice as(Identity identity) {
+    private ClusterChoice as(Identity identity, Optional<String> clusterName) {
         try {
-            Optional<Tls> tls = Optional.of(identity.read());
+            Tls read = identity.read();
+            Optional<Tls> tls = Optional.of(clusterName.isPresent() ? read.inCluster(clusterName.get()) : read);
             List<NodeAddress> secured = nodes.stream().map(node -> node.as(tls)).toList();
             return new ClusterChoice(source, secured, config, group, title);
         } catch (IOException e) {
@@ -261,12 +294,20 @@ public record ClusterChoice(
         ClusterChoice choice = new ClusterChoice(source, nodes, Optional.of(config));
         return config.tls()
                 .flatMap(tls -> Stream.concat(
-                                Stream.of(tls.certificate().resolve(USER + ".pem")),
-                                config.nodes().stream().map(node -> tls.fileOf(node.id())))
-                        .filter(Files::isReadable)
+                                userFiles(tls).stream(), config.nodes().stream().map(node -> tls.filesOf(node.id())))
+                        .filter(files ->
+                                files.keySource().path().map(Files::isReadable).orElse(true))
                         .findFirst())
-                .map(file -> choice.as(() -> Tls.ofClient(file)))
+                .map(files -> choice.as(() -> Tls.ofClient(files), Optional.empty()))
                 .orElse(choice);
+    }
+
+    private static Optional<TlsFiles> userFiles(TlsConfig tls) {
+        return tls.files()
+                .certificate()
+                .path()
+                .map(directory -> PemSource.file(directory.resolve(USER + ".pem")))
+                .map(own -> new TlsFiles(own, Optional.empty(), tls.files().authority()));
     }
 
     public static ClusterChoice ofGroup(Source source, GroupConfig config) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * With which certificate or access key clusters were chosen that are known by their addresses. A file with a line for each:
- * addresses, the path of the certificate, and that of the file with the key if there is one, with tabs between them.
+ * addresses, the paths of certificate, access key, private key and authority, and the name of the cluster, with tabs between them.
  */
 final class KnownCertificates {
     /** As many as clusters are remembered. */
@@ -26,13 +26,18 @@ final class KnownCertificates {
         return lines().stream()
                 .filter(line -> line.startsWith(place + "\t"))
                 .map(line -> line.split("\t"))
-                .map(fields -> new Credentials(path(fields, 1), path(fields, 2)))
+                .map(fields -> new Credentials(
+                        path(fields, 1), path(fields, 2), path(fields, 3), path(fields, 4), field(fields, 5)))
                 .findFirst()
                 .orElse(Credentials.NONE);
     }
 
     private static Optional<Path> path(String[] fields, int at) {
-        return at < fields.length && !fields[at].isEmpty() ? Optional.of(Path.of(fields[at])) : Optional.empty();
+        return field(fields, at).map(Path::of);
+    }
+
+    private static Optional<String> field(String[] fields, int at) {
+        return at < fields.length && !fields[at].isEmpty() ? Optional.of(fields[at]) : Optional.empty();
     }
 
     private static String text(Optional<Path> file) {
@@ -44,11 +49,14 @@ final class KnownCertificates {
         lines.removeIf(line -> line.startsWith(place + "\t"));
         lines.add(
                 0,
-                place + "\t" + text(credentials.certificate())
-                        + credentials
-                                .key()
-                                .map(key -> "\t" + text(credentials.key()))
-                                .orElse(""));
+                String.join(
+                        "\t",
+                        place.toString(),
+                        text(credentials.certificate()),
+                        text(credentials.key()),
+                        text(credentials.privateKey()),
+                        text(credentials.authority()),
+                        credentials.clusterName().orElse("")));
         try {
             Path next = file.resolveSibling(file.getFileName() + ".new");
             Files.write(next, lines.subList(0, Math.min(MOST, lines.size())));

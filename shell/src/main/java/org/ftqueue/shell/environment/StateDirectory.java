@@ -87,7 +87,7 @@ public final class StateDirectory {
         certificates.remember(place, credentials);
     }
 
-    Credentials credentialsFor(ClusterPlace place) {
+    public Credentials credentialsFor(ClusterPlace place) {
         return certificates.of(place);
     }
 

@@ -19,6 +19,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Visible;
+import org.ftqueue.tls.Secrets;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -44,8 +45,8 @@ public final class FailureReport {
             return ExitCode.APPLIED.code();
         }
         Failure failure = Failures.of(thrown);
-        lines(failure).forEach(errors::failure);
-        failure.step().map(Failure.Step::line).ifPresent(errors::failure);
+        lines(failure).forEach(this::report);
+        failure.step().map(Failure.Step::line).ifPresent(this::report);
         failure.request().ifPresent(id -> {
             errors.failure("its request id is " + id + "; asking again is safe: "
                     + repeat(failure.step().map(Failure.Step::command).orElse(words), options, id));
@@ -54,10 +55,15 @@ public final class FailureReport {
             Throwable origin = failure.getCause() == null ? failure : failure.getCause();
             StringWriter trace = new StringWriter();
             origin.printStackTrace(new PrintWriter(trace));
-            trace.toString().replace("\t", "    ").lines().forEach(errors::remark);
+            Secrets.hide(trace.toString()).replace("\t", "    ").lines().forEach(errors::remark);
         }
         ended.countDown();
         return failure.code().code();
+    }
+
+    /** Messages quote what was typed. The command that repeats a request stays as it is, since its items must. */
+    private void report(String line) {
+        errors.failure(Secrets.hide(String.valueOf(line)));
     }
 
     /** There is no failure to tell. */
@@ -76,12 +82,12 @@ public final class FailureReport {
         String name = command.getCommandSpec().qualifiedName();
         Optional<String> option = DashedWords.unknownOption(command, words);
         if (option.isPresent()) {
-            errors.failure(unknownOption(command, option.get()));
+            report(unknownOption(command, option.get()));
         } else if (thrown instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
-            errors.failure(unmatched(unmatched, command, name));
+            report(unmatched(unmatched, command, name));
         } else {
-            errors.failure(ParserWords.of(thrown) + "; see '" + name + " --help'");
+            report(ParserWords.of(thrown) + "; see '" + name + " --help'");
         }
         return ExitCode.USAGE.code();
     }
@@ -97,7 +103,7 @@ public final class FailureReport {
             return Optional.empty();
         }
         return DashedWords.unknownOption(command, words).map(option -> {
-            errors.failure(unknownOption(command, option));
+            report(unknownOption(command, option));
             return ExitCode.USAGE.code();
         });
     }

@@ -45,9 +45,29 @@ public final class GlobalOptions {
             names = "--access-key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description =
-                    "Your access key, if you have no certificate: --certificate names the authority's then; or FTQ_ACCESS_KEY.")
+            description = "Your access key, if you have no certificate; or FTQ_ACCESS_KEY.")
     private Path key;
+
+    @Option(
+            names = "--private-key",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "The certificate's key, if it has a file of its own; or FTQ_PRIVATE_KEY.")
+    private Path privateKey;
+
+    @Option(
+            names = "--authority",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "The CAs that you trust; or FTQ_AUTHORITY.")
+    private Path authority;
+
+    @Option(
+            names = "--cluster-name",
+            paramLabel = "NAME",
+            scope = ScopeType.INHERIT,
+            description = "Over TLS, refuse nodes of other clusters; or FTQ_CLUSTER_NAME.")
+    private String clusterName;
 
     @Option(
             names = "--dir",
@@ -116,7 +136,10 @@ public final class GlobalOptions {
             if (certificate == null && key == null) {
                 certificate = outer.certificate;
                 key = outer.key;
+                privateKey = privateKey == null ? outer.privateKey : privateKey;
             }
+            authority = authority == null ? outer.authority : authority;
+            clusterName = clusterName == null ? outer.clusterName : clusterName;
             only = only == null ? outer.only : only;
         }
         format = format == null ? outer.format : format;
@@ -131,6 +154,9 @@ public final class GlobalOptions {
         directory = null;
         certificate = null;
         key = null;
+        privateKey = null;
+        authority = null;
+        clusterName = null;
     }
 
     GlobalOptions forDirectory(Path other) {
@@ -162,6 +188,9 @@ public final class GlobalOptions {
         changed.directory = directory;
         changed.certificate = certificate;
         changed.key = key;
+        changed.privateKey = privateKey;
+        changed.authority = authority;
+        changed.clusterName = clusterName;
         changed.only = only;
         changed.format = format == null ? Format.TABLE : format;
         changed.deadline = deadline;
@@ -178,9 +207,14 @@ public final class GlobalOptions {
         return Optional.ofNullable(directory);
     }
 
-    /** The files that {@code --certificate} and {@code --access-key} name. */
+    /** What the options say about TLS. */
     public Credentials credentials() {
-        return new Credentials(Optional.ofNullable(certificate), Optional.ofNullable(key));
+        return new Credentials(
+                Optional.ofNullable(certificate),
+                Optional.ofNullable(key),
+                Optional.ofNullable(privateKey),
+                Optional.ofNullable(authority),
+                Optional.ofNullable(clusterName));
     }
 
     /** The node that is asked and no other; empty for whichever serves. */
@@ -223,6 +257,9 @@ public final class GlobalOptions {
         directory().ifPresent(value -> words.addAll(List.of("--dir", value.toString())));
         credentials().certificate().ifPresent(value -> words.addAll(List.of("--certificate", value.toString())));
         credentials().key().ifPresent(value -> words.addAll(List.of("--access-key", value.toString())));
+        credentials().privateKey().ifPresent(value -> words.addAll(List.of("--private-key", value.toString())));
+        credentials().authority().ifPresent(value -> words.addAll(List.of("--authority", value.toString())));
+        credentials().clusterName().ifPresent(value -> words.addAll(List.of("--cluster-name", value)));
         return words;
     }
 }

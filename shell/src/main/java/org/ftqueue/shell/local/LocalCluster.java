@@ -136,7 +136,9 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
 
     /** Whether those are in {@link LocalDirectory#certificates}, and not somewhere else that its file names. */
     public boolean keepsCertificates() {
-        return config.tls().map(TlsConfig::certificate).equals(Optional.of(directory.certificates()));
+        return config.tls()
+                .flatMap(tls -> tls.files().certificate().path())
+                .equals(Optional.of(directory.certificates()));
     }
 
     /**
@@ -167,8 +169,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     private LocalCluster rewritten(List<NodeConfig> nodes, Optional<TlsConfig> tls) throws IOException {
         // Relative to the file, so that the directory can be moved while nothing runs in it.
         Optional<TlsConfig> moving = tls.map(one -> new TlsConfig(
-                one.certificate().startsWith(root()) ? root().relativize(one.certificate()) : one.certificate(),
-                one.mode()));
+                one.files().withPaths(path -> path.startsWith(root()) ? root().relativize(path) : path), one.mode()));
         ClusterConfig changed = new ClusterConfig(
                 config.name(), directory.relativeData(), nodes, moving, config.raft(), config.limits());
         byte[] text = ClusterConfigFile.write(changed).getBytes(StandardCharsets.UTF_8);

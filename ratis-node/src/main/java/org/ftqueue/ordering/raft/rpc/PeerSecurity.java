@@ -10,11 +10,14 @@ import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.security.cert.CertificateException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.ftqueue.env.TlsStreams;
+import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.tls.Tls;
 
@@ -29,6 +32,9 @@ public final class PeerSecurity {
     private static final String KEY = "ftq.security";
 
     private final Optional<Tls> tls;
+
+    /** Of the connections over TLS. Sockets do not tell when they close, so those are removed when the next one comes. */
+    private final Map<Socket, Admission.Ticket> tickets = new ConcurrentHashMap<>();
 
     /** What a caller may say. */
     static final class Admitted {
@@ -126,13 +132,29 @@ public final class PeerSecurity {
         }
         Frames frames = new Frames(caller, secured.input(), secured.output());
         try {
-            Caller node = tls.get().caller(secured.session());
-            if (!node.isNode()) {
-                throw new CertificateException(node + " is no node, and this port is for nodes");
-            }
+            Caller node = watch(caller, tls.get().admission().atRaftPort(secured.session(), () -> close(caller)));
             return new Admitted(frames, Optional.of(node.name()));
         } catch (CertificateException e) {
             throw refusal(caller, frames, e.getMessage());
+        }
+    }
+
+    private Caller watch(Socket socket, Admission.Ticket ticket) {
+        tickets.forEach((earlier, itsTicket) -> {
+            if (earlier.isClosed()) {
+                tickets.remove(earlier);
+                itsTicket.close();
+            }
+        });
+        tickets.put(socket, ticket);
+        return ticket.caller();
+    }
+
+    private static void close(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException closedAnyway) {
+            // Its reader and writer fail, which is all that is wanted.
         }
     }
 
@@ -162,7 +184,8 @@ public final class PeerSecurity {
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             secured.handshake();
             socket.setSoTimeout(0);
-            requireNode(tls.get().caller(secured.session()).name(), peer);
+            Caller node = watch(socket, tls.get().admission().toNode(secured.session(), () -> close(socket)));
+            requireNode(node.name(), peer);
             return new Link(channel, new Frames(socket, secured.input(), secured.output()));
         } catch (IOException | CertificateException | RuntimeException e) {
             channel.close();

@@ -40,6 +40,9 @@ import picocli.CommandLine.Command;
     AccessKeyCommand.class,
     AccessKeys.class,
     AccessRevokeKey.class,
+    CertificateRevocation.Revoke.class,
+    CertificateRevocation.Reinstate.class,
+    CertificateRevocation.Listing.class,
     AccessCommands.Enable.class,
     AccessCommands.Disable.class
 })
@@ -48,7 +51,7 @@ public final class AccessCommands extends CommandGroup {
             name = "enable",
             description = {
                 "From now on, let clients do only what was granted to them.",
-                "Only somebody who is admin can do it. Nodes' own certificates always are."
+                "Only somebody who is admin can do it. The certificates of members always are."
             },
             footer = {"", "Examples:", "  ftq access grant ann admin", "  ftq access enable"})
     static final class Enable extends ShellCommand {

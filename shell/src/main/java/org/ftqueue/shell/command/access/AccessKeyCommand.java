@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.access;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.shell.environment.ExitCode;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  ftq access key nightly --days 90",
             "",
             "To use it, with the certificate of the authority, which is no secret:",
-            "  ftq use HOST:PORT --certificate authority.crt --access-key billing.key"
+            "  ftq use HOST:PORT --authority ca.crt --access-key billing.key"
         })
 final class AccessKeyCommand extends ShellCommand {
     private static final int MOST_DAYS = 36_500;
@@ -47,11 +48,17 @@ final class AccessKeyCommand extends ShellCommand {
         if (days != null && (days < 1 || days > MOST_DAYS)) {
             throw Failure.usage("--days is 1 to " + MOST_DAYS + ", not " + days);
         }
-        AccessKey key = AccessKey.of(Randomness.system().bytes(AccessKey.RANDOM_BYTES));
+        AccessKey random = AccessKey.of(Randomness.system().bytes(AccessKey.RANDOM_BYTES));
         Duration lifetime = Duration.ofDays(days == null ? 0 : days);
         Instant now = Instant.now();
-        AccessCommand.AddKey add = Invocation.checked(
-                () -> new AccessCommand.AddKey(key.id(), name, key.hash(), now.toEpochMilli(), lifetime.toMillis()));
+        Function<AccessKey, AccessCommand.AddKey> adding =
+                made -> new AccessCommand.AddKey(made.id(), name, made.hash(), now.toEpochMilli(), lifetime.toMillis());
+        // A wrong name is reported before any node is asked.
+        Invocation.checked(() -> adding.apply(random));
+        AccessKey key = random.forCluster(shell.view()
+                .name()
+                .orElseThrow(() -> new Failure(ExitCode.UNAVAILABLE, "no node answers, so no key was made")));
+        AccessCommand.AddKey add = adding.apply(key);
         Operations operations = new Operations(shell);
         ExitCode code = operations.print(
                 operations.change(add),

@@ -2,10 +2,17 @@ package org.ftqueue.shell.command.cert;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.ftqueue.shell.environment.Credentials;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.tls.IdentityFile;
+import org.ftqueue.tls.PemSource;
+import org.ftqueue.tls.TlsFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,7 +21,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show whose certificates are in files, who issued them, and how long they are good.",
             "Files of a company's own authority can be checked so before a node uses them. One that several",
-            "files have in common is shown once. Exit code 1 if one has ended or has not begun.",
+            "files have in common is shown once. Exit code 1 if one has expired, is not valid yet, lacks an",
+            "intermediate CA or has the wrong key usages.",
             CertificateTable.PLAIN
         },
         footer = {
@@ -22,6 +30,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ftq cert show",
             "  ftq cert show /etc/ftqueue/n1.pem",
+            "  ftq cert show tls.crt --private-key tls.key --authority ca.crt",
             "  ftq cert show company-root.crt -o json"
         })
 final class CertShow extends ShellCommand {
@@ -30,9 +39,28 @@ final class CertShow extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
-        List<Path> shown = files.isEmpty() ? CertificateDirectory.of(shell).files() : files;
+        Credentials options = shell.options().credentials();
+        List<TlsFiles> shown = new ArrayList<>();
+        for (Path file : files.isEmpty() ? CertificateDirectory.of(shell).files() : files) {
+            TlsFiles one = new TlsFiles(
+                            PemSource.file(file),
+                            options.privateKey().map(PemSource::file),
+                            options.authority().map(PemSource::file))
+                    .resolved();
+            Failure.refuseDirectory(one.certificate().path().orElseThrow());
+            shown.add(one);
+        }
         List<ShownCertificate> certificates = CertificateTable.all(shown);
         shell.print(CertificateTable.of(certificates));
-        return certificates.stream().allMatch(ShownCertificate::isGood) ? ExitCode.APPLIED : ExitCode.REJECTED;
+        if (!certificates.stream().allMatch(ShownCertificate::isGood)) {
+            return ExitCode.REJECTED;
+        }
+        for (TlsFiles one : shown) {
+            Optional<String> fault = CertificateFile.identity(one).flatMap(IdentityFile::chainFault);
+            if (fault.isPresent()) {
+                throw new Failure(ExitCode.REJECTED, one + ": " + fault.get());
+            }
+        }
+        return ExitCode.APPLIED;
     }
 }

@@ -5,13 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import org.ftqueue.shell.environment.Failure;
+import java.util.Optional;
 import org.ftqueue.tls.IdentityFile;
+import org.ftqueue.tls.PemContent;
+import org.ftqueue.tls.TlsFiles;
 
 /** Any file with certificates, whoever made it: with a private key or without. */
 final class CertificateFile {
@@ -19,33 +20,49 @@ final class CertificateFile {
 
     private CertificateFile() {}
 
+    /** Those of a file without a key that the JDK can read: DER and PKCS #7 can be shown, though nodes do not take them. */
+    private static List<X509Certificate> inOtherFormats(TlsFiles files) {
+        try (InputStream in = Files.newInputStream(files.certificate().path().orElseThrow())) {
+            byte[] content = in.readNBytes(LONGEST_BYTES);
+            if (new String(content, StandardCharsets.ISO_8859_1).contains("PRIVATE KEY-----")) {
+                return List.of();
+            }
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(content))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (IOException | CertificateException saidByThePemReader) {
+            return List.of();
+        }
+    }
+
     /**
      * In their order, at least one.
      *
      * @throws IOException if there is none, or if no node or client could use the private key that is with them
      */
-    static List<X509Certificate> read(Path file) throws IOException {
-        Failure.refuseDirectory(file);
-        byte[] content;
-        try (InputStream in = Files.newInputStream(file)) {
-            content = in.readNBytes(LONGEST_BYTES);
+    static List<X509Certificate> read(TlsFiles files) throws IOException {
+        Optional<IdentityFile> identity = identity(files);
+        if (identity.isPresent()) {
+            return CertificateDirectory.certified(identity.get()).chain();
         }
-        if (new String(content, StandardCharsets.ISO_8859_1).contains("PRIVATE KEY-----")) {
-            return CertificateDirectory.certified(IdentityFile.read(file)).chain();
+        List<X509Certificate> found = inOtherFormats(files);
+        if (found.isEmpty()) {
+            found = PemContent.read(files.certificate()).certificates();
         }
-        try {
-            List<X509Certificate> found =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(content))
-                            .stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
-            if (!found.isEmpty()) {
-                return found;
-            }
-        } catch (CertificateException notOne) {
-            // said below
+        if (found.isEmpty()) {
+            throw new IOException(files + " holds no certificate");
         }
-        throw new IOException(file + " holds no certificate");
+        return found;
+    }
+
+    /** Empty if there is no private key with the certificates. */
+    static Optional<IdentityFile> identity(TlsFiles files) throws IOException {
+        return files.key().isPresent()
+                        || inOtherFormats(files).isEmpty()
+                                && PemContent.read(files.certificate()).hasKey()
+                ? Optional.of(IdentityFile.read(files))
+                : Optional.empty();
     }
 }

@@ -12,6 +12,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.tls.TlsFiles;
 
 /** Certificates as all commands about them print them. */
 final class CertificateTable {
@@ -36,14 +37,15 @@ final class CertificateTable {
     private CertificateTable() {}
 
     /** All that are in the files, each once. */
-    static List<ShownCertificate> all(List<Path> files) throws IOException {
+    static List<ShownCertificate> all(List<TlsFiles> files) throws IOException {
         Instant now = Instant.now();
         Set<X509Certificate> seen = new HashSet<>();
         List<ShownCertificate> certificates = new ArrayList<>();
-        for (Path file : files) {
+        for (TlsFiles file : files) {
             CertificateFile.read(file).stream()
                     .filter(seen::add)
-                    .map(certificate -> new ShownCertificate(file, certificate, now))
+                    .map(certificate ->
+                            new ShownCertificate(file.certificate().path().orElseThrow(), certificate, now))
                     .forEach(certificates::add);
         }
         return certificates;
@@ -54,8 +56,8 @@ final class CertificateTable {
         Instant now = Instant.now();
         List<ShownCertificate> certificates = new ArrayList<>();
         for (Path file : files) {
-            certificates.add(
-                    new ShownCertificate(file, CertificateFile.read(file).get(0), now));
+            certificates.add(new ShownCertificate(
+                    file, CertificateFile.read(TlsFiles.of(file)).get(0), now));
         }
         return of(certificates);
     }

@@ -2,7 +2,9 @@ package org.ftqueue.shell.command.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.tls.Tls;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -41,9 +44,10 @@ import picocli.CommandLine.Parameters;
             "  ftq use ../five             the one in that directory",
             "  ftq use 10.0.0.11:7201      the one that this node belongs to",
             "  ftq use 10.0.0.11:7201 --certificate ann.pem      the same with TLS; both are remembered",
-            "  ftq use 10.0.0.11:7201 --certificate authority.crt --access-key ann.key"
+            "  ftq use 10.0.0.11:7201 --authority ca.crt --access-key ann.key"
         })
 public final class UseCommand extends ShellCommand {
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("name"),
             Column.everywhere("current").rank(1),
@@ -67,14 +71,31 @@ public final class UseCommand extends ShellCommand {
         Optional<Known> named =
                 known.stream().filter(one -> one.name().equals(cluster)).findFirst();
         ClusterPlace place = named.map(Known::place).orElseGet(() -> place(shell, known));
-        ClusterChoice choice = ClusterChoice.of(ClusterChoice.Source.CURRENT, place, "'" + cluster + "'")
-                .as(shell.options().credentials(), shell.environment());
+        Credentials given = shell.options().credentials();
+        // With another certificate or CA it may be another cluster, so what was remembered does not count.
+        ClusterChoice.Source source =
+                given.namesTrust() ? ClusterChoice.Source.CONNECT_OPTION : ClusterChoice.Source.CURRENT;
+        ClusterChoice choice =
+                ClusterChoice.of(source, place, "'" + cluster + "'").as(given, shell.environment());
         new ClusterSwitch(shell).chosen(place, choice.title(answeredName(choice)));
-        Credentials credentials = shell.options().credentials();
-        if (place.directory().isEmpty() && !credentials.isEmpty()) {
-            state.remember(place, credentials);
+        if (place.directory().isEmpty()) {
+            Credentials all = given.namesTrust() ? given : given.or(state.credentialsFor(place));
+            Credentials kept = all.inCluster(all.clusterName().or(() -> provenName(shell, choice)));
+            if (!kept.isEmpty()) {
+                state.remember(place, kept);
+            }
         }
         return ExitCode.APPLIED;
+    }
+
+    /** The name in the certificates of the nodes. An access key depends on it, so a slow handshake gets more time. */
+    private static Optional<String> provenName(Invocation shell, ClusterChoice choice) {
+        Optional<Tls> withKey =
+                choice.nodes().get(0).tls().filter(tls -> tls.key().isPresent());
+        if (withKey.isPresent() && withKey.get().clusterReached().isEmpty()) {
+            ClusterView.of(choice, Collections.min(List.of(shell.deadline(), HANDSHAKE_TIMEOUT)));
+        }
+        return withKey.flatMap(Tls::clusterReached);
     }
 
     /** An address does not tell whose it is. */

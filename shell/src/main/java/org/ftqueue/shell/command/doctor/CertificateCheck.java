@@ -5,15 +5,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.IdentityFile;
+import org.ftqueue.tls.TlsFiles;
 
 /**
  * The file with which a node proves who it is, or the person who runs this.
  *
  * @param now when it is looked at
  */
-record CertificateCheck(Path file, Instant now) implements Check {
+record CertificateCheck(TlsFiles file, Instant now) implements Check {
     /** Time enough to renew it, also for somebody who is away for some weeks. */
     private static final Duration WARNING = Duration.ofDays(30);
 
@@ -31,7 +33,8 @@ record CertificateCheck(Path file, Instant now) implements Check {
     public List<Finding> examine() {
         try {
             IdentityFile identity = IdentityFile.read(file);
-            return IdentityFile.warning(file)
+            Optional<Path> keyFile = file.keySource().path();
+            return (keyFile.isPresent() ? IdentityFile.warning(keyFile.get()) : Optional.<String>empty())
                     .map(exposed ->
                             List.of(judge(identity), warning(exposed, "whoever has the key is that node or client")))
                     .orElseGet(() -> List.of(judge(identity)));
@@ -46,6 +49,10 @@ record CertificateCheck(Path file, Instant now) implements Check {
         String renew = "'ftq cert renew " + file + "' where the authority is, or ask the one that issued it";
         if (now.isAfter(end)) {
             return failed("that of " + whose + " ended on " + end, renew);
+        }
+        Optional<String> fault = identity.chainFault();
+        if (fault.isPresent()) {
+            return warning(fault.get(), "nodes that trust the same CAs as this file refuse it");
         }
         String left = "that of " + whose + " is good until " + end + ", for "
                 + Words.count(Duration.between(now, end).toDays(), "day");

@@ -25,6 +25,7 @@ import org.ftqueue.node.FtqNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.local.LocalLinks;
+import org.ftqueue.tls.TlsFiles;
 
 /** Chooses the checks for a subject, gives them the real machine to look at, and runs them. */
 public final class Doctor {
@@ -74,12 +75,15 @@ public final class Doctor {
     }
 
     /** Those of the nodes here, and that of whoever runs this. */
-    private Set<Path> certificates() {
-        Set<Path> files = new LinkedHashSet<>();
+    private Set<TlsFiles> certificates() {
+        Set<TlsFiles> files = new LinkedHashSet<>();
         subject.config()
                 .flatMap(ClusterConfig::tls)
-                .ifPresent(tls -> subject.nodesHere().forEach(node -> files.add(tls.fileOf(node.id()))));
-        subject.cluster().flatMap(cluster -> cluster.nodes().get(0).tls()).ifPresent(own -> files.add(own.file()));
+                .ifPresent(tls -> subject.nodesHere().forEach(node -> files.add(tls.filesOf(node.id()))));
+        subject.cluster()
+                .flatMap(cluster -> cluster.nodes().get(0).tls())
+                .filter(own -> own.key().isEmpty())
+                .ifPresent(own -> files.add(own.files()));
         return files;
     }
 

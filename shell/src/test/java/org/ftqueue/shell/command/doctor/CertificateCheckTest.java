@@ -15,6 +15,7 @@ import org.ftqueue.certificate.Purpose;
 import org.ftqueue.certificate.Validity;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.CertificateName.Role;
+import org.ftqueue.tls.TlsFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +43,7 @@ class CertificateCheckTest {
     }
 
     private List<Finding> after(int days) {
-        return new CertificateCheck(file, START.plus(Duration.ofDays(days))).examine();
+        return new CertificateCheck(TlsFiles.of(file), START.plus(Duration.ofDays(days))).examine();
     }
 
     @ParameterizedTest

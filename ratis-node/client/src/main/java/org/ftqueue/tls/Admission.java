@@ -1,0 +1,190 @@
+package org.ftqueue.tls;
+
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Admits the TLS connections of a node, on all its ports, and ends those whose certificate loses its standing: it was revoked,
+ * its CA is no longer trusted, or its node left the cluster. Also limits the connections of each client. Thread-safe.
+ */
+public final class Admission {
+    private final Tls tls;
+    private final Set<Ticket> open = ConcurrentHashMap.newKeySet();
+
+    /** Guarded by itself. */
+    private final Map<String, Integer> connectionsByClient = new HashMap<>();
+
+    private volatile CallerRules rules = CallerRules.NONE;
+    private volatile int maxPerClient = Integer.MAX_VALUE;
+
+    /** One admitted connection. To be closed when the connection is. */
+    public final class Ticket implements AutoCloseable {
+        private final Caller caller;
+        private final List<X509Certificate> chain;
+        private final Predicate<String> allowedNode;
+        private final Runnable disconnect;
+
+        /** The CAs that were trusted when the chain was last checked. */
+        private volatile List<X509Certificate> anchors;
+
+        /** The client for whom it is counted; guarded by {@link #connectionsByClient}, as the next. */
+        private Optional<String> client = Optional.empty();
+
+        private boolean closed;
+
+        private Ticket(
+                Caller caller,
+                List<X509Certificate> chain,
+                List<X509Certificate> anchors,
+                Predicate<String> allowedNode,
+                Runnable disconnect) {
+            this.caller = caller;
+            this.chain = chain;
+            this.anchors = anchors;
+            this.allowedNode = allowedNode;
+            this.disconnect = disconnect;
+        }
+
+        /** Returns who is on the other side, as far as the certificate proves it. */
+        public Caller caller() {
+            return caller;
+        }
+
+        /** Counts the connection for a client, unless it is counted already. Returns the refusal if that has too many. */
+        public Optional<String> countFor(String name) {
+            synchronized (connectionsByClient) {
+                if (closed || client.isPresent()) {
+                    return Optional.empty();
+                }
+                if (connectionsByClient.getOrDefault(name, 0) >= maxPerClient) {
+                    return Optional.of(Caller.client(name) + " has " + maxPerClient
+                            + " connections to this node, which is the limit; close some, or use another name");
+                }
+                connectionsByClient.merge(name, 1, Integer::sum);
+                client = Optional.of(name);
+                return Optional.empty();
+            }
+        }
+
+        /** Idempotent. */
+        @Override
+        public void close() {
+            open.remove(this);
+            synchronized (connectionsByClient) {
+                client.ifPresent(name ->
+                        connectionsByClient.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1));
+                client = Optional.empty();
+                closed = true;
+            }
+        }
+
+        private Optional<String> fault(CurrentIdentity.Loaded now) {
+            List<X509Certificate> trusted = now.identity().authorities();
+            boolean anchorRemoved = !trusted.equals(anchors) && !trusted.containsAll(anchors);
+            anchors = trusted;
+            return revocation(chain)
+                    .or(() -> caller.isNode() && !allowedNode.test(caller.name())
+                            ? Optional.of(noMember(caller))
+                            : Optional.empty())
+                    .or(() -> anchorRemoved ? now.trust().fault(chain) : Optional.empty());
+        }
+    }
+
+    Admission(Tls tls) {
+        this.tls = tls;
+    }
+
+    /**
+     * Applies these rules from now on.
+     *
+     * @param connectionsPerClient how many connections one client name may have; members have no limit
+     */
+    public void enforce(CallerRules newRules, int connectionsPerClient) {
+        rules = newRules;
+        maxPerClient = connectionsPerClient;
+    }
+
+    /**
+     * Admits a caller at a port for clients. A node that is not a member counts as a client to which nothing was granted: it
+     * has to ask for the members before it can join.
+     *
+     * @param disconnect closes the connection; called on any thread, and must not block
+     * @throws CertificateException if it is refused; the message says why
+     */
+    public Ticket atClientPort(SSLSession session, Runnable disconnect) throws CertificateException {
+        List<X509Certificate> anchors = tls.identity().authorities();
+        Caller certified = tls.caller(session);
+        Caller caller = certified.isNode() && !rules.isMember(certified.name())
+                ? Caller.client(certified.name() + " (not a member)")
+                : certified;
+        Ticket ticket = new Ticket(caller, Tls.chain(session), anchors, node -> rules.isMember(node), disconnect);
+        Optional<String> refusal =
+                caller.kind() == Caller.Kind.CLIENT ? ticket.countFor(caller.name()) : Optional.empty();
+        if (refusal.isPresent()) {
+            throw new CertificateException(refusal.get());
+        }
+        return watched(ticket);
+    }
+
+    /** Admits a caller at the Raft port; otherwise as {@link #atClientPort}. */
+    public Ticket atRaftPort(SSLSession session, Runnable disconnect) throws CertificateException {
+        return node(session, node -> rules.mayCallRaftPort(node), disconnect);
+    }
+
+    /** Admits the node that this one has called, which need not be a member yet; otherwise as {@link #atClientPort}. */
+    public Ticket toNode(SSLSession session, Runnable disconnect) throws CertificateException {
+        return node(session, node -> true, disconnect);
+    }
+
+    private Ticket node(SSLSession session, Predicate<String> allowed, Runnable disconnect)
+            throws CertificateException {
+        List<X509Certificate> anchors = tls.identity().authorities();
+        Caller caller = tls.caller(session);
+        if (!caller.isNode()) {
+            throw new CertificateException(caller + " is no node, and this port is for nodes");
+        }
+        if (!allowed.test(caller.name())) {
+            throw new CertificateException(noMember(caller));
+        }
+        return watched(new Ticket(caller, Tls.chain(session), anchors, allowed, disconnect));
+    }
+
+    private Ticket watched(Ticket ticket) {
+        if (!ticket.chain.isEmpty()) {
+            open.add(ticket);
+        }
+        return ticket;
+    }
+
+    private static String noMember(Caller node) {
+        return node + " is not a member of this cluster";
+    }
+
+    /** Returns the refusal if the holder's certificate, the first of the chain, is revoked. */
+    Optional<String> revocation(List<X509Certificate> chain) {
+        return rules.isRevoked(chain.get(0).getSerialNumber())
+                ? Optional.of(Trust.subject(chain) + " with serial number "
+                        + chain.get(0).getSerialNumber().toString(16) + " was revoked; it needs a new one")
+                : Optional.empty();
+    }
+
+    /** Ends and reports each connection that has lost its standing; expiry alone ends none. Looks at the files. */
+    public void review() {
+        CurrentIdentity.Loaded now = tls.current();
+        for (Ticket ticket : open) {
+            ticket.fault(now).ifPresent(why -> {
+                ticket.close();
+                ticket.disconnect.run();
+                tls.report("closed a connection: " + why);
+            });
+        }
+    }
+}

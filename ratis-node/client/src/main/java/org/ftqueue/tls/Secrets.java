@@ -1,0 +1,23 @@
+package org.ftqueue.tls;
+
+import java.util.regex.Pattern;
+
+/** Removes secrets from messages. People paste a key where the name of its file belongs, and messages quote that name. */
+public final class Secrets {
+    private static final Pattern PEM = Pattern.compile("-----BEGIN (?:.*-----END [A-Z0-9 ]+-----|.*)", Pattern.DOTALL);
+
+    /** Base64 of a PEM file, as in a Kubernetes secret, or of a DER sequence, as between the markers of a PEM block. */
+    private static final Pattern BASE64 =
+            Pattern.compile("(?<![A-Za-z0-9])(?:LS0tLS1|MI[GHI]|M[CEHI][4AEQc])[A-Za-z0-9+/=]{56}[A-Za-z0-9+/=\\s]*");
+
+    private static final Pattern ACCESS_KEY = Pattern.compile("(" + AccessKey.PREFIX + "[0-9a-f]{8}_)[0-9a-f]+");
+
+    private Secrets() {}
+
+    /** Returns the text with placeholders for PEM text, keys in Base64 and the secret part of access keys. */
+    public static String hide(String text) {
+        String withoutPem = PEM.matcher(text).replaceAll("(PEM text)");
+        String withoutKeys = ACCESS_KEY.matcher(withoutPem).replaceAll("$1(secret)");
+        return BASE64.matcher(withoutKeys).replaceAll("(Base64 text)");
+    }
+}

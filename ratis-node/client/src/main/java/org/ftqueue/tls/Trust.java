@@ -1,0 +1,138 @@
+package org.ftqueue.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
+import java.security.cert.CertificateException;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXReason;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import javax.net.ssl.CertPathTrustManagerParameters;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Checks certificate chains against trust anchors, with the JDK's PKIX trust manager (RFC 5280). A client's certificate must
+ * allow TLS client authentication, a node's TLS server authentication. Thread-safe.
+ */
+final class Trust {
+    private static final int MAX_REMEMBERED = 1_000;
+    private static final int MAX_REMEMBERED_LENGTH = 4;
+
+    /** The key exchange that the JDK names for TLS 1.3. It requires the key usage digitalSignature. */
+    private static final String KEY_EXCHANGE = "UNKNOWN";
+
+    private final List<X509Certificate> anchors;
+    private final boolean nodesNeedBothUsages;
+
+    /** Chains that passed. To check signatures takes as long as the rest of a handshake. */
+    private final Set<List<X509Certificate>> passed = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Creates the check.
+     *
+     * @param anchors             at least one; they need not be self-signed
+     * @param nodesNeedBothUsages whether a node's certificate must also allow client authentication
+     */
+    Trust(List<X509Certificate> anchors, boolean nodesNeedBothUsages) {
+        this.anchors = anchors;
+        this.nodesNeedBothUsages = nodesNeedBothUsages;
+    }
+
+    /** Returns one line that says why the chain, which begins with the holder's certificate, is refused; empty if it is valid. */
+    Optional<String> fault(List<X509Certificate> chain) {
+        boolean inDate = dateFault(chain).isEmpty();
+        if (inDate && passed.contains(chain)) {
+            return Optional.empty();
+        }
+        Optional<String> fault = dateFault(chain.subList(0, 1)).or(() -> pathFault(chain));
+        if (fault.isEmpty() && inDate && chain.size() <= MAX_REMEMBERED_LENGTH) {
+            if (passed.size() >= MAX_REMEMBERED) {
+                passed.clear();
+            }
+            passed.add(List.copyOf(chain));
+        }
+        return fault;
+    }
+
+    /** Returns which certificate of the chain has expired or is not valid yet; empty if none. */
+    static Optional<String> dateFault(List<X509Certificate> chain) {
+        Instant now = Instant.now();
+        for (int i = 0; i < chain.size(); i++) {
+            Instant from = chain.get(i).getNotBefore().toInstant();
+            Instant until = chain.get(i).getNotAfter().toInstant();
+            if (now.isAfter(until) || now.isBefore(from)) {
+                String subject = (i == 0 ? "" : "an intermediate CA of ") + subject(chain);
+                return Optional.of(
+                        now.isAfter(until)
+                                ? subject + " ended on " + until + "; it needs a new one"
+                                : subject + " begins on " + from + " only; is the clock right on both machines?");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the words with which messages about the chain begin. */
+    static String subject(List<X509Certificate> chain) {
+        return "the certificate of " + CertificateName.of(chain.get(0));
+    }
+
+    private Optional<String> pathFault(List<X509Certificate> chain) {
+        boolean node = CertificateName.of(chain.get(0)).role() == CertificateName.Role.NODE;
+        X509Certificate[] path = chain.toArray(X509Certificate[]::new);
+        try {
+            X509TrustManager pkix = pkix();
+            if (node) {
+                pkix.checkServerTrusted(path, KEY_EXCHANGE);
+            }
+            if (!node || nodesNeedBothUsages) {
+                pkix.checkClientTrusted(path, KEY_EXCHANGE);
+            }
+            return Optional.empty();
+        } catch (CertificateException e) {
+            Throwable cause = e.getCause();
+            return cause == null
+                    ? Optional.of(usageFault(chain, node, e))
+                    : dateFault(chain).or(() -> Optional.of(issuerFault(chain, cause)));
+        } catch (GeneralSecurityException e) {
+            return Optional.of(subject(chain) + " cannot be checked: " + e.getMessage());
+        }
+    }
+
+    private X509TrustManager pkix() throws GeneralSecurityException {
+        PKIXBuilderParameters parameters = new PKIXBuilderParameters(
+                anchors.stream().map(anchor -> new TrustAnchor(anchor, null)).collect(Collectors.toSet()), null);
+        parameters.setRevocationEnabled(false);
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(new CertPathTrustManagerParameters(parameters));
+        return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+
+    private static String usageFault(List<X509Certificate> chain, boolean node, CertificateException failure) {
+        return subject(chain) + " was issued for another purpose ("
+                + CertificateName.shown(String.valueOf(failure.getMessage()))
+                + "); it needs the key usages digitalSignature" + (node ? ", serverAuth" : "") + " and clientAuth";
+    }
+
+    private static String issuerFault(List<X509Certificate> chain, Throwable cause) {
+        boolean unknownIssuer = cause instanceof CertPathBuilderException
+                || (cause instanceof CertPathValidatorException invalid
+                        && (invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR
+                                || invalid.getReason() == BasicReason.INVALID_SIGNATURE));
+        String issuer =
+                CertificateName.shown(chain.get(0).getIssuerX500Principal().getName());
+        return subject(chain) + " was signed by '" + issuer + "', "
+                + (unknownIssuer
+                        ? "which is no authority that is trusted here"
+                                + (chain.size() == 1 ? "; if that is an intermediate CA, append its certificate" : "")
+                        : "and fails: " + CertificateName.shown(String.valueOf(cause.getMessage())));
+    }
+}

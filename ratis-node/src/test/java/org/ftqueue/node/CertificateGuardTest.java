@@ -1,0 +1,206 @@
+package org.ftqueue.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.ftqueue.certificate.TestCompany.QUEUES;
+import static org.ftqueue.certificate.TestCompany.client;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.ftqueue.Slow;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Member;
+import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rights;
+import org.ftqueue.certificate.CertifiedKey;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.ClusterAdmin;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.config.NodeConfig;
+import org.ftqueue.env.Randomness;
+import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.Tls;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members and revocations, in clusters with access control under a company's intermediate CA. */
+@Timeout(180)
+@Slow
+class CertificateGuardTest {
+    private static final NodeId N1 = new NodeId("n1");
+    private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
+
+    private final Map<NodeId, CertifiedKey> certificates = new HashMap<>();
+
+    @TempDir
+    Path directory;
+
+    private SecuredNodes cluster;
+    private Tls ann;
+    private FtqClient admin;
+
+    private void start(int nodes) throws IOException {
+        cluster = new SecuredNodes(directory, nodes);
+        for (NodeId id : cluster.ids()) {
+            certificates.put(id, cluster.certify(id));
+        }
+        cluster.startAll();
+        ann = cluster.as(client(QUEUES, "ann"));
+        admin = cluster.client(ann);
+        admin.create(Label.of("jobs")).join();
+        admin.push(JOBS, List.of(Item.of("private"))).join();
+        SecuredNodes.grant(admin, "ann", "admin");
+        SecuredNodes.change(admin, new AccessCommand.Enable());
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().pollInSameThread().atMost(SecuredNodes.DEADLINE);
+    }
+
+    private void awaitApplied(NodeId node, long index) {
+        await().until(() -> cluster.status(node, ann).appliedIndex() >= index);
+    }
+
+    private Outcome staleTop(NodeId node, Tls as, Duration deadline) {
+        ClientOptions options = ClientOptions.of(List.of(cluster.address(node, as)));
+        try (FtqClient client = FtqClient.connect(options.withOnlyThese().withDeadline(deadline))) {
+            return client.staleRead(new QueueCommand.Query.Top(JOBS, false))
+                    .join()
+                    .outcome();
+        }
+    }
+
+    /** The Raft port says nothing to a node that it admits, so it has to be one that it refuses. */
+    private String raftRefusal(NodeId node, Tls as) throws IOException {
+        try (OpenConnection raft = new OpenConnection(cluster.node(node).raftPort(), as)) {
+            return raft.read();
+        }
+    }
+
+    @Test
+    void revokingClosesTheConnectionsOfThatCertificateOnly() throws IOException {
+        start(1);
+        SecuredNodes.grant(admin, "bob", "read");
+        CertifiedKey lost = client(QUEUES, "bob");
+        Tls laptop = cluster.as(lost);
+        NodeConfig node = cluster.node(N1);
+        FtqClient thief = cluster.client(laptop);
+        assertThat(thief.size(JOBS).join()).isOne();
+        try (OpenConnection line = new OpenConnection(node.linePort().getAsInt(), laptop);
+                OpenConnection grpc = new OpenConnection(node.grpcPort().getAsInt(), laptop);
+                OpenConnection desktop =
+                        new OpenConnection(node.linePort().getAsInt(), cluster.as(client(QUEUES, "bob")))) {
+            assertThat(line.ask("HELP")).isNotEmpty();
+            grpc.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0");
+            assertThat(grpc.read()).as("its settings").isNotEmpty();
+
+            SecuredNodes.revoke(admin, lost);
+
+            await().until(() -> line.isClosedByPeer() && grpc.isClosedByPeer());
+            assertThatThrownBy(() -> thief.size(JOBS).join()).hasMessageContaining("was revoked");
+            assertThat(desktop.isClosedByPeer()).isFalse();
+        }
+    }
+
+    @Test
+    void aRevokedNodeGetsNoEntriesUntilItHasANewCertificate() throws Exception {
+        start(3);
+        NodeId leader = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE).handOver(Optional.empty());
+        NodeId stolen = cluster.ids().stream()
+                .filter(id -> !id.equals(leader))
+                .findFirst()
+                .orElseThrow();
+
+        SecuredNodes.revoke(admin, certificates.get(stolen));
+
+        await().until(() -> cluster.status(stolen, ann).leader().isEmpty());
+        assertThat(raftRefusal(leader, cluster.as(certificates.get(stolen)))).contains("was revoked");
+        long index = SecuredNodes.change(admin, new AccessCommand.Enable());
+        assertThat(cluster.status(stolen, ann).appliedIndex()).isLessThan(index);
+
+        cluster.certify(stolen);
+        awaitApplied(stolen, index);
+    }
+
+    /** The node that was down has to follow a leader that its own log does not name. */
+    @Test
+    void aNodeHasTheRightsOfOneOnlyWhileItIsAMember() throws Exception {
+        start(3);
+        ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
+        Membership three = members.members();
+        NodeId n4 = cluster.configureAnother();
+        Tls fourth = cluster.as(cluster.certify(n4));
+        FtqClient asFourth = cluster.client(fourth);
+        assertThatThrownBy(() -> asFourth.size(JOBS).join()).hasMessageContaining("'n4 (not a member)' needs");
+
+        cluster.stop(N1);
+        FtqNode joined = cluster.start(n4, StartMode.JOIN);
+        Member newcomer = members.waitingAt(cluster.address(n4, ann), three);
+        Membership four = members.change(three, Optional.empty(), Optional.of(newcomer), true);
+        assertThat(members.handOver(Optional.of(n4))).isEqualTo(n4);
+        cluster.start(N1, StartMode.REFUSE);
+        awaitApplied(N1, SecuredNodes.change(admin, new AccessCommand.Enable()));
+        FtqClient asMember = cluster.client(
+                ClientOptions.of(List.of(cluster.address(N1, fourth))).withOnlyThese());
+        assertThat(asMember.size(JOBS).join()).isOne();
+
+        members.change(four, Optional.of(newcomer), Optional.empty(), false);
+        assertThatThrownBy(joined::awaitStopped).hasMessageContaining("n4 was removed");
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> asMember.size(JOBS).join()).hasMessageContaining("'n4 (not a member)' needs"));
+        assertThat(raftRefusal(N1, fourth)).contains("node n4 is not a member of this cluster");
+    }
+
+    /** Nothing of this is in a snapshot, and one node of two cannot commit its log. */
+    @Test
+    void aRestartedNodeWithoutALeaderForgetsNoRevocation() throws IOException {
+        start(2);
+        AccessKey key = AccessKey.of(Randomness.system().bytes(AccessKey.RANDOM_BYTES));
+        SecuredNodes.change(admin, new AccessCommand.AddKey(key.id(), "ann", key.hash(), 0, 0));
+        SecuredNodes.grant(admin, "bob", "read");
+        cluster.snapshot(N1, admin, ann);
+        CertifiedKey lost = client(QUEUES, "ann");
+        CertifiedKey stolen = certificates.get(N1);
+        CertifiedKey member = cluster.certify(N1);
+        SecuredNodes.change(admin, new AccessCommand.RevokeKey(key.id()));
+        SecuredNodes.change(admin, new AccessCommand.Revoke("bob", Rights.ALL, Optional.empty()));
+        SecuredNodes.revoke(admin, stolen);
+        awaitApplied(N1, SecuredNodes.revoke(admin, lost));
+        cluster.ids().forEach(cluster::stop);
+
+        cluster.start(N1, StartMode.REFUSE);
+
+        Duration brief = Duration.ofSeconds(3);
+        Tls bob = cluster.as(client(QUEUES, "bob"));
+        assertThat(staleTop(N1, cluster.as(member), SecuredNodes.DEADLINE)).isInstanceOf(Outcome.Applied.class);
+        assertThat(staleTop(N1, cluster.as(lost), SecuredNodes.DEADLINE).toString())
+                .contains("was revoked");
+        assertThat(raftRefusal(N1, cluster.as(stolen))).contains("was revoked");
+        assertThat(staleTop(N1, bob, brief)).isNotInstanceOf(Outcome.Applied.class);
+        assertThat(staleTop(N1, Tls.ofClient(ann.files(), key), brief)).isNotInstanceOf(Outcome.Applied.class);
+
+        cluster.startAll();
+        await().until(() -> staleTop(N1, ann, SecuredNodes.DEADLINE) instanceof Outcome.Applied);
+        assertThat(staleTop(N1, bob, SecuredNodes.DEADLINE).toString()).contains("'bob' needs the right 'read'");
+    }
+}

@@ -1,0 +1,178 @@
+package org.ftqueue.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.ftqueue.FreePorts;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeStatus;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.RevokedCertificate;
+import org.ftqueue.api.Rights;
+import org.ftqueue.certificate.CertifiedKey;
+import org.ftqueue.certificate.TestCompany;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.NodeProbe;
+import org.ftqueue.config.ClusterConfig;
+import org.ftqueue.config.NodeConfig;
+import org.ftqueue.config.RaftConfig;
+import org.ftqueue.config.TlsConfig;
+import org.ftqueue.tls.Tls;
+import org.ftqueue.tls.TlsFiles;
+
+/** The cluster {@code test} in this JVM, over TLS. Each node finds its files in {@link #certificates}. Confined to one thread. */
+final class SecuredNodes implements AutoCloseable {
+    static final Duration DEADLINE = Duration.ofSeconds(60);
+
+    private static final int SNAPSHOT_EVERY_ENTRIES = 200;
+    private static final RaftConfig RAFT =
+            new RaftConfig(1_000, 2_000, 1, SNAPSHOT_EVERY_ENTRIES, 64, 3_600, 64, false);
+
+    private final Path directory;
+    private final List<NodeConfig> nodes = new ArrayList<>();
+    private final Map<NodeId, FtqNode> running = new ConcurrentSkipListMap<>();
+    private final List<FtqClient> clients = new ArrayList<>();
+    private TlsFiles files;
+    private int clientFiles;
+
+    /** Configures nodes n1 to n{@code count}, and starts none. */
+    SecuredNodes(Path directory, int count) {
+        this.directory = directory;
+        this.files = TlsFiles.of(certificates());
+        for (int i = 0; i < count; i++) {
+            configureAnother();
+        }
+    }
+
+    /** Adds the next node to the configuration. */
+    NodeId configureAnother() {
+        NodeId id = new NodeId("n" + (nodes.size() + 1));
+        List<Integer> ports = FreePorts.take(5);
+        nodes.add(new NodeConfig(id, "127.0.0.1", ports.get(0), ports.get(1))
+                .withGrpc(ports.get(2))
+                .withLine(ports.get(3))
+                .withHttp(ports.get(4)));
+        return id;
+    }
+
+    Path certificates() {
+        return directory.resolve("certs");
+    }
+
+    /** Sets the TLS files for the nodes that start from now on. */
+    void configure(TlsFiles changed) {
+        files = changed;
+    }
+
+    /** Gives a node a new certificate of the company, and the company's CA for clusters as the only trusted one. */
+    CertifiedKey certify(NodeId id) throws IOException {
+        CertifiedKey issued = TestCompany.node(TestCompany.QUEUES, id.value());
+        TestCompany.write(certificates().resolve(id.value()), issued, TestCompany.QUEUES);
+        return issued;
+    }
+
+    /** Returns the identity of a client with this certificate, which trusts the company's CA for clusters. */
+    Tls as(CertifiedKey holder) throws IOException {
+        return Tls.ofClient(TestCompany.write(directory.resolve("client" + ++clientFiles), holder, TestCompany.QUEUES));
+    }
+
+    List<NodeId> ids() {
+        return nodes.stream().map(NodeConfig::id).toList();
+    }
+
+    NodeConfig node(NodeId id) {
+        return nodes.get(ids().indexOf(id));
+    }
+
+    /** Starts all at the same time, since no node begins a cluster alone. */
+    void startAll() {
+        ids().stream()
+                .filter(id -> !running.containsKey(id))
+                .map(id -> CompletableFuture.runAsync(
+                        () -> start(id, StartMode.BOOTSTRAP), task -> new Thread(task, "start-" + id).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    FtqNode start(NodeId id, StartMode mode) {
+        TlsConfig tls = new TlsConfig(files, TlsConfig.Mode.REQUIRED);
+        ClusterConfig config = new ClusterConfig(
+                "test", directory.resolve("data"), nodes, Optional.of(tls), RAFT, QueueLimits.DEFAULT);
+        FtqNode node = FtqNode.start(config, id, mode, waiting -> {});
+        running.put(id, node);
+        return node;
+    }
+
+    void stop(NodeId id) {
+        running.remove(id).close();
+    }
+
+    NodeAddress address(NodeId id, Tls as) {
+        return NodeAddress.parse(node(id).binaryAddress()).as(Optional.of(as));
+    }
+
+    List<NodeAddress> addresses(Tls as) {
+        return running.keySet().stream().map(id -> address(id, as)).toList();
+    }
+
+    NodeStatus status(NodeId id, Tls as) {
+        return NodeProbe.status(address(id, as), DEADLINE).join();
+    }
+
+    /** Returns a client of the running nodes, which is closed with the cluster. */
+    FtqClient client(Tls as) {
+        return client(ClientOptions.of(addresses(as)).withDeadline(DEADLINE));
+    }
+
+    FtqClient client(ClientOptions options) {
+        FtqClient client = FtqClient.connect(options);
+        clients.add(client);
+        return client;
+    }
+
+    /** Writes entries until the node has taken its first snapshot. */
+    void snapshot(NodeId id, FtqClient admin, Tls as) {
+        while (status(id, as).snapshotIndex() < 0) {
+            for (int i = 0; i < SNAPSHOT_EVERY_ENTRIES / 10; i++) {
+                admin.create(Label.of("jobs")).join();
+            }
+        }
+    }
+
+    /** Applies a command, and returns its index in the log. */
+    static long change(FtqClient admin, AccessCommand command) {
+        Outcome outcome = admin.submit(command).join().outcome();
+        assertThat(outcome).isInstanceOf(Outcome.Applied.class);
+        return ((Outcome.Applied) outcome).position().index();
+    }
+
+    static void grant(FtqClient admin, String name, String rights) {
+        change(admin, new AccessCommand.Grant(new AccessGrant(name, Rights.parse(rights), "*")));
+    }
+
+    /** Revokes a certificate, and returns the index of that in the log. */
+    static long revoke(FtqClient admin, CertifiedKey holder) {
+        String serialNumber = holder.certificate().getSerialNumber().toString(16);
+        return change(admin, new AccessCommand.RevokeCertificate(new RevokedCertificate(serialNumber, "")));
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(FtqClient::close);
+        List.copyOf(running.keySet()).forEach(this::stop);
+    }
+}

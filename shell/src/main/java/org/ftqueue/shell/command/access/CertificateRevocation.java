@@ -1,0 +1,132 @@
+package org.ftqueue.shell.command.access;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.RevokedCertificate;
+import org.ftqueue.client.Replies;
+import org.ftqueue.config.HomePath;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Column;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Table;
+import org.ftqueue.tls.CertificateName;
+import org.ftqueue.tls.PemContent;
+import org.ftqueue.tls.TlsFiles;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that change and list the revoked certificates. */
+final class CertificateRevocation {
+    private static final String WHICH = "Its file, or its serial number in hexadecimal.";
+
+    private CertificateRevocation() {}
+
+    /** {@code ftq access revoke-certificate}. */
+    @Command(
+            name = "revoke-certificate",
+            description = {
+                "Revoke the certificate of a client or node. Its open connections are closed.",
+                "Other certificates with the same name stay valid. Needs level 3 ('ftq cluster upgrade')."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  ftq access revoke-certificate certs/ann.pem",
+                "  ftq access revoke-certificate 5F:3A:9C:01 --note 'lost laptop'"
+            })
+    static final class Revoke extends ShellCommand {
+        @Parameters(paramLabel = "CERTIFICATE", description = WHICH)
+        private String certificate = "";
+
+        @Option(names = "--note", paramLabel = "TEXT", description = "For the list (default: the name in the file).")
+        private @Nullable String note;
+
+        @Override
+        protected ExitCode run(Invocation shell) throws IOException {
+            RevokedCertificate named = named(shell, certificate);
+            String text = note == null ? named.note() : note;
+            RevokedCertificate revoked = Invocation.checked(() -> new RevokedCertificate(named.serialNumber(), text));
+            return AccessCommands.change(
+                    shell,
+                    new AccessCommand.RevokeCertificate(revoked),
+                    Field.notPlain("serialNumber", revoked.serialNumber()));
+        }
+    }
+
+    /** {@code ftq access reinstate-certificate}. */
+    @Command(
+            name = "reinstate-certificate",
+            description = "Take a certificate off the list of revoked ones: after a mistake, or when it has expired.",
+            footer = {
+                "",
+                "Examples:",
+                "  ftq access revoked-certificates",
+                "  ftq access reinstate-certificate 5f3a9c01"
+            })
+    static final class Reinstate extends ShellCommand {
+        @Parameters(paramLabel = "CERTIFICATE", description = WHICH)
+        private String certificate = "";
+
+        @Override
+        protected ExitCode run(Invocation shell) throws IOException {
+            String serialNumber = named(shell, certificate).serialNumber();
+            return AccessCommands.change(
+                    shell,
+                    new AccessCommand.ReinstateCertificate(serialNumber),
+                    Field.notPlain("serialNumber", serialNumber));
+        }
+    }
+
+    /** {@code ftq access revoked-certificates}. */
+    @Command(
+            name = "revoked-certificates",
+            description = {
+                "List the revoked certificates.",
+                "Plain output has two columns, separated by tabs: serial number, note."
+            },
+            footer = {"", "Examples:", "  ftq access revoked-certificates", "  ftq access revoked-certificates -o json"
+            })
+    static final class Listing extends ShellCommand {
+        @Override
+        protected ExitCode run(Invocation shell) {
+            Operations.Done done = new Operations(shell).read(new AccessCommand.Query.RevokedCertificates());
+            Table<RevokedCertificate> table = new Table<RevokedCertificate>()
+                    .column(Column.everywhere("serialNumber").titled("serial number"), RevokedCertificate::serialNumber)
+                    .column(Column.everywhere("note"), RevokedCertificate::note);
+            return shell.print(table.of("certificates", Replies.revokedCertificates(done.applied()), done.position()));
+        }
+    }
+
+    /** Reads a file, or else a serial number. */
+    private static RevokedCertificate named(Invocation shell, String word) throws IOException {
+        Path file =
+                Invocation.checked(() -> HomePath.of(word, shell.environment().variables()));
+        if (!Files.exists(file)) {
+            try {
+                return new RevokedCertificate(RevokedCertificate.parseSerialNumber(word), "");
+            } catch (IllegalArgumentException e) {
+                throw Failure.usage("there is no file '" + word + "', and " + e.getMessage());
+            }
+        }
+        List<X509Certificate> found =
+                PemContent.read(TlsFiles.of(file).resolved().certificate()).certificates();
+        if (found.isEmpty() || found.get(0).getBasicConstraints() >= 0) {
+            throw Failure.configuration(file + " does not begin with the certificate of a client or node; to distrust"
+                    + " a CA, remove it from the files of the nodes");
+        }
+        String name = CertificateName.of(found.get(0)).toString();
+        return Invocation.checked(() ->
+                new RevokedCertificate(found.get(0).getSerialNumber().toString(16), Identity.isName(name) ? name : ""));
+    }
+}
