@@ -1,12 +1,16 @@
 package org.ftqueue.edge.binary;
 
+import java.net.InetAddress;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Reason;
 import org.ftqueue.edge.NodeDirectory;
+import org.ftqueue.env.NameResolver;
 import org.ftqueue.env.Sockets;
 
 /** Opens and counts the {@link Relay relays} of a node. A relay leads only to the binary port of a node of this cluster. Thread-safe. */
@@ -17,6 +21,9 @@ final class Relays {
     static final int MAX_RELAYS = 256;
 
     private static final int CONNECT_MILLIS = 1_000;
+
+    /** Most addresses of one name that are greeted. */
+    private static final int MAX_ADDRESSES = 4;
 
     private final Sockets sockets;
     private final NodeDirectory node;
@@ -54,26 +61,42 @@ final class Relays {
         }
         relay.onEnd(() -> release(caller));
         if (isMember(relay.target())) {
-            connect(relay);
+            connect(relay, relay.target());
         } else if (admin) {
-            ClusterGreeting.send(sockets, relay.client().thread(), relay.target(), node.clusterId(), ours -> {
-                if (ours) {
-                    connect(relay);
-                } else {
-                    refuse(relay);
-                }
-            });
+            var unused = NameResolver.system()
+                    .addresses(relay.target().host())
+                    .exceptionally(unknown -> List.of())
+                    .thenAcceptAsync(
+                            found -> greetNext(
+                                    relay, found.stream().limit(MAX_ADDRESSES).iterator()),
+                            relay.client().thread()::execute);
         } else {
             refuse(relay);
         }
+    }
+
+    /** Relays to the very IP address that answered the greeting: the name could lead to another server a moment later. */
+    private void greetNext(Relay relay, Iterator<InetAddress> addresses) {
+        if (!addresses.hasNext()) {
+            refuse(relay);
+            return;
+        }
+        HostAndPort address = new HostAndPort(
+                addresses.next().getHostAddress(), relay.target().port());
+        ClusterGreeting.send(sockets, relay.client().thread(), address, node.clusterId(), ours -> {
+            if (ours) {
+                connect(relay, address);
+            } else {
+                greetNext(relay, addresses);
+            }
+        });
     }
 
     private void refuse(Relay relay) {
         relay.fail(Reason.WRONG_CLUSTER, "no node of cluster " + node.cluster() + " answers at " + relay.target());
     }
 
-    private void connect(Relay relay) {
-        HostAndPort target = relay.target();
+    private void connect(Relay relay, HostAndPort target) {
         sockets.with(Optional.empty())
                 .connect(relay.client().thread(), target.host(), target.port(), CONNECT_MILLIS, relay);
     }
