@@ -69,7 +69,7 @@ final class Relays {
                     .thenAcceptAsync(
                             found -> greetNext(
                                     relay, found.stream().limit(MAX_ADDRESSES).iterator()),
-                            relay.client().thread()::execute);
+                            relay.client().thread());
         } else {
             refuse(relay);
         }
