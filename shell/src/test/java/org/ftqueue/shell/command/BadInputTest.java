@@ -163,7 +163,7 @@ class BadInputTest {
             7 | there is no directory certs; 'ftq cert init' makes one | cert show
             7 | there is no directory certs; 'ftq cert init' makes one | cert renew
             7 | pom.xml holds no certificate | cert show pom.xml
-            7 | no.pem: no such file or directory | cert show no.pem
+            7 | there is no file no.pem | cert show no.pem
             7 | pom.xml: it holds no private key | cert renew pom.xml
             2 | DIR is missing; see | log verify
             7 | nowhere is not the data directory of a node: it does not exist | log verify nowhere
