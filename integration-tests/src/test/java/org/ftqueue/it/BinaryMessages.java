@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.ChatCommand;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Envelope;
@@ -117,6 +118,9 @@ final class BinaryMessages {
                 new AccessCommand.Grant(grant),
                 new AccessCommand.Revoke("nobody", Rights.ALL, Optional.of("no*")),
                 new AccessCommand.AddKey("00000000", "nobody", "00".repeat(32), 0, 1),
+                new AccessCommand.GrantChat("nobody"),
+                new AccessCommand.RevokeChat("nobody"),
+                new AccessCommand.SetChatMode(ChatRules.Mode.ON),
                 new AccessCommand.RevokeKey("00000000"),
                 new AccessCommand.RevokeCertificate(new RevokedCertificate("0", "nobody")),
                 new AccessCommand.ReinstateCertificate("0"),
@@ -127,6 +131,7 @@ final class BinaryMessages {
         return List.of(
                 new AccessCommand.Query.Show(),
                 new AccessCommand.Query.Keys(),
+                new AccessCommand.Query.Chat(),
                 new AccessCommand.Query.RevokedCertificates(),
                 new AccessCommand.Query.Sessions(SessionId.NONE, 1));
     }

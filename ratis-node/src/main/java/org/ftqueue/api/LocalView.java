@@ -73,7 +73,7 @@ public interface LocalView {
          */
         void mailArrived();
 
-        /** The login is no more; the last call. */
+        /** The login is no more, or the caller may not chat ({@link Reason#ACCESS_DENIED}); the last call. */
         void loginEnded(Reason why);
     }
 

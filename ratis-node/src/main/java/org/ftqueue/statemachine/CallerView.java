@@ -53,10 +53,9 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
         return replica.nextTicket();
     }
 
-    /** Of chat, which has passwords instead of rights. */
     @Override
     public Watch watchLogin(LoginId login, LoginListener listener) {
-        return replica.watchLogin(login, listener);
+        return replica.watchLogin(login, listener, caller);
     }
 
     @Override

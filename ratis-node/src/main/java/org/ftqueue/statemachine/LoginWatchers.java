@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.LocalView.LoginListener;
 import org.ftqueue.api.LoginId;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 
@@ -19,14 +21,20 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
  */
 final class LoginWatchers {
     private final ChatStateMachine chat;
+    private final StateMachineHost host;
+
+    /** The rights by which the watchers were last checked. */
+    private long rightsChecked;
 
     /** One registration. */
     static final class Watching {
         private final LoginId login;
         private final LoginListener listener;
+        private final Identity caller;
         private boolean gone;
 
-        private Watching(LoginId login, LoginListener listener) {
+        private Watching(LoginId login, LoginListener listener, Identity caller) {
+            this.caller = caller;
             this.login = login;
             this.listener = listener;
         }
@@ -46,8 +54,9 @@ final class LoginWatchers {
      */
     private final TreeMap<Long, Set<Watching>> behind = new TreeMap<>();
 
-    LoginWatchers(ChatStateMachine chat) {
+    LoginWatchers(ChatStateMachine chat, StateMachineHost host) {
         this.chat = chat;
+        this.host = host;
     }
 
     /** Called while an entry is applied. */
@@ -79,6 +88,16 @@ final class LoginWatchers {
 
     /** Tells everybody whom the entry just applied concerns. */
     void entryApplied(long appliedIndex) {
+        if (rightsChecked != host.access().changes()) {
+            rightsChecked = host.access().changes();
+            for (Watching watching :
+                    watched.values().stream().flatMap(Set::stream).toList()) {
+                if (!watching.gone && !mayChat(watching)) {
+                    remove(watching);
+                    watching.listener.loginEnded(Reason.ACCESS_DENIED);
+                }
+            }
+        }
         while (!ended.isEmpty()) {
             Map.Entry<LoginId, Reason> end = ended.pollFirstEntry();
             withMail.remove(end.getKey());
@@ -105,8 +124,8 @@ final class LoginWatchers {
         }
     }
 
-    Watching add(LoginId login, LoginListener listener, long appliedIndex) {
-        Watching watching = new Watching(login, listener);
+    Watching add(LoginId login, LoginListener listener, Identity caller, long appliedIndex) {
+        Watching watching = new Watching(login, listener, caller);
         if (login.at().index() > appliedIndex) {
             add(behind, login.at().index(), watching);
         } else {
@@ -138,8 +157,13 @@ final class LoginWatchers {
         return last;
     }
 
+    private boolean mayChat(Watching watching) {
+        return host.chatRefusal(Position.NONE, Optional.of(watching.caller)) == null;
+    }
+
+    /** Rights are checked only here: a node that has not applied the login may not have applied the grant either. */
     private void lookAt(Watching watching) {
-        Optional<Reason> why = chat.whyEnded(watching.login);
+        Optional<Reason> why = mayChat(watching) ? chat.whyEnded(watching.login) : Optional.of(Reason.ACCESS_DENIED);
         if (why.isPresent()) {
             watching.gone = true;
             watching.listener.loginEnded(why.get());

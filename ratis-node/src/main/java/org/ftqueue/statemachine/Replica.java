@@ -114,8 +114,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             }
         });
         this.waiters = new ItemWaiters(queues);
-        this.watchers = new LoginWatchers(chat);
         this.host = new StateMachineHost(queues, chat, this::rememberDigest);
+        this.watchers = new LoginWatchers(chat, host);
     }
 
     // ---- Delivery
@@ -330,8 +330,12 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public synchronized Watch watchLogin(LoginId login, LoginListener listener) {
-        LoginWatchers.Watching watching = watchers.add(login, listener, host.deliveredIndex());
+    public Watch watchLogin(LoginId login, LoginListener listener) {
+        return watchLogin(login, listener, Identity.UNKNOWN);
+    }
+
+    synchronized Watch watchLogin(LoginId login, LoginListener listener, Identity caller) {
+        LoginWatchers.Watching watching = watchers.add(login, listener, caller, host.deliveredIndex());
         return () -> {
             synchronized (Replica.this) {
                 watchers.remove(watching);

@@ -177,13 +177,16 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         }
         return switch (machine) {
             case QUEUE -> queues.read(at, query, access.permissions(caller));
-            case CHAT -> chat.read(at, query);
+            case CHAT -> {
+                Outcome denied = chatRefusal(at, caller);
+                yield denied == null ? chat.read(at, query) : new StateMachine.Reading.Now(denied);
+            }
             case ACCESS -> {
                 Envelope request = Envelope.read(machine, query);
                 yield new StateMachine.Reading.Now(
                         AccessCodec.isAboutSessions(request)
                                 ? sessionAdmin(at, caller).list(request)
-                                : isBeforeRevocations(request)
+                                : isUnknownAtThisLevel(request)
                                         ? access.unknownRequest(at, caller, request)
                                         : access.read(at, stampNanos, caller, query));
             }
@@ -202,18 +205,22 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         byte[] command = request.command();
         return switch (request.machine()) {
             case QUEUE -> queues.apply(at, stampNanos, command, access.permissions(request.caller()));
-            case CHAT -> chat.apply(at, stampNanos, command);
+            case CHAT -> {
+                Outcome denied = chatRefusal(at, request.caller());
+                yield denied == null ? chat.apply(at, stampNanos, command) : denied;
+            }
             case ACCESS ->
                 AccessCodec.isAboutSessions(request)
                         ? sessionAdmin(at, request.caller()).close(request)
-                        : isBeforeRevocations(request)
+                        : isUnknownAtThisLevel(request)
                                 ? access.unknownRequest(at, request.caller(), request)
                                 : access.apply(at, stampNanos, request.caller(), command);
         };
     }
 
-    private boolean isBeforeRevocations(Envelope request) {
-        return AccessCodec.isAboutCertificates(request) && !level.isAtLeast(Level.THIRD);
+    private boolean isUnknownAtThisLevel(Envelope request) {
+        return (AccessCodec.isAboutCertificates(request) || AccessCodec.isAboutChat(request))
+                && !level.isAtLeast(Level.THIRD);
     }
 
     /**
@@ -235,12 +242,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                                 + " the answer to its request " + request.number());
     }
 
-    /** Null if the caller may do it. Chat has passwords instead of rights. */
+    /** Null if the caller may do it. */
     private Outcome denial(Position at, Envelope request) {
         Permissions caller = access.permissions(request.caller());
         return switch (request.machine()) {
             case QUEUE -> queues.refusal(at, request.command(), caller);
-            case CHAT -> null;
+            case CHAT -> access.chat().missingRight(at, caller);
             case ACCESS -> caller.adminRefusal(at);
         };
     }
@@ -291,6 +298,9 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         if (next.isAbove(Level.NEWEST)) {
             throw NewerVersionException.of("the cluster", next);
         }
+        if (!level.isAtLeast(Level.THIRD) && next.isAtLeast(Level.THIRD)) {
+            access.chat().begin(access.isEnabled() && chat.accountCount() > 0);
+        }
         level = next.isAbove(level) ? next : level;
         queues.setLevel(level);
         return new Outcome.Applied(at, LevelCodec.encode(level));
@@ -310,6 +320,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     /** Answers a query from the state as it is, outside the order; the outcome carries the last delivered index. */
     StateMachine.Reading readNow(Machine machine, byte[] query, Optional<Identity> caller) {
         return read(new Position(index, 0), machine, query, caller);
+    }
+
+    /** Null if the caller may chat. */
+    Outcome chatRefusal(Position at, Optional<Identity> caller) {
+        return access.chat().refusal(at, access.permissions(caller));
     }
 
     AccessStateMachine access() {

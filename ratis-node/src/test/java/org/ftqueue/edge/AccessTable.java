@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 
@@ -71,7 +72,9 @@ public final class AccessTable {
         Rights rights = Rights.NONE;
         Matcher each = RIGHT.matcher(first);
         while (each.find()) {
-            rights = rights.plus(Rights.parse(each.group(1)));
+            // The right to chat is granted apart. Of the others, only admin includes it.
+            rights = rights.plus(
+                    each.group(1).equals(ChatRules.RIGHT) ? Rights.of(Right.ADMIN) : Rights.parse(each.group(1)));
         }
         boolean free = first.startsWith("none") || first.startsWith("those");
         return new Needed(free ? Rights.NONE : rights, first.contains(" or "));

@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
-import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -24,7 +22,6 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.AccessCodec;
-import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,14 +186,6 @@ class AccessControlTest {
         assertApplied(change(N1, grant("ben", "admin", "*")));
         assertApplied(change(N1, new AccessCommand.Disable()));
         assertApplied(rig.command(rig.open(), 1, 0, push("b")));
-    }
-
-    @Test
-    void chatNeedsNoRight() {
-        enable();
-        byte[] list = ChatCodec.encode(new ChatCommand.Query.ListAccounts(NamePattern.ALL, Optional.empty(), 10));
-        assertApplied(rig.by(BEN, Envelope.read(Machine.CHAT, list)));
-        assertApplied(rig.by(Identity.UNKNOWN, Envelope.read(Machine.CHAT, list)));
     }
 
     @Test

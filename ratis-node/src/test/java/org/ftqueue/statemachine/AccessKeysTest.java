@@ -90,7 +90,7 @@ class AccessKeysTest {
         assertRejected(Reason.SESSION_EXPIRED, rig.by(Identity.client("ben"), Rig.request(session, 3, 0, PUSH)));
     }
 
-    /** Whether or not access control is on, and for chat, which needs no right. */
+    /** Whether or not access control is on, and for chat. */
     @Test
     void aRevokedKeyIsGoodForNothingFromItsPlaceInTheOrderOn() {
         for (boolean enabled : new boolean[] {false, true}) {

@@ -15,7 +15,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.ftqueue.Slow;
+import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -113,6 +115,9 @@ class HeldBytesTest {
                     test.apply(new Push(queue, items(2, 1), keyed("k")));
                     test.apply(new Take(List.of(queue), 1, HOUR));
                 }));
+        all.put(
+                "rights to chat",
+                test -> times(ChatRules.MAX_CLIENTS, i -> test.apply(new AccessCommand.GrantChat(name(i, 20)))));
         all.put("dead letters", test -> {
             test.push(JOBS, MANY, 100);
             test.apply(new Take(List.of(JOBS), MANY, HOUR));

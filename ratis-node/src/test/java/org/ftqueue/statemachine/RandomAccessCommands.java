@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.RevokedCertificate;
@@ -27,6 +28,13 @@ record RandomAccessCommands(Random random) {
             return random.nextBoolean()
                     ? new AccessCommand.RevokeCertificate(new RevokedCertificate(serialNumber, client()))
                     : new AccessCommand.ReinstateCertificate(serialNumber);
+        }
+        if (level.isAbove(Level.SECOND) && random.nextInt(8) == 0) {
+            return switch (random.nextInt(3)) {
+                case 0 -> new AccessCommand.GrantChat(client());
+                case 1 -> new AccessCommand.RevokeChat(client());
+                default -> new AccessCommand.SetChatMode(ChatRules.Mode.ofCode(1 + random.nextInt(3)));
+            };
         }
         return switch (random.nextInt(7)) {
             case 0 -> new AccessCommand.Enable();

@@ -48,6 +48,7 @@ enum Decoders {
             AccessCodec::decodeRevokedCertificates,
             Stream.of("access-reply-revoked-certificates")),
     ACCESS_SESSIONS("AccessCodec.decodeSessions", AccessCodec::decodeSessions, Stream.of("access-reply-sessions")),
+    ACCESS_CHAT("AccessCodec.decodeChatRules", AccessCodec::decodeChatRules, Stream.of("access-reply-chat-rules")),
     ACCESS_RULES("AccessCodec.decodeRules", AccessCodec::decodeRules, Stream.of("access-reply-rules")),
     SENT("ChatCodec.decodeSent", ChatCodec::decodeSent, Stream.of("chat-reply-sent")),
     ACCOUNT(

@@ -105,7 +105,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(59);
+        assertThat(limits).isEqualTo(60);
     }
 
     /** Lengths that stand in the text, not only in the table. */

@@ -214,8 +214,12 @@ final class OutputContract {
 
     private static Stream<Row> access() {
         return Stream.of(
-                answering("access show", "", "ann\tadmin\t[*]\n", "enabled position grants[] name rights pattern")
-                        .after("access grant ann admin")
+                answering(
+                                "access show",
+                                "",
+                                "ann\tadmin\t[*]\nann\tchat\t[*]\n",
+                                "enabled chat position grants[] name rights pattern")
+                        .after("access grant ann admin", "access grant ann chat")
                         .undoneBy("access revoke ann"),
                 answering("access grant", "ben push,take 'in*'", "", "name rights pattern position requestId")
                         .undoneBy("access revoke ben"),
@@ -229,6 +233,7 @@ final class OutputContract {
                                 "([0-9a-f]{8}\tann\t[0-9TZ:-]+\t-\n)+",
                                 "position keys[] id name made until")
                         .after("access key ann"),
+                answering("access chat", "", "on\n", "mode position"),
                 answering("access disable", "", "", "enabled position requestId"),
                 answering(
                         "session list",

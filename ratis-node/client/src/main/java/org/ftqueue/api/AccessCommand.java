@@ -41,7 +41,7 @@ public sealed interface AccessCommand {
 
     /**
      * Takes rights from a client. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if it has none of them, so that a mistyped
-     * pattern is noticed.
+     * pattern is noticed. {@link Rights#ALL} on every pattern also takes the right to chat.
      *
      * @param pattern as it was granted; empty for every pattern
      */
@@ -160,6 +160,42 @@ public sealed interface AccessCommand {
         }
     }
 
+    /** Gives a client the right to chat. Answer: nothing; {@link Reason#LIMIT_EXCEEDED} if too many have it. From level 3 on. */
+    record GrantChat(String name) implements AccessCommand {
+        public GrantChat {
+            AccessGrant.requireName(name);
+        }
+
+        @Override
+        public String toString() {
+            return "grant chat to '" + name + "'";
+        }
+    }
+
+    /** Takes the right to chat from a client. Answer: nothing; {@link Reason#NO_SUCH_GRANT} if it lacks it. From level 3 on. */
+    record RevokeChat(String name) implements AccessCommand {
+        public RevokeChat {
+            AccessGrant.requireName(name);
+        }
+
+        @Override
+        public String toString() {
+            return "revoke chat from '" + name + "'";
+        }
+    }
+
+    /** Switches chat on or off, or opens it to every client. Answer: nothing. From level 3 on. */
+    record SetChatMode(ChatRules.Mode mode) implements AccessCommand {
+        public SetChatMode {
+            Objects.requireNonNull(mode, "mode");
+        }
+
+        @Override
+        public String toString() {
+            return "set chat " + mode.word();
+        }
+    }
+
     private static void requireId(String id) {
         if (!Identity.isKeyId(id)) {
             throw new IllegalArgumentException(
@@ -174,6 +210,9 @@ public sealed interface AccessCommand {
 
         /** Answer: a {@link KeyInfo} for each access key. */
         record Keys() implements Query {}
+
+        /** Answer: the {@link ChatRules}, with no other client than the caller unless it is an admin. From level 3 on. */
+        record Chat() implements Query {}
 
         /** Answer: each {@link RevokedCertificate}. From level 3 on. */
         record RevokedCertificates() implements Query {}

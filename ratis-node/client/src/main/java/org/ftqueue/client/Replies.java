@@ -4,6 +4,7 @@ import java.util.List;
 import org.ftqueue.api.AccessRules;
 import org.ftqueue.api.AccountInfo;
 import org.ftqueue.api.AccountPage;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.LeasedItem;
@@ -54,6 +55,11 @@ public final class Replies {
     /** Decodes the answer to the query for revoked certificates. */
     public static List<RevokedCertificate> revokedCertificates(Applied applied) {
         return AccessCodec.decodeRevokedCertificates(applied.reply());
+    }
+
+    /** Decodes the answer to the query for who may chat. */
+    public static ChatRules chatRules(Applied applied) {
+        return AccessCodec.decodeChatRules(applied.reply());
     }
 
     /** Decodes the answer to the query for sessions. */

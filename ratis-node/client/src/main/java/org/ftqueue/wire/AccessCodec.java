@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
@@ -27,10 +28,14 @@ public final class AccessCodec {
     private static final int CLOSE_SESSIONS = 7;
     private static final int REVOKE_CERTIFICATE = 8;
     private static final int REINSTATE_CERTIFICATE = 9;
+    private static final int GRANT_CHAT = 10;
+    private static final int REVOKE_CHAT = 11;
+    private static final int SET_CHAT_MODE = 12;
     private static final int SHOW = 0x41;
     private static final int KEYS = 0x42;
     private static final int SESSIONS = 0x43;
     private static final int REVOKED_CERTIFICATES = 0x44;
+    private static final int CHAT_RULES = 0x45;
     private static final int HASH_BYTES = 32;
 
     /** In place of the time that is left of a key without an end. */
@@ -67,6 +72,12 @@ public final class AccessCodec {
             revoked(out.u8(REVOKE_CERTIFICATE), revoke.certificate());
         } else if (command instanceof AccessCommand.ReinstateCertificate reinstate) {
             out.u8(REINSTATE_CERTIFICATE).text8(reinstate.serialNumber());
+        } else if (command instanceof AccessCommand.GrantChat grant) {
+            out.u8(GRANT_CHAT).text8(grant.name());
+        } else if (command instanceof AccessCommand.RevokeChat revoke) {
+            out.u8(REVOKE_CHAT).text8(revoke.name());
+        } else if (command instanceof AccessCommand.SetChatMode set) {
+            out.u8(SET_CHAT_MODE).u8(set.mode().code());
         }
         return out.toByteArray();
     }
@@ -79,6 +90,9 @@ public final class AccessCodec {
         }
         if (query instanceof AccessCommand.Query.RevokedCertificates) {
             return new byte[] {REVOKED_CERTIFICATES};
+        }
+        if (query instanceof AccessCommand.Query.Chat) {
+            return new byte[] {CHAT_RULES};
         }
         return new WireWriter(1)
                 .u8(query instanceof AccessCommand.Query.Keys ? KEYS : SHOW)
@@ -114,6 +128,9 @@ public final class AccessCodec {
             }
             case REVOKE_CERTIFICATE -> new AccessCommand.RevokeCertificate(revoked(in));
             case REINSTATE_CERTIFICATE -> new AccessCommand.ReinstateCertificate(in.text8("serial number"));
+            case GRANT_CHAT -> new AccessCommand.GrantChat(in.text8("name"));
+            case REVOKE_CHAT -> new AccessCommand.RevokeChat(in.text8("name"));
+            case SET_CHAT_MODE -> new AccessCommand.SetChatMode(ChatRules.Mode.ofCode(in.u8("mode")));
             default -> throw new WireException("opcode " + opcode + " is no access command");
         };
     }
@@ -126,6 +143,7 @@ public final class AccessCodec {
         int opcode = in.u8("opcode");
         return switch (opcode) {
             case SHOW -> new AccessCommand.Query.Show();
+            case CHAT_RULES -> new AccessCommand.Query.Chat();
             case KEYS -> new AccessCommand.Query.Keys();
             case REVOKED_CERTIFICATES -> new AccessCommand.Query.RevokedCertificates();
             case SESSIONS -> new AccessCommand.Query.Sessions(sessionId(in), in.u16("rows"));
@@ -158,6 +176,14 @@ public final class AccessCodec {
                         || request.kind() == Envelope.Kind.READ && opcode == REVOKED_CERTIFICATES);
     }
 
+    /** Returns whether the request changes or shows who may chat. */
+    public static boolean isAboutChat(Envelope request) {
+        int opcode = request.command().length == 0 ? 0 : request.command()[0];
+        return request.machine() == Machine.ACCESS
+                && (request.kind() == Envelope.Kind.COMMAND && opcode >= GRANT_CHAT && opcode <= SET_CHAT_MODE
+                        || request.kind() == Envelope.Kind.READ && opcode == CHAT_RULES);
+    }
+
     /** What the bytes of a command or query ask for, in one word; {@code malformed} if they cannot be read. */
     public static String operationName(byte[] bytes) {
         return switch (bytes.length == 0 ? 0 : bytes[0]) {
@@ -172,6 +198,10 @@ public final class AccessCodec {
             case REVOKE_CERTIFICATE -> "access-revoke-certificate";
             case REINSTATE_CERTIFICATE -> "access-reinstate-certificate";
             case REVOKED_CERTIFICATES -> "access-revoked-certificates";
+            case GRANT_CHAT -> "access-grant-chat";
+            case REVOKE_CHAT -> "access-revoke-chat";
+            case SET_CHAT_MODE -> "access-set-chat-mode";
+            case CHAT_RULES -> "access-chat-rules";
             case SHOW -> "access-show";
             case KEYS -> "access-keys";
             default -> "malformed";
@@ -189,6 +219,22 @@ public final class AccessCodec {
         return new WireReader(reply).whole("access rules", in -> {
             boolean enabled = in.flag("enabled");
             return new AccessRules(enabled, in.list(in.u16("grants"), AccessCodec::grant));
+        });
+    }
+
+    /** Encodes who may chat, for an answer or a snapshot. */
+    public static byte[] chatRules(ChatRules rules) {
+        WireWriter out = new WireWriter(64);
+        out.u8(rules.mode().code()).u16(rules.clients().size());
+        rules.clients().forEach(out::text8);
+        return out.toByteArray();
+    }
+
+    /** Decodes what {@link #chatRules} wrote. */
+    public static ChatRules decodeChatRules(byte[] reply) {
+        return new WireReader(reply).whole("chat rules", in -> {
+            ChatRules.Mode mode = ChatRules.Mode.ofCode(in.u8("mode"));
+            return new ChatRules(mode, in.list(in.u16("clients"), each -> each.text8("name")));
         });
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.KeyInfo;
 import org.ftqueue.api.RevokedCertificate;
@@ -49,6 +50,9 @@ class GoldenAccessTest {
         commands.put("access-close-sessions", new AccessCommand.CloseSessions(List.of(FIRST, SECOND), 60_000));
         commands.put("access-revoke-certificate", new AccessCommand.RevokeCertificate(LOST));
         commands.put("access-reinstate-certificate", new AccessCommand.ReinstateCertificate("5f3a"));
+        commands.put("access-grant-chat", new AccessCommand.GrantChat("ann"));
+        commands.put("access-revoke-chat", new AccessCommand.RevokeChat("ann"));
+        commands.put("access-set-chat-mode", new AccessCommand.SetChatMode(ChatRules.Mode.ON));
         return commands;
     }
 
@@ -56,6 +60,8 @@ class GoldenAccessTest {
         return new TreeMap<>(Map.of(
                 "access-query-show",
                 new AccessCommand.Query.Show(),
+                "access-query-chat-rules",
+                new AccessCommand.Query.Chat(),
                 "access-query-keys",
                 new AccessCommand.Query.Keys(),
                 "access-query-revoked-certificates",
@@ -93,6 +99,8 @@ class GoldenAccessTest {
                 List.of(LOST),
                 AccessCodec::revokedCertificates,
                 AccessCodec::decodeRevokedCertificates);
+        ChatRules chat = new ChatRules(ChatRules.Mode.OFF, List.of("ann"));
+        assertGolden("access-reply-chat-rules", chat, AccessCodec::chatRules, AccessCodec::decodeChatRules);
         SessionInfo.Page page = new SessionInfo.Page(
                 List.of(
                         new SessionInfo(FIRST, Optional.empty(), 60_000, 0, 0),

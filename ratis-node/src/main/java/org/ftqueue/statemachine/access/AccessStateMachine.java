@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Level;
@@ -51,6 +52,8 @@ public final class AccessStateMachine {
 
     private AccessRules rules = new AccessRules(false, List.of());
     private final KeyTable keys = new KeyTable();
+    private final ChatGuard chat = new ChatGuard();
+    private long changes;
     private final RevocationTable revocations = new RevocationTable();
 
     /** Derived from the grants. */
@@ -58,7 +61,17 @@ public final class AccessStateMachine {
 
     /** Returns the bytes of heap that grants, keys and revocations take. */
     public long heldBytes() {
-        return grantHeapBytes + keys.heapBytes() + revocations.heapBytes();
+        return grantHeapBytes + keys.heapBytes() + revocations.heapBytes() + chat.heapBytes();
+    }
+
+    /** Returns who may chat. */
+    public ChatGuard chat() {
+        return chat;
+    }
+
+    /** Returns a number that differs after every change of rights. It is local, and no part of the replicated state. */
+    public long changes() {
+        return changes;
     }
 
     /** Returns the serial numbers of the revoked certificates. The set never changes, and may be read on any thread. */
@@ -67,7 +80,7 @@ public final class AccessStateMachine {
     }
 
     /**
-     * Returns the answer of a replica of FTQueue 0.2.0 to a request about certificates, which its leader orders without knowing it.
+     * Returns the answer of a replica of FTQueue 0.2.0 to a request about certificates or chat, which its leader orders without knowing it.
      * For use below level 3.
      */
     public Outcome unknownRequest(Position at, Optional<Identity> caller, Envelope request) {
@@ -150,9 +163,35 @@ public final class AccessStateMachine {
             return revocations.revoke(at, revoke.certificate());
         } else if (command instanceof AccessCommand.ReinstateCertificate reinstate) {
             return revocations.reinstate(at, reinstate.serialNumber());
+        } else if (command instanceof AccessCommand.GrantChat grant) {
+            return grantChat(at, grant.name());
+        } else if (command instanceof AccessCommand.RevokeChat revoke) {
+            return chat.revoke(revoke.name()) ? changed(at) : noSuchGrant(at, revoke.name(), Optional.empty());
+        } else if (command instanceof AccessCommand.SetChatMode set) {
+            chat.setMode(set.mode());
+            return changed(at);
         }
         enabled = false;
         return changed(at);
+    }
+
+    private Outcome grantChat(Position at, String name) {
+        return chat.grant(name)
+                ? changed(at)
+                : Outcome.rejected(
+                        at,
+                        Reason.LIMIT_EXCEEDED,
+                        ChatRules.MAX_CLIENTS
+                                + " clients have the right to chat, which is the limit; 'ftq access chat open' lets all chat");
+    }
+
+    private static Outcome noSuchGrant(Position at, String name, Optional<String> pattern) {
+        return Outcome.rejected(
+                at,
+                Reason.NO_SUCH_GRANT,
+                "'" + name + "' has no such right"
+                        + pattern.map(on -> " on '" + on + "'").orElse("")
+                        + "; 'ftq access show' lists what was granted");
     }
 
     private Outcome enable(Position at, Identity caller) {
@@ -199,15 +238,12 @@ public final class AccessStateMachine {
                         && revoke.pattern().map(grant.pattern()::equals).orElse(true)
                         && !grant.rights().minus(revoke.rights()).equals(grant.rights()))
                 .toList();
+        boolean everything =
+                revoke.rights().equals(Rights.ALL) && revoke.pattern().isEmpty();
         if (hit.isEmpty()) {
-            return Outcome.rejected(
-                    at,
-                    Reason.NO_SUCH_GRANT,
-                    "'" + revoke.name() + "' has no such right"
-                            + revoke.pattern()
-                                    .map(pattern -> " on '" + pattern + "'")
-                                    .orElse("")
-                            + "; 'ftq access show' lists what was granted");
+            return everything && chat.revoke(revoke.name())
+                    ? changed(at)
+                    : noSuchGrant(at, revoke.name(), revoke.pattern());
         }
         boolean adminLeft = rules.grants().stream()
                 .anyMatch(grant -> isAdmin(grant)
@@ -217,6 +253,9 @@ public final class AccessStateMachine {
                     at,
                     Reason.NO_ADMIN,
                     "'" + revoke.name() + "' is the last admin; make another one before, or disable access control");
+        }
+        if (everything) {
+            chat.revoke(revoke.name());
         }
         TreeMap<String, Rights> ofName = rights.get(revoke.name());
         for (AccessGrant grant : hit) {
@@ -241,6 +280,7 @@ public final class AccessStateMachine {
     }
 
     private void derive() {
+        changes++;
         List<AccessGrant> all = new ArrayList<>();
         permissions.clear();
         rights.forEach((name, byPattern) -> {
@@ -279,6 +319,9 @@ public final class AccessStateMachine {
                     ? new Outcome.Applied(at, AccessCodec.revokedCertificates(revocations.list()))
                     : refusal;
         }
+        if (query instanceof AccessCommand.Query.Chat) {
+            return new Outcome.Applied(at, AccessCodec.chatRules(chat.shownTo(permissions(caller))));
+        }
         Optional<Identity> who = caller.map(Identity::withoutKey);
         List<AccessGrant> shown = permissions(caller).isAdmin()
                 ? rules.grants()
@@ -294,11 +337,13 @@ public final class AccessStateMachine {
         AccessRules frozen = rules;
         StateMachine.Frozen frozenKeys = keys.freeze();
         StateMachine.Frozen frozenRevocations = revocations.freeze();
+        StateMachine.Frozen frozenChat = chat.freeze();
         return out -> {
             SnapshotFormat.writeBytes(out, AccessCodec.rules(frozen));
             frozenKeys.writeTo(out);
             if (level.isAtLeast(Level.THIRD)) {
                 frozenRevocations.writeTo(out);
+                frozenChat.writeTo(out);
             }
         };
     }
@@ -320,6 +365,7 @@ public final class AccessStateMachine {
         keys.restore(in);
         if (level.isAtLeast(Level.THIRD)) {
             revocations.restore(in);
+            chat.restore(in);
         }
     }
 
@@ -330,5 +376,6 @@ public final class AccessStateMachine {
         derive();
         keys.clear();
         revocations.clear();
+        chat.clear();
     }
 }

@@ -66,6 +66,10 @@ public final class Permissions {
                 + HeapSize.bytes(Integer.BYTES * grant.pattern().length());
     }
 
+    Identity identity() {
+        return caller;
+    }
+
     public boolean isAdmin() {
         return everywhere.has(Right.ADMIN);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -97,6 +99,17 @@ class BinaryAccessTest {
             wire.caller = caller;
             connection.opened(wire);
             send(new ClientFrame.Hello(FrameCodec.VERSION, nodeLink, Optional.empty(), "test", key));
+        }
+
+        /** A watch is refused by its end. This node has applied the login that it names. */
+        boolean isRefused(ClientFrame frame) {
+            if (!(frame instanceof ClientFrame.Watch)) {
+                return send(frame).filter(BinaryAccessTest::isDenied).isPresent();
+            }
+            connection.received(
+                    FakeConnection.Bytes.of(new ClientFrame.Watch(1, new LoginId(1, new Position(1, 0), 7), 0)));
+            thread.pass(Duration.ZERO);
+            return wire.takeSent().contains(new NodeFrame.LoginEnded(1, Reason.ACCESS_DENIED));
         }
 
         /** The answer, if there is one at once. */
@@ -204,10 +217,7 @@ class BinaryAccessTest {
             }
             for (Rights held : GuardedNode.everyRights()) {
                 node.beginAgain();
-                boolean denied = new Client(held)
-                        .send(frame)
-                        .filter(BinaryAccessTest::isDenied)
-                        .isPresent();
+                boolean denied = new Client(held).isRefused(frame);
                 assertThat(denied)
                         .as("%s by a client with '%s'", name, held)
                         .isEqualTo(!table.needs(name).allows(held));

@@ -3,6 +3,7 @@ package org.ftqueue.edge.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -22,6 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.LoginId;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.edge.AccessTable;
@@ -37,11 +40,14 @@ import org.ftqueue.grpc.v1.QueuesGrpc;
 import org.ftqueue.grpc.v1.WorkGrpc;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
+import org.ftqueue.wire.ChatCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every call of a client with a certificate, and of one with an access key, under different rights: {@code docs/access.md} says what
@@ -144,12 +150,34 @@ class GrpcAccessTest {
         assertThat(known).containsAll(table.operations());
     }
 
-    @Test
-    void chatNeedsNoRight() {
-        assertThat(ChatGrpc.newBlockingStub(channel).listAccounts(ListAccountsRequest.getDefaultInstance()))
-                .toIterable()
-                .isNotEmpty()
-                .allMatch(page -> page.hasApplied());
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void chatNeedsItsRight(boolean granted) {
+        if (granted) {
+            node.change(new AccessCommand.GrantChat("billing"));
+        }
+        ChatGrpc.ChatBlockingStub chat = ChatGrpc.newBlockingStub(channel);
+        String session = QueuesGrpc.newBlockingStub(channel)
+                .openSession(OpenSessionRequest.getDefaultInstance())
+                .getApplied()
+                .getSession();
+        Command.Builder command = Command.newBuilder().setSession(session);
+
+        List<Message> answers = List.of(
+                chat.createAccount(ChatMessages.create(command.setNumber(1).build(), "ann")),
+                chat.logIn(ChatMessages.logIn(command.setNumber(2).build(), "ann")),
+                chat.listAccounts(ListAccountsRequest.getDefaultInstance()).next(),
+                chat.listAccounts(
+                                ListAccountsRequest.newBuilder().setStale(true).build())
+                        .next(),
+                chat.receive(ChatMessages.receive(
+                                ByteString.copyFrom(ChatCodec.encodeLogin(new LoginId(9, new Position(1, 0), 7))), 0))
+                        .next());
+
+        assertThat(answers)
+                .allSatisfy(answer -> assertThat(answer.toString().contains("ACCESS_DENIED"))
+                        .as("%s", answer)
+                        .isEqualTo(!granted));
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.RequestId;
-import org.ftqueue.api.Rights;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.command.access.AccessCommands;
 import org.ftqueue.shell.command.backup.BackupCommands;
@@ -140,7 +139,6 @@ final class CommandTree {
         convert(tree, long.class, CommandTree::wholeNumber);
         convert(tree, Label.class, Label::of);
         convert(tree, NodeId.class, NodeId::parse);
-        convert(tree, Rights.class, Rights::parse);
         convert(tree, Path.class, text -> HomePath.of(text, environment.variables()));
         convert(tree, RequestId.class, RequestId::parse);
         convert(tree, Format.class, Format::parse);

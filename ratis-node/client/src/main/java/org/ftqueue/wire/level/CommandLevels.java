@@ -24,7 +24,11 @@ public final class CommandLevels {
     public static int of(Envelope envelope) {
         if (envelope.machine() == Machine.ACCESS) {
             // Whatever it is: a replica of the first release cannot even read an entry that names this machine.
-            return AccessCodec.isAboutSessions(envelope) || AccessCodec.isAboutCertificates(envelope) ? 3 : 2;
+            return AccessCodec.isAboutSessions(envelope)
+                            || AccessCodec.isAboutCertificates(envelope)
+                            || AccessCodec.isAboutChat(envelope)
+                    ? 3
+                    : 2;
         }
         if (envelope.kind() != Envelope.Kind.COMMAND && envelope.kind() != Envelope.Kind.READ) {
             // RAISE_LEVEL too: nodes of the first release stop at it, as they should.
@@ -50,6 +54,9 @@ public final class CommandLevels {
     private static String name(Envelope envelope) {
         byte[] command = envelope.command();
         if (envelope.machine() == Machine.ACCESS) {
+            if (AccessCodec.isAboutChat(envelope)) {
+                return "the right to chat and its switch";
+            }
             if (AccessCodec.isAboutCertificates(envelope)) {
                 return "revoking certificates";
             }

@@ -1,6 +1,9 @@
 package org.ftqueue.shell.command.access;
 
+import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.CommandGroup;
 import org.ftqueue.shell.invocation.Invocation;
@@ -26,6 +29,7 @@ import picocli.CommandLine.Command;
             "  take     remove items, or work at them, and count them",
             "  manage   create, set, purge and destroy queues",
             "For the whole cluster:",
+            "  chat     use chat, from level 3 on",
             "  admin    all of that on every queue, its members, backups, limits and rights",
             "",
             "To begin:",
@@ -43,6 +47,7 @@ import picocli.CommandLine.Command;
     CertificateRevocation.Revoke.class,
     CertificateRevocation.Reinstate.class,
     CertificateRevocation.Listing.class,
+    AccessChat.class,
     AccessCommands.Enable.class,
     AccessCommands.Disable.class
 })
@@ -75,6 +80,16 @@ public final class AccessCommands extends CommandGroup {
         protected ExitCode run(Invocation shell) {
             return change(shell, new AccessCommand.Disable(), Field.notPlain("enabled", false));
         }
+    }
+
+    /** Sends a grant or a revocation of the right to chat, and prints it as one of another right. */
+    static ExitCode changeChat(Invocation shell, String name, Function<String, AccessCommand> command) {
+        return change(
+                shell,
+                Invocation.checked(() -> command.apply(name)),
+                Field.notPlain("name", name),
+                Field.notPlain("rights", ChatRules.RIGHT),
+                Field.notPlain("pattern", AccessGrant.EVERY_QUEUE));
     }
 
     static ExitCode change(Invocation shell, AccessCommand command, Field... fields) {

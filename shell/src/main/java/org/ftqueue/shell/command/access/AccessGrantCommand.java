@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             "  ftq access grant billing push,take 'invoice*'",
             "  ftq access grant dashboard read '*'",
             "  ftq access grant ann admin",
+            "  ftq access grant bob chat",
             "",
             "'ftq help access' says what each right is for."
         })
@@ -32,8 +33,8 @@ final class AccessGrantCommand extends ShellCommand {
             index = "1",
             paramLabel = "RIGHTS",
             completionCandidates = RightWords.class,
-            description = "read, push, take, manage or admin; several with commas between them.")
-    private Rights rights;
+            description = "read, push, take, manage or admin, several with commas between them; or chat.")
+    private String words;
 
     @Parameters(
             index = "2",
@@ -41,12 +42,16 @@ final class AccessGrantCommand extends ShellCommand {
             paramLabel = "GLOB",
             description = {
                 "Labels of the queues: * is any run of characters, ? any one, a backslash protects the next.",
-                "Not for admin."
+                "Not for admin and chat."
             })
     private String pattern;
 
     @Override
     protected ExitCode run(Invocation shell) {
+        if (RightWords.isChat(words, pattern)) {
+            return AccessCommands.changeChat(shell, name, AccessCommand.GrantChat::new);
+        }
+        Rights rights = RightWords.parse(words);
         if (pattern == null && !rights.has(Right.ADMIN)) {
             throw Failure.usage("on which queues? Give a label or a pattern; '*' is every queue");
         }

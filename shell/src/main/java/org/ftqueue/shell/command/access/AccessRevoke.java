@@ -32,8 +32,8 @@ final class AccessRevoke extends ShellCommand {
             arity = "0..1",
             paramLabel = "RIGHTS",
             completionCandidates = RightWords.class,
-            description = "Which rights, with commas between them. All if there are none here.")
-    private Rights rights = Rights.ALL;
+            description = "Which rights, with commas between them. All, chat included, if there are none here.")
+    private String words = Rights.ALL.toString();
 
     @Parameters(
             index = "2",
@@ -44,6 +44,10 @@ final class AccessRevoke extends ShellCommand {
 
     @Override
     protected ExitCode run(Invocation shell) {
+        if (RightWords.isChat(words, pattern)) {
+            return AccessCommands.changeChat(shell, name, AccessCommand.RevokeChat::new);
+        }
+        Rights rights = RightWords.parse(words);
         Optional<String> queues = Optional.ofNullable(pattern);
         return AccessCommands.change(
                 shell,

@@ -1,10 +1,16 @@
 package org.ftqueue.shell.command.access;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.AccessRules;
+import org.ftqueue.api.ChatRules;
+import org.ftqueue.api.Reason;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -21,23 +27,56 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Examples:", "  ftq access show", "  ftq access show -o json"})
 final class AccessShow extends ShellCommand {
-    private static final Table<AccessGrant> TABLE = new Table<AccessGrant>()
-            .column(Column.everywhere("name"), AccessGrant::name)
-            .column(Column.everywhere("rights"), AccessGrant::rights)
-            .column(Column.everywhere("pattern"), AccessGrant::pattern);
+    private record Row(String name, String rights, String pattern) {}
+
+    private static final Table<Row> TABLE = new Table<Row>()
+            .column(Column.everywhere("name"), Row::name)
+            .column(Column.everywhere("rights"), Row::rights)
+            .column(Column.everywhere("pattern"), Row::pattern);
 
     @Override
     protected ExitCode run(Invocation shell) {
-        Operations.Done done = new Operations(shell).read(new AccessCommand.Query.Show());
+        Operations operations = new Operations(shell);
+        Operations.Done done = operations.read(new AccessCommand.Query.Show());
         AccessRules rules = Replies.accessRules(done.applied());
-        shell.print(TABLE.of("grants", rules.grants(), Field.onlyData("enabled", rules.enabled()), done.position()));
+        ChatRules chat = chatRules(operations);
+        List<Row> rows = new ArrayList<>();
+        rules.grants()
+                .forEach(grant -> rows.add(new Row(grant.name(), grant.rights().toString(), grant.pattern())));
+        chat.clients().forEach(name -> rows.add(new Row(name, ChatRules.RIGHT, AccessGrant.EVERY_QUEUE)));
+        rows.sort(Comparator.comparing(Row::name));
+        shell.print(TABLE.of(
+                "grants",
+                rows,
+                Field.onlyData("enabled", rules.enabled()),
+                Field.onlyData("chat", chat.mode().word()),
+                done.position()));
         if (shell.output().forPeople()) {
             shell.output()
                     .remark(
                             rules.enabled()
                                     ? "access control is on"
                                     : "access control is off: everybody may do everything; 'ftq access enable'");
+            if (chat.mode() == ChatRules.Mode.OFF) {
+                shell.output().remark("chat is off");
+            } else if (chat.mode() == ChatRules.Mode.OPEN && rules.enabled()) {
+                shell.output()
+                        .remark("chat is open to every client; at level 3, 'ftq access chat on' makes it need a right");
+            }
         }
         return ExitCode.APPLIED;
+    }
+
+    /** Below level 3 chat is open. A leader of this version says NOT_YET then, and one of FTQueue 0.2.0 MALFORMED. */
+    private static ChatRules chatRules(Operations operations) {
+        try {
+            return Replies.chatRules(
+                    operations.read(new AccessCommand.Query.Chat()).applied());
+        } catch (Failure failure) {
+            if (failure.isRejected(Reason.NOT_YET) || failure.isRejected(Reason.MALFORMED)) {
+                return new ChatRules(ChatRules.Mode.OPEN, List.of());
+            }
+            throw failure;
+        }
     }
 }

@@ -1,0 +1,66 @@
+package org.ftqueue.api;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * Who may chat. The right to chat is kept apart from {@link Rights}, because clients of FTQueue 0.2.0 cannot read a grant that has a
+ * further right.
+ *
+ * @param clients names of the clients that have the right, in ascending order; admins have it without being named
+ */
+public record ChatRules(Mode mode, List<String> clients) {
+    /** The right, as users write it. */
+    public static final String RIGHT = "chat";
+
+    /** Most clients that can have the right. */
+    public static final int MAX_CLIENTS = 1_000;
+
+    /** The switch for chat. Its code is stored in logs and snapshots, and never changes. */
+    public enum Mode {
+        /** Chat needs the right while access control is on. */
+        ON(1),
+        /** Every client may chat, also while access control is on. Always so below level 3. */
+        OPEN(2),
+        /** Nobody may chat, also while access control is off. Accounts and messages are kept. */
+        OFF(3);
+
+        private final int code;
+
+        Mode(int code) {
+            this.code = code;
+        }
+
+        /** Returns the byte that stands for this mode. */
+        public int code() {
+            return code;
+        }
+
+        /** Returns the mode as users write it: {@code off}. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /**
+         * Returns the mode with this code.
+         *
+         * @throws IllegalArgumentException if there is none
+         */
+        public static Mode ofCode(int code) {
+            for (Mode mode : values()) {
+                if (mode.code == code) {
+                    return mode;
+                }
+            }
+            throw new IllegalArgumentException(
+                    "chat mode " + code + " does not exist; there are 1 on, 2 open and 3 off");
+        }
+    }
+
+    public ChatRules {
+        Objects.requireNonNull(mode, "mode");
+        clients = List.copyOf(clients);
+        clients.forEach(AccessGrant::requireName);
+    }
+}
