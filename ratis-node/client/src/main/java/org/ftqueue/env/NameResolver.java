@@ -36,12 +36,10 @@ public final class NameResolver {
     private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
 
     private final Lookup lookup;
-    private final Map<String, Name> names = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Name> eldest) {
-            return size() > MAX_NAMES;
-        }
-    });
+
+    /** In the order of their use; guarded by itself. */
+    private final Map<String, Name> names = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true));
+
     private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.named("name-lookup"));
 
     /** Asks a name service. */
@@ -114,7 +112,14 @@ public final class NameResolver {
                 return CompletableFuture.failedFuture(e);
             }
         }
-        return names.computeIfAbsent(host, Name::new).find();
+        Name name;
+        synchronized (names) {
+            name = names.computeIfAbsent(host, Name::new);
+            if (names.size() > MAX_NAMES) {
+                names.remove(names.keySet().iterator().next());
+            }
+        }
+        return name.find();
     }
 
     private final class Name {
