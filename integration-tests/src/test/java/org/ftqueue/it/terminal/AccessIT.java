@@ -166,6 +166,8 @@ class AccessIT {
         ClientOptions options = ClientOptions.of(nodes).withIdentity(Tls.ofClient(Path.of(certificate)));
         AtomicBoolean enabled = new AtomicBoolean();
         try (FtqClient client = FtqClient.connect(options)) {
+            // Opened before access control, the session has no owner, and is not listed as one of billing's later.
+            client.session().join();
             CompletableFuture<Integer> pushing = CompletableFuture.supplyAsync(() -> {
                 int count = 0;
                 for (int more = 100; more > 0; more -= enabled.get() ? 1 : 0) {
