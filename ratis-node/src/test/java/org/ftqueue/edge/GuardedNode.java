@@ -19,6 +19,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.ReplicaRig;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.tls.AccessKey;
@@ -84,6 +85,22 @@ public final class GuardedNode extends FakeNode {
     /** Forgets what clients have done. */
     public synchronized void beginAgain() throws IOException {
         state.restore(beginning);
+    }
+
+    /** From now on it is a restarted node that has not caught up. */
+    public void fallBehind() {
+        Replica.Restart restart = new Replica.Restart() {
+            @Override
+            public boolean isBehind() {
+                return true;
+            }
+
+            @Override
+            public boolean wasAccessControlled() {
+                return true;
+            }
+        };
+        state.replica.guard(restart, () -> {});
     }
 
     /** Gives one more client rights on every queue. */

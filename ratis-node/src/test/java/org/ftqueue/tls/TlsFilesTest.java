@@ -220,6 +220,29 @@ class TlsFilesTest {
         assertThat(tls.identity().certificate()).isEqualTo(renewed.certificate());
     }
 
+    @Test
+    void aClientWhoseOwnCaIsNotInItsFilesRenewsAnExpiredCertificate() throws IOException {
+        CertifiedKey expired = issue(TestCompany.WEB, "CN=ann", TestCompany.EXPIRED, CLIENT_AUTH);
+        Tls tls = Tls.ofClient(TestCompany.write(directory, expired, QUEUES));
+        CertifiedKey renewed = TestCompany.client(TestCompany.WEB, "ann");
+        TestCompany.write(directory, renewed, QUEUES);
+        assertThat(tls.identity().certificate()).isEqualTo(renewed.certificate());
+    }
+
+    @Test
+    void aChainHasAtMostTenCertificates() throws Exception {
+        Tls tls = node(TestCompany.write(directory, TestCompany.node(QUEUES, "n1"), QUEUES));
+        List<X509Certificate> chain = new ArrayList<>(ann.chain());
+        while (chain.size() < 10) {
+            chain.add(TestCompany.WEB.identity().certificate());
+        }
+        assertThat(tls.judge(chain.toArray(X509Certificate[]::new))).isEqualTo(Caller.client("ann"));
+
+        chain.add(TestCompany.WEB.identity().certificate());
+        assertThatThrownBy(() -> tls.judge(chain.toArray(X509Certificate[]::new)))
+                .hasMessageContaining("a chain of 11 certificates, and the limit is 10");
+    }
+
     /** As release 0.2.0 took them, from the template of a company's web servers. */
     @Test
     void withoutAnAuthorityANodeNeedsNoClientAuth() throws Exception {

@@ -108,11 +108,16 @@ final class CurrentIdentity {
         }
     }
 
-    /** A client may have its certificate from a CA that only the nodes trust. Then its chain could never be checked here. */
+    /**
+     * A client may have its certificate from a CA that only the nodes trust. Then its chain could never be checked here, and once
+     * it has expired nothing tells whether that is so.
+     */
     private void requireNoWorse(Loaded next) throws IOException {
         Optional<String> fault = next.fault();
-        boolean checkable = loaded.identity().chain().isEmpty()
-                || loaded.identity().chainFault().isEmpty();
+        IdentityFile old = loaded.identity();
+        boolean checkable = loaded.fault().isEmpty()
+                || (CertificateName.of(old.certificate()).role() == CertificateName.Role.NODE
+                        && old.chainFault().isEmpty());
         if (fault.isPresent()
                 && (checkable || Trust.dateFault(next.identity().chain()).isPresent())) {
             throw files.certificate().problem(fault.get());

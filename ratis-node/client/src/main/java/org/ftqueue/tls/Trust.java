@@ -27,6 +27,9 @@ final class Trust {
     private static final int MAX_REMEMBERED = 1_000;
     private static final int MAX_REMEMBERED_LENGTH = 4;
 
+    /** The time to search a path grows with the fifth power of this. The JDK's TLS has the same limit, BoringSSL has none. */
+    private static final int MAX_CHAIN_LENGTH = 10;
+
     /** The key exchange that the JDK names for TLS 1.3. It requires the key usage digitalSignature. */
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
@@ -49,6 +52,10 @@ final class Trust {
 
     /** Returns one line that says why the chain, which begins with the holder's certificate, is refused; empty if it is valid. */
     Optional<String> fault(List<X509Certificate> chain) {
+        if (chain.size() > MAX_CHAIN_LENGTH) {
+            return Optional.of(subject(chain) + " comes in a chain of " + chain.size()
+                    + " certificates, and the limit is " + MAX_CHAIN_LENGTH + "; keep only its own intermediate CAs");
+        }
         boolean inDate = dateFault(chain).isEmpty();
         if (inDate && passed.contains(chain)) {
             return Optional.empty();

@@ -120,7 +120,7 @@ final class BinaryConnection implements Connection.Handler {
         origin = caller;
         local = node.local().forCaller(caller.identity());
         awaits = new ItemAwaits(local);
-        inboxes = new InboxPushes(local, connection);
+        inboxes = new InboxPushes(local, connection, this::known);
     }
 
     /** Callers without a certificate may have a key. */
@@ -374,7 +374,7 @@ final class BinaryConnection implements Connection.Handler {
     /** @param toRead whether the request changes nothing; only then is an answer that fits no frame a rejection */
     private void reply(long correlation, Outcome outcome, boolean toRead) {
         try {
-            FrameCodec.answer(out, correlation, version == FrameCodec.FIRST_VERSION ? forVersionOne(outcome) : outcome);
+            FrameCodec.answer(out, correlation, known(outcome));
         } catch (WireException tooLong) {
             FrameCodec.answer(
                     out,
@@ -387,10 +387,15 @@ final class BinaryConnection implements Connection.Handler {
     }
 
     /** A program of the first release ends the connection when it hears a reason that it does not know. */
-    private static Outcome forVersionOne(Outcome outcome) {
-        return outcome instanceof Outcome.Rejected rejected
-                        && (rejected.reason() == Reason.NOT_YET || rejected.reason() == Reason.ACCESS_DENIED)
-                ? Outcome.rejected(Reason.UNSUPPORTED_VERSION, rejected.hint())
+    private Reason known(Reason reason) {
+        return version == FrameCodec.FIRST_VERSION && (reason == Reason.NOT_YET || reason == Reason.ACCESS_DENIED)
+                ? Reason.UNSUPPORTED_VERSION
+                : reason;
+    }
+
+    private Outcome known(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected rejected && known(rejected.reason()) != rejected.reason()
+                ? Outcome.rejected(known(rejected.reason()), rejected.hint())
                 : outcome;
     }
 

@@ -3,6 +3,7 @@ package org.ftqueue.edge.binary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Reason;
@@ -26,11 +27,14 @@ final class InboxPushes {
 
     private final LocalView local;
     private final Connection connection;
+    private final UnaryOperator<Reason> known;
     private final Map<Long, InboxPush> pushes = new LinkedHashMap<>();
     private final WireWriter out = new WireWriter(0);
     private boolean flushComing;
 
-    InboxPushes(LocalView local, Connection connection) {
+    /** @param known turns a reason into one that the client's protocol version has */
+    InboxPushes(LocalView local, Connection connection, UnaryOperator<Reason> known) {
+        this.known = known;
         this.local = local;
         this.connection = connection;
     }
@@ -97,7 +101,7 @@ final class InboxPushes {
         public void ended(Reason why) {
             ended = true;
             pushes.remove(correlation);
-            send(new NodeFrame.LoginEnded(correlation, why));
+            send(new NodeFrame.LoginEnded(correlation, known.apply(why)));
         }
     }
 

@@ -46,7 +46,8 @@ final class ItemWaits {
         } catch (RejectedException refusal) {
             requests.refusedIfDenied(origin, "wait", Outcome.rejected(refusal.reason(), refusal.getMessage()));
             // A key may end while its call begins: that is told as it is at any other time.
-            Status status = view.keyRefusal() == null ? Status.PERMISSION_DENIED : Status.UNAUTHENTICATED;
+            Status denied = view.keyRefusal() == null ? Status.PERMISSION_DENIED : Status.UNAUTHENTICATED;
+            Status status = refusal.reason().passing() ? Status.UNAVAILABLE : denied;
             call.onError(status.withDescription(refusal.getMessage()).asRuntimeException());
             return;
         }

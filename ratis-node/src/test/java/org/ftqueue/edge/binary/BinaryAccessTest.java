@@ -89,6 +89,10 @@ class BinaryAccessTest {
 
         /** @param nodeLink what it says; its certificate need not */
         Client(Caller caller, boolean nodeLink, String key) {
+            this(caller, nodeLink, key, FrameCodec.VERSION);
+        }
+
+        Client(Caller caller, boolean nodeLink, String key, int version) {
             connection = new BinaryConnection(
                     node,
                     router,
@@ -98,7 +102,7 @@ class BinaryAccessTest {
                     new HashSet<>());
             wire.caller = caller;
             connection.opened(wire);
-            send(new ClientFrame.Hello(FrameCodec.VERSION, nodeLink, Optional.empty(), "test", key));
+            send(new ClientFrame.Hello(version, nodeLink, Optional.empty(), "test", key));
         }
 
         /** A watch is refused by its end. This node has applied the login that it names. */
@@ -106,10 +110,14 @@ class BinaryAccessTest {
             if (!(frame instanceof ClientFrame.Watch)) {
                 return send(frame).filter(BinaryAccessTest::isDenied).isPresent();
             }
+            return watchEndsWith(Reason.ACCESS_DENIED);
+        }
+
+        boolean watchEndsWith(Reason why) {
             connection.received(
                     FakeConnection.Bytes.of(new ClientFrame.Watch(1, new LoginId(1, new Position(1, 0), 7), 0)));
             thread.pass(Duration.ZERO);
-            return wire.takeSent().contains(new NodeFrame.LoginEnded(1, Reason.ACCESS_DENIED));
+            return wire.takeSent().contains(new NodeFrame.LoginEnded(1, why));
         }
 
         /** The answer, if there is one at once. */
@@ -129,6 +137,13 @@ class BinaryAccessTest {
 
         assertThat(client.send(new ClientFrame.Relay(1, new HostAndPort("127.0.0.1", FreePorts.take()))))
                 .hasValueSatisfying(outcome -> assertThat(isDenied(outcome)).isTrue());
+    }
+
+    @Test
+    void aRefusedWatchOfVersionOneEndsWithAReasonOfThatVersion() {
+        Client client = new Client(Caller.client("nobody"), false, "", FrameCodec.FIRST_VERSION);
+
+        assertThat(client.watchEndsWith(Reason.UNSUPPORTED_VERSION)).isTrue();
     }
 
     /** A way for an envelope of this client. */

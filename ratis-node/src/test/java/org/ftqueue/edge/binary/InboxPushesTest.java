@@ -23,7 +23,7 @@ class InboxPushesTest {
     private final ChatReplica node = new ChatReplica();
     private final TaskThread thread = new TaskThread();
     private final Wire wire = new Wire();
-    private final InboxPushes pushes = new InboxPushes(node.replica, wire);
+    private final InboxPushes pushes = new InboxPushes(node.replica, wire, reason -> reason);
     private final LoginId anna = node.logIn(1);
     private final LoginId bert = node.logIn(2);
 

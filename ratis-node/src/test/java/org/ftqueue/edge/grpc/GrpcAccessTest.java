@@ -205,6 +205,15 @@ class GrpcAccessTest {
                 .contains("UNAUTHENTICATED", "there is no access key 04000000 here");
     }
 
+    @Test
+    void aWaitAtARestartedNodeIsToBeRepeated() {
+        node.grant("billing", Rights.of(Right.TAKE));
+        node.fallBehind();
+
+        assertThatThrownBy(() -> call("AwaitItem", "", channel))
+                .hasMessageStartingWith("UNAVAILABLE: this node was restarted");
+    }
+
     /** Of the queue that has an item. */
     private Collected<AwaitItemRequest, AwaitItemResponse> awaitItem(Rights held) {
         Collected<AwaitItemRequest, AwaitItemResponse> waiting = Collected.eagerly();
