@@ -249,6 +249,18 @@
               <classesDirectory>${project.basedir}/client/target/classes</classesDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- A company's CA, for the tests of the shell. -->
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>org/ftqueue/certificate/TestCompany*</include>
+              </includes>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
