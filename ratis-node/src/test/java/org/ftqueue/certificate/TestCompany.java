@@ -66,7 +66,24 @@ public final class TestCompany {
     /** Issues a certificate with these extended key usages, for keys of any type. */
     public static CertifiedKey issue(
             CertificateAuthority issuer, String subject, Validity validity, KeyPair keys, String... usages) {
-        CertifiedKey signing = issuer.identity();
+        return issue(issuer.identity(), subject, validity, keys, usages);
+    }
+
+    /** Issues a certificate for a new key, whether or not the signer's certificate says that it is a CA. */
+    public static CertifiedKey issue(CertifiedKey signing, String subject, String... usages) {
+        return issue(signing, subject, VALID, CertificateAuthority.newKeys(), usages);
+    }
+
+    /** Returns a self-signed certificate of version 3 without basic constraints. */
+    public static CertifiedKey rootThatIsNoCa() {
+        KeyPair keys = CertificateAuthority.newKeys();
+        CertifiedKey signing =
+                CertificateAuthority.create(name("CN=Old root"), VALID, keys).identity();
+        return withoutChain(issue(signing, "CN=Old root", VALID, keys, SERVER_AUTH, CLIENT_AUTH));
+    }
+
+    private static CertifiedKey issue(
+            CertifiedKey signing, String subject, Validity validity, KeyPair keys, String... usages) {
         Signer signer = Signer.of(signing.key());
         byte[] purposes =
                 Der.sequence(List.of(usages).stream().map(Der::identifier).toArray(byte[][]::new));

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -227,6 +228,24 @@ class TlsFilesTest {
         CertifiedKey renewed = TestCompany.client(TestCompany.WEB, "ann");
         TestCompany.write(directory, renewed, QUEUES);
         assertThat(tls.identity().certificate()).isEqualTo(renewed.certificate());
+    }
+
+    @Test
+    void aRootWithoutBasicConstraintsWorksAsInTheRelease() throws Exception {
+        CertifiedKey root = TestCompany.rootThatIsNoCa();
+        CertifiedKey n1 = issue(root, "CN=n1,OU=nodes,O=test", TestCompany.SERVER_AUTH, CLIENT_AUTH);
+        Path file =
+                TestCompany.replace(directory.resolve("n1.pem"), TestCompany.keyOf(n1) + TestCompany.pem(n1.chain()));
+        Tls tls = node(TlsFiles.of(file));
+        CertifiedKey ben = issue(root, "CN=ben", CLIENT_AUTH);
+        assertThat(tls.judge(ben.chain().toArray(X509Certificate[]::new))).isEqualTo(Caller.client("ben"));
+
+        // Only the root is excused: a client is still no CA, and another root of that name is still a stranger.
+        for (CertifiedKey signing : List.of(ben, TestCompany.rootThatIsNoCa())) {
+            X509Certificate[] chain =
+                    issue(signing, "CN=ann", CLIENT_AUTH).chain().toArray(X509Certificate[]::new);
+            assertThatThrownBy(() -> tls.judge(chain)).isInstanceOf(CertificateException.class);
+        }
     }
 
     @Test

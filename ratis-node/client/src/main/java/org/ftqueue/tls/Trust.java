@@ -2,10 +2,13 @@ package org.ftqueue.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXParameters;
 import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
@@ -105,12 +108,40 @@ final class Trust {
             }
             return Optional.empty();
         } catch (CertificateException e) {
+            if (!nodesNeedBothUsages && leadsToRootThatIsNoCa(chain)) {
+                return Optional.empty();
+            }
             Throwable cause = e.getCause();
             return cause == null
                     ? Optional.of(usageFault(chain, node, e))
                     : dateFault(chain).or(() -> Optional.of(issuerFault(chain, cause)));
         } catch (GeneralSecurityException e) {
             return Optional.of(subject(chain) + " cannot be checked: " + e.getMessage());
+        }
+    }
+
+    /**
+     * The trust manager refuses a root of version 3 without the basic constraint CA. FTQueue 0.2.0 accepted it, so without
+     * {@code tls.authority} the path to such a root is checked as it was then: by PKIX, but without key usages.
+     */
+    private boolean leadsToRootThatIsNoCa(List<X509Certificate> chain) {
+        Set<TrustAnchor> roots = anchors.stream()
+                .filter(anchor -> anchor.getVersion() >= 3 && anchor.getBasicConstraints() < 0)
+                .map(anchor -> new TrustAnchor(anchor, null))
+                .collect(Collectors.toSet());
+        List<X509Certificate> path =
+                chain.stream().takeWhile(each -> !anchors.contains(each)).toList();
+        if (roots.isEmpty() || path.isEmpty()) {
+            return false;
+        }
+        try {
+            PKIXParameters parameters = new PKIXParameters(roots);
+            parameters.setRevocationEnabled(false);
+            CertPathValidator.getInstance("PKIX")
+                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
+            return true;
+        } catch (GeneralSecurityException invalid) {
+            return false;
         }
     }
 
