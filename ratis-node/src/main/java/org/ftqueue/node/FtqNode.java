@@ -278,7 +278,18 @@ public final class FtqNode implements AutoCloseable {
         view.portsAreOpen();
         queues.begin();
         events.started(config.name(), self.endpoints());
-        new MembershipMonitor(config, sockets, timer, background, engine, view, identity, events, new End()).begin();
+        new MembershipMonitor(
+                        config,
+                        sockets,
+                        timer,
+                        background,
+                        engine,
+                        view,
+                        identity,
+                        events,
+                        new End(),
+                        () -> guard.map(CertificateGuard::isBehind).orElse(false))
+                .begin();
     }
 
     /** A full disk must not keep the node from starting: pops are how space is freed. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ftqueue.api.HostAndPort;
@@ -42,6 +43,7 @@ final class MembershipMonitor {
     private final OwnIdentity identity;
     private final EventLog events;
     private final End end;
+    private final BooleanSupplier behind;
     private final Set<NodeId> met = new HashSet<>();
     private final Set<String> told = new HashSet<>();
 
@@ -60,7 +62,10 @@ final class MembershipMonitor {
         void halted(String why, Throwable cause);
     }
 
-    /** @param background writes files */
+    /**
+     * @param background writes files
+     * @param behind     whether the node has yet to apply the log with which it started
+     */
     MembershipMonitor(
             ClusterConfig config,
             Sockets sockets,
@@ -70,7 +75,8 @@ final class MembershipMonitor {
             NodeView view,
             OwnIdentity identity,
             EventLog events,
-            End end) {
+            End end,
+            BooleanSupplier behind) {
         this.config = config;
         this.sockets = sockets;
         this.thread = thread;
@@ -80,6 +86,7 @@ final class MembershipMonitor {
         this.identity = identity;
         this.events = events;
         this.end = end;
+        this.behind = behind;
     }
 
     /** Any thread; once. */
@@ -117,7 +124,8 @@ final class MembershipMonitor {
     private void lookAtAccessControl() {
         boolean guarded = view.isAccessControlled();
         RaftStatus raft = engine.status();
-        boolean known = guarded || raft.leader().isPresent() && raft.appliedIndex() >= raft.committedIndex();
+        boolean known = guarded
+                || raft.leader().isPresent() && raft.appliedIndex() >= raft.committedIndex() && !behind.getAsBoolean();
         if (known && guarded != identity.get().guarded()) {
             String news = guarded && view.takesPlainConnections()
                     ? "access control is on, and " + UnguardedPort.WHY
