@@ -145,6 +145,7 @@ class AccessControlTest {
         assertApplied(rig.command(session, 1, 0, push("secret")));
         Outcome popped = rig.command(session, 2, 0, popById);
         enable();
+        assertApplied(change(ANN, new AccessCommand.GrantChat("ben")));
         Envelope asChat = Envelope.command(Machine.CHAT, new RequestId(session, 2), 0, QueueOps.encode(popById));
         assertRejected(Reason.SESSION_EXPIRED, rig.by(BEN, asChat));
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
@@ -22,6 +23,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
@@ -75,6 +77,24 @@ class SnapshotTest {
         }
         assertThat(rig.snapshot()).isEqualTo(Golden.bytes("snapshot-3"));
         assertThat(Rig.restored(Golden.bytes("snapshot-3")).snapshot()).isEqualTo(Golden.bytes("snapshot-3"));
+    }
+
+    @Test
+    void aSnapshotOfLevelThreeIsItsGoldenBytes() throws IOException {
+        Rig rig = new Rig();
+        rig.deliver(Rig.founding(), Rig.raiseLevel(Level.THIRD));
+        SessionId session = rig.open();
+        long number = 0;
+        for (AccessCommand command : List.of(
+                new AccessCommand.RevokeCertificate(new RevokedCertificate("5f3a", "lost")),
+                new AccessCommand.GrantChat("ann"),
+                new AccessCommand.SetChatMode(ChatRules.Mode.OFF))) {
+            rig.one(Rig.request(session, ++number, number - 1, command));
+        }
+        rig.one(Envelope.close(session));
+        byte[] golden = Golden.bytes("snapshot-3-level-3");
+        assertThat(rig.snapshot()).isEqualTo(golden);
+        assertThat(Rig.restored(golden).snapshot()).isEqualTo(golden);
     }
 
     @Test

@@ -60,7 +60,8 @@ class EveryDecoderTest {
             "WorkCodec.decodePage");
 
     /** Read by the state machine and by restores, whose tests damage them. */
-    private static final List<String> SNAPSHOTS = List.of("snapshot", "snapshot-3", "chat-snapshot", "backup");
+    private static final List<String> SNAPSHOTS =
+            List.of("snapshot", "snapshot-3", "snapshot-3-level-3", "chat-snapshot", "backup");
 
     /** Public methods of the package that take bytes and nothing else. */
     private static Set<String> methodsThatTakeBytes() {
