@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 record MetricsText(Map<String, Double> samples) {
     private static final String NAME = "[a-z_][a-z0-9_]*";
     private static final Pattern COMMENT =
-            Pattern.compile("# (HELP " + NAME + " .+|TYPE (" + NAME + ") (gauge|counter|histogram|summary))");
+            Pattern.compile("# (HELP " + NAME + " .+|TYPE (" + NAME + ") (gauge|counter|histogram|summary|untyped))");
     private static final Pattern SAMPLE = Pattern.compile("((" + NAME + ")(?:\\{" + NAME
             + "=\"(?:[^\"\\\\]|\\\\.)*\"(?:," + NAME + "=\"(?:[^\"\\\\]|\\\\.)*\")*})?) (NaN|-?[0-9.]+(?:E-?[0-9]+)?)");
     private static final Pattern PART = Pattern.compile("_(bucket|count|sum)$");

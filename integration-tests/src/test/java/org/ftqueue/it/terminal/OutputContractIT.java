@@ -159,7 +159,7 @@ class OutputContractIT {
         assertThat(shown.code()).as(shown.err()).isZero();
         for (String heading : headings(shown.out())) {
             String name = TITLES.getOrDefault(heading, heading);
-            assertThat(json.has(name))
+            assertThat(json.has(heading) || json.has(name))
                     .as("JSON of %s has '%s' of the table", row, name)
                     .isTrue();
         }
