@@ -19,6 +19,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeState;
+import org.ftqueue.text.ShellWord;
 
 /**
  * What the console shows of a node, in the JSON of {@code docs/metrics.md}. Names are those of {@code ftq -o json}. No items:

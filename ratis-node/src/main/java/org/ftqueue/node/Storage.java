@@ -14,6 +14,7 @@ import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.ordering.raft.disk.VerifyResult;
+import org.ftqueue.text.ShellWord;
 
 /** What a node has stored, before anything runs on it and after everything has stopped. */
 final class Storage implements AutoCloseable {
@@ -39,7 +40,7 @@ final class Storage implements AutoCloseable {
         } catch (DamagedFileException e) {
             String repair = repairableTail().isEmpty()
                     ? ""
-                    : "; or cut the tail of the log with 'ftq log repair " + ShellWord.of(data.toString())
+                    : "; or cut the tail of the log with 'ftq log repair " + ShellWord.of(data)
                             + "', which first says what that risks";
             throw new NodeStartException(e.getMessage() + "; " + remedy() + repair, e);
         }

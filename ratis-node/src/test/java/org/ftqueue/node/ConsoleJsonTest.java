@@ -24,8 +24,6 @@ import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.observe.RaftFigures;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsoleJsonTest {
     private static final QueueTraffic TRAFFIC = new QueueTraffic(2, OptionalDouble.of(1.25), OptionalDouble.empty());
@@ -83,7 +81,7 @@ class ConsoleJsonTest {
                                 + " '<img src=x onerror=alert(1)>'\"}]")
                 .contains("{\"check\":\"room\",\"text\":\"3 MiB left\"}")
                 .contains("{\"id\":\"n3\",\"lastHeardMillis\":41000,\"silent\":true,");
-        assertThat(json(queue(3, "-x", 4, 1, 6))).contains("ftq queue move --connect h:7201 -- '-x.dead' '-x'");
+        assertThat(json(queue(3, "-x", 4, 1, 6))).contains("ftq queue move --connect h:7201 -- -x.dead -x");
         assertThat(json(queue(3, "jobs", 4, 0, 6))).doesNotContain("moveCommand");
     }
 
@@ -97,21 +95,5 @@ class ConsoleJsonTest {
                 queue(5, "worse", 1, 0, 90_000));
         assertThat(Pattern.compile("\"id\":([0-9])").matcher(json).results().map(match -> match.group(1)))
                 .containsExactly("5", "3", "2", "4", "1");
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            quoteCharacter = '"',
-            delimiter = '|',
-            value = {
-                "jobs.dead-1 | jobs.dead-1",
-                "a b | 'a b'",
-                "$(id) | '$(id)'",
-                "it's | 'it'\\''s'",
-                "é | 'é'",
-                "a\u202eb'\\ | $'a\\U0000202eb\\'\\\\'"
-            })
-    void aLabelIsOneWordForAShell(String label, String word) {
-        assertThat(ShellWord.of(label)).isEqualTo(word);
     }
 }

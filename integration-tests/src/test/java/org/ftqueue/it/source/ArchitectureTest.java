@@ -95,6 +95,7 @@ class ArchitectureTest {
                             "edge.grpc",
                             "edge.http",
                             "client",
+                            "text",
                             "tls"))));
 
     /** Libraries beside the JDK that a row may use. */

@@ -176,7 +176,7 @@ class EarlierReleasesIT {
         succeed(directory, "queue push work one two");
         FtqCommand.Ended refused = run(directory, "queue move work moved");
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("(NOT_YET)").contains("'ftq cluster upgrade' raises it");
+        assertThat(refused.err()).contains("(NOT_YET)").contains("'ftq cluster upgrade --dir ", "' raises it");
         succeed(directory, "cluster upgrade");
         succeed(directory, "local restart n1");
         FtqCommand.Ended moved = run(directory, "queue move work moved");

@@ -82,6 +82,59 @@ class TextIT {
         assertThat(bytes.out().strip()).isEqualTo("6f 6b 0a 47 72 fc df 65 0d 0a");
     }
 
+    @Test
+    void anEmptyLineIsAnItemWithAWarningOrIsSkipped() throws IOException {
+        String file = Files.writeString(DESK.home().resolve("jobs.jsonl"), "{\"id\": 1}\n\n{\"id\": 2}\n \n")
+                .toString();
+        assertThat(ftq.run("queue", "push", "jobs", "--file", file))
+                .isEqualTo(new Ended(
+                        0,
+                        "",
+                        "ftq: " + file + ", line 2: is empty; such lines become items, unless you add --skip-empty\n"));
+        assertThat(popped()).isEqualTo("{\"id\": 1}\n\n{\"id\": 2}\n \n");
+
+        assertThat(ftq.run("queue", "push", "jobs", "--file", file, "--skip-empty"))
+                .isEqualTo(new Ended(0, "", ""));
+        assertThat(popped()).isEqualTo("{\"id\": 1}\n{\"id\": 2}\n");
+    }
+
+    @Test
+    void indentedJsonIsPushedWithAWarning() throws IOException {
+        Path file = Files.writeString(DESK.home().resolve("jobs.json"), "[\n  {\"id\": 1}\n]\n");
+        Ended ended = ftq.run("queue", "push", "jobs", "--file", file.toString());
+        assertThat(ended.code()).isZero();
+        assertThat(ended.err()).hasLineCount(1).contains("looks like JSON that spans several lines");
+    }
+
+    @Test
+    void aQueueWithItemsThatAreNotReadyIsNotCalledEmpty() {
+        ftq.done("-e", "queue push jobs a b --delay 1h; queue push jobs c; queue take jobs --lease 1h");
+        String id = ftq.done("queue", "id", "jobs").strip();
+        for (String line : List.of("queue top jobs", "queue pop jobs", "queue take jobs", "qTop " + id, "qPop " + id)) {
+            assertThat(ftq.run(line.split(" ")))
+                    .as(line)
+                    .isEqualTo(new Ended(
+                            3, "", "ftq: queue 'jobs' has no item that is ready (QUEUE_EMPTY); 1 leased, 2 delayed\n"));
+        }
+        assertThat(ftq.run("queue", "size", "jobs")).isEqualTo(new Ended(0, "0\n", ""));
+        assertThat(ftq.runWatched(List.of("queue", "size", "jobs")))
+                .isEqualTo(new Ended(0, "0\n", "not counted: 1 leased, 2 delayed\n"));
+        assertThat(ftq.run("queue", "purge", "jobs").err()).contains("'jobs' (0 ready, 1 leased, 2 delayed)");
+    }
+
+    /** The shell that gets the command knows no cluster, so the command must name it. */
+    @Test
+    void aSuggestedCommandCanBePasted() {
+        String label = "-it's $HOME\u202e *";
+        String directory = DESK.cluster().directory().toString();
+        String told = ftq.run("queue", "id", "--dir", directory, "--", label).err();
+        String command = told.substring(told.indexOf("'ftq ") + 1, told.lastIndexOf("' makes one"));
+
+        Ended pasted = DESK.ftq().shell("unset FTQ_CONNECT; " + command);
+        assertThat(pasted.code()).as("%s: %s", command, pasted.err()).isZero();
+        assertThat(ftq.done("queue", "id", "--", label)).isEqualTo(pasted.out());
+    }
+
     /** A limit of the machine, and no mistake of the program. */
     @Test
     void whatDoesNotFitTheMemoryIsToldWithTheLimit() throws IOException {

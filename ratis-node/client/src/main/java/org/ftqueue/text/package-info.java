@@ -1,2 +1,2 @@
-/** The one reader of text that people give: files and streams as their programs save them. */
+/** Text that people give and get: files as their programs save them, names on a terminal, commands to paste. */
 package org.ftqueue.text;

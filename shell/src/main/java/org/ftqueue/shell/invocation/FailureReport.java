@@ -9,16 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.config.ConfigException;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
-import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Output;
-import org.ftqueue.shell.render.Visible;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.Secrets;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -27,8 +25,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Tells a failure: one line on standard error, and its exit code. */
 public final class FailureReport {
-    private static final Pattern SAFE_WORD = Pattern.compile("[\\p{L}\\p{N}_@%+=:,./-]+");
-
     private final ErrorLines errors;
     private final List<String> words;
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -45,7 +41,7 @@ public final class FailureReport {
             return ExitCode.APPLIED.code();
         }
         Failure failure = Failures.of(thrown);
-        lines(failure).forEach(this::report);
+        lines(failure).forEach(line -> report(options.suggestions().completed(String.valueOf(line))));
         failure.step().map(Failure.Step::line).ifPresent(this::report);
         failure.request().ifPresent(id -> {
             errors.failure("its request id is " + id + "; asking again is safe: "
@@ -143,17 +139,7 @@ public final class FailureReport {
                 again.add(words.get(i));
             }
         }
-        return String.join(" ", again.stream().map(FailureReport::quoted).toList());
-    }
-
-    /** For bash, in which alone there is a way to write what cannot be seen. */
-    private static String quoted(String word) {
-        if (SAFE_WORD.matcher(word).matches()) {
-            return word;
-        }
-        return Visible.line(word).equals(word)
-                ? "'" + word.replace("'", "'\\''") + "'"
-                : "$'" + Cell.visible(word).replace("'", "\\'") + "'";
+        return ShellWord.line(again);
     }
 
     /** A configuration file may have many mistakes. A line feed in anything else is part of what somebody typed. */

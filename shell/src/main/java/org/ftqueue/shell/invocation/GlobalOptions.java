@@ -14,6 +14,7 @@ import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Terminal;
 import org.ftqueue.shell.render.Format;
+import org.ftqueue.shell.render.Suggestions;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -248,6 +249,11 @@ public final class GlobalOptions {
 
     boolean debug() {
         return debug;
+    }
+
+    /** Makes suggested commands go to the cluster that these options name. */
+    Suggestions suggestions() {
+        return new Suggestions(clusterWords());
     }
 
     /** Names the same cluster in another command line. */

@@ -83,7 +83,8 @@ public record Invocation(
                 environment.out(),
                 environment.err(),
                 options.format(environment.terminal()),
-                environment.screen().columns());
+                environment.screen().columns(),
+                options.suggestions());
     }
 
     /** Prints the answer; returns the code of a command that has one. */
@@ -202,6 +203,13 @@ public record Invocation(
         }
         if (!agrees(deed)) {
             throw new Failure(ExitCode.REJECTED, "nothing was done");
+        }
+    }
+
+    /** The same for a question that takes a request to word: {@code --yes} saves that request. */
+    public void confirm(Supplier<String> deed) {
+        if (!options.yes()) {
+            confirm(deed.get());
         }
     }
 

@@ -167,6 +167,11 @@ public final class Operations {
         return await(client.read(query));
     }
 
+    /** Reads what the connected node has, to explain another answer. It adds nothing to the log. */
+    public Done glance(Query query) {
+        return await(client.staleRead(query));
+    }
+
     /** The longest command that can be sent. */
     public int maxCommandBytes() {
         shell.clients().usesSession(client);

@@ -23,6 +23,23 @@ public sealed interface Cell {
 
     record Whole(long value) implements Cell {}
 
+    /** A span of time: a number of milliseconds for programs, and with a fitting unit in a table. */
+    record Millis(long value) implements Cell {
+        private static final long MINUTE = 60_000;
+
+        /** Returns it in the unit that suits its length: {@code 250 ms}, {@code 1.5 s}, {@code 9 min}. */
+        public String withUnit() {
+            if (value < 1_000) {
+                return value + " ms";
+            } else if (value < 10_000) {
+                return String.format(Locale.ROOT, "%.1f s", value / 1e3);
+            } else if (value < 2 * MINUTE) {
+                return value / 1_000 + " s";
+            }
+            return value < 120 * MINUTE ? value / MINUTE + " min" : value / (60 * MINUTE) + " h";
+        }
+    }
+
     /** @param decimals digits after the point that mean something */
     record Real(double value, int decimals) implements Cell {}
 
@@ -105,6 +122,8 @@ public sealed interface Cell {
             return text.value();
         } else if (this instanceof Whole whole) {
             return Long.toString(whole.value());
+        } else if (this instanceof Millis millis) {
+            return Long.toString(millis.value());
         } else if (this instanceof Real real) {
             return String.format(Locale.ROOT, "%." + real.decimals() + "f", real.value());
         } else if (this instanceof Flag flag) {
@@ -120,7 +139,7 @@ public sealed interface Cell {
     }
 
     default boolean isNumber() {
-        return this instanceof Whole || this instanceof Real;
+        return this instanceof Whole || this instanceof Millis || this instanceof Real;
     }
 
     /** Without line breaks, tabs and what a terminal would obey: {@code \n}, {@code \t}, {@code \\}, {@code \u001b}. */

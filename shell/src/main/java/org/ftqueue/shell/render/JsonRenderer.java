@@ -89,6 +89,8 @@ final class JsonRenderer {
             json.writeString(hash.hex());
         } else if (cell instanceof Cell.Whole whole) {
             json.writeNumber(whole.value());
+        } else if (cell instanceof Cell.Millis millis) {
+            json.writeNumber(millis.value());
         } else if (cell instanceof Cell.Real real) {
             json.writeNumber(BigDecimal.valueOf(real.value()).setScale(real.decimals(), RoundingMode.HALF_UP));
         } else if (cell instanceof Cell.Flag flag) {

@@ -10,8 +10,9 @@ import java.util.OptionalInt;
  * @param out for results and nothing else
  * @param err for remarks and failures
  * @param columns of the terminal that {@code out} is; empty if it is none
+ * @param suggestions completes the commands that remarks suggest
  */
-public record Output(PrintStream out, PrintStream err, Format format, OptionalInt columns) {
+public record Output(PrintStream out, PrintStream err, Format format, OptionalInt columns, Suggestions suggestions) {
 
     /** The reader of the output has gone ({@code ftq queue list | head}); there is nobody to tell. */
     public static final class ReaderGone extends RuntimeException {
@@ -24,6 +25,11 @@ public record Output(PrintStream out, PrintStream err, Format format, OptionalIn
 
     public Output {
         Objects.requireNonNull(format, "format");
+    }
+
+    /** For a command that names no cluster. */
+    public Output(PrintStream out, PrintStream err, Format format, OptionalInt columns) {
+        this(out, err, format, columns, Suggestions.UNCHANGED);
     }
 
     /** @throws ReaderGone if the output is closed */
@@ -60,7 +66,7 @@ public record Output(PrintStream out, PrintStream err, Format format, OptionalIn
 
     /** A remark that must not get among the results. */
     public void remark(String line) {
-        new ErrorLines(err).remark(line);
+        new ErrorLines(err).remark(suggestions.completed(line));
     }
 
     /** True if remarks belong to the answer: the other formats carry the same facts as data or leave them out. */

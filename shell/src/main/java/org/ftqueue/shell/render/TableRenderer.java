@@ -70,6 +70,9 @@ final class TableRenderer {
         if (cell instanceof Cell.Hash hash && hash.hex().length() > HASH_DIGITS) {
             return hash.hex().substring(0, HASH_DIGITS) + "…";
         }
+        if (cell instanceof Cell.Millis millis) {
+            return millis.withUnit();
+        }
         return cell instanceof Cell.Absent ? "-" : Cell.visible(cell.display());
     }
 

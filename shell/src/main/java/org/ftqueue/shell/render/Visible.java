@@ -2,6 +2,7 @@ package org.ftqueue.shell.render;
 
 import java.util.Locale;
 import java.util.function.IntPredicate;
+import org.ftqueue.text.HiddenCharacters;
 
 /** Text of others on a terminal: what it would obey, or show nothing of, stands there as {@code \n} or {@code \u001b}. */
 public final class Visible {
@@ -10,7 +11,7 @@ public final class Visible {
 
     /** A text by itself, such as a cell of a table; a backslash is doubled, so that it can be read back. */
     static String text(String text) {
-        return escaped(text, c -> c == '\\' || isHidden(c));
+        return escaped(text, c -> c == '\\');
     }
 
     /**
@@ -18,18 +19,7 @@ public final class Visible {
      * Blanks that are no blanks to a program are shown too: a message may be about them.
      */
     public static String line(String sentence) {
-        return escaped(sentence, c -> isHidden(c) || c != ' ' && Character.isSpaceChar(c));
-    }
-
-    private static boolean isHidden(int c) {
-        return switch (Character.getType(c)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> true;
-            default -> false;
-        };
+        return escaped(sentence, c -> c != ' ' && Character.isSpaceChar(c));
     }
 
     /** Most texts, of which a list may have hundreds of thousands. */
@@ -43,13 +33,15 @@ public final class Visible {
         return true;
     }
 
-    private static String escaped(String text, IntPredicate wanted) {
-        if (isPlain(text) || text.codePoints().noneMatch(wanted)) {
+    /** @param also characters to escape beside the hidden ones */
+    private static String escaped(String text, IntPredicate also) {
+        if (isPlain(text)) {
             return text;
         }
         StringBuilder out = new StringBuilder(text.length() + 8);
-        text.codePoints().forEach(c -> {
-            if (!wanted.test(c)) {
+        for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
+            int c = text.codePointAt(at);
+            if (!also.test(c) && !HiddenCharacters.isAt(text, at)) {
                 out.appendCodePoint(c);
             } else if (c == '\n') {
                 out.append("\\n");
@@ -65,7 +57,7 @@ public final class Visible {
                     out.append(String.format(Locale.ROOT, "\\u%04x", (int) half));
                 }
             }
-        });
+        }
         return out.toString();
     }
 }

@@ -42,6 +42,15 @@ class RendererTest {
             Field.onlyData("silent", new Cell.Names(List.of("n1", "n2"))));
 
     @Test
+    void aSpanOfTimeHasItsUnitInATableAndIsANumberElsewhere() {
+        Result oldest = Result.one(Field.everywhere("oldestMillis", new Cell.Millis(598_565)));
+        assertThat(printed(Format.TABLE, oldest)).isEqualTo("9 min\n");
+        assertThat(printed(Format.PLAIN, oldest)).isEqualTo("598565\n");
+        assertThat(printed(Format.JSON, oldest)).isEqualTo("{\"oldestMillis\":598565}\n");
+        assertThat(printed(Format.CSV, oldest)).isEqualTo("oldestMillis\r\n598565\r\n");
+    }
+
+    @Test
     void tables() {
         assertThat(printed(Format.TABLE, NODES)).isEqualTo("""
                          id | role   | applied | address

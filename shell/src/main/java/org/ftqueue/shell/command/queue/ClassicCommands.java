@@ -104,7 +104,9 @@ public final class ClassicCommands {
         @Override
         protected ExitCode run(Invocation shell) {
             Operations operations = new Operations(shell);
-            var done = operations.change(new QueueCommand.Pop(QueueRef.of(id), 1, true));
+            QueueRef queue = QueueRef.of(id);
+            var done = ItemCounts.explaining(
+                    List.of(queue), operations, () -> operations.change(new QueueCommand.Pop(queue, 1, true)));
             return operations.print(done, Field.everywhere("item", head(done)));
         }
     }
@@ -120,7 +122,9 @@ public final class ClassicCommands {
         @Override
         protected ExitCode run(Invocation shell) {
             Operations operations = new Operations(shell);
-            var done = operations.read(new Query.Top(QueueRef.of(id), true), false);
+            QueueRef queue = QueueRef.of(id);
+            var done = ItemCounts.explaining(
+                    List.of(queue), operations, () -> operations.read(new Query.Top(queue, true), false));
             return operations.print(done, Field.everywhere("item", head(done)));
         }
     }

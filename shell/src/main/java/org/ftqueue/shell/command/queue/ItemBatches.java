@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.Failure;
@@ -19,6 +20,9 @@ abstract class ItemBatches implements AutoCloseable {
     private int bytesAroundItem;
     private long left = Long.MAX_VALUE;
     private boolean holdsBack;
+    private boolean skipsEmpty;
+    private long lastLine;
+    private ObjLongConsumer<byte[]> observer = (item, line) -> {};
 
     /** Null at the end. */
     abstract byte[] nextItem() throws IOException;
@@ -50,6 +54,21 @@ abstract class ItemBatches implements AutoCloseable {
         holdsBack = true;
     }
 
+    /** Leaves out lines that are empty or have only white space. They still count as lines. */
+    final void skipEmpty() {
+        skipsEmpty = true;
+    }
+
+    /** Shows each item that goes into a batch to the observer, with the number of its line. */
+    final void observe(ObjLongConsumer<byte[]> newObserver) {
+        observer = newObserver;
+    }
+
+    /** The number of the line that the last batch ended with, from 1. */
+    final long lastLine() {
+        return lastLine;
+    }
+
     /** The next batch, empty at the end. What a slow writer wrote is not held back for a full batch, unless that is asked for. */
     final List<byte[]> next() throws IOException {
         List<byte[]> batch = new ArrayList<>();
@@ -60,6 +79,9 @@ abstract class ItemBatches implements AutoCloseable {
             if (item == null) {
                 break;
             }
+            if (skipsEmpty && SuspectLines.isEmpty(item)) {
+                continue;
+            }
             long itemBytes = (long) item.length + bytesAroundItem;
             // An item that is too large alone goes alone, to be refused for what it is.
             if (bytes + itemBytes > maxBytes && !batch.isEmpty()) {
@@ -68,6 +90,8 @@ abstract class ItemBatches implements AutoCloseable {
             }
             bytes += itemBytes;
             batch.add(item);
+            lastLine = items;
+            observer.accept(item, lastLine);
         }
         return batch;
     }

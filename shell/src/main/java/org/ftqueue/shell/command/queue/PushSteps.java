@@ -19,6 +19,8 @@ final class PushSteps {
     private final Long toLine;
     private long before;
     private int items;
+    private long linesBefore;
+    private long lines;
     private List<String> options = List.of();
 
     /**
@@ -42,10 +44,17 @@ final class PushSteps {
         return this;
     }
 
-    /** A step with so many items begins. */
-    void next(int count) {
+    /** A step with so many items begins. It ends with this line of the file, or with this item of the command line. */
+    void next(int count, long lastLine) {
         before += items;
         items = count;
+        linesBefore += lines;
+        lines = lastLine - first() + 1;
+    }
+
+    /** The first line after the last step. */
+    long nextLine() {
+        return first() + lines;
     }
 
     /** Of all steps. */
@@ -60,11 +69,11 @@ final class PushSteps {
             return failure;
         }
         String line = (before == 0 ? "" : before + (before == 1 ? " item was" : " items were") + " pushed before; ")
-                + span() + (items == 1 ? " is" : " are") + " in question";
+                + span() + (lines == 1 ? " is" : " are") + " in question";
         if (file != null && !unknown) {
             line += "; go on with --from-line " + first();
         } else if (isStream()) {
-            line += "; when that is known, go on with --from-line " + (first() + items);
+            line += "; when that is known, go on with --from-line " + nextLine();
         }
         return failure.at(new Failure.Step(line, again()));
     }
@@ -77,11 +86,12 @@ final class PushSteps {
     }
 
     private String span() {
-        return items == 1 ? "item " + first() : "items " + first() + " to " + (first() + items - 1);
+        String noun = lines == items && linesBefore == before ? "item" : "line";
+        return lines == 1 ? noun + " " + first() : noun + "s " + first() + " to " + (nextLine() - 1);
     }
 
     private long first() {
-        return fromLine + before;
+        return fromLine + linesBefore;
     }
 
     /** The command that asks for the last step, and pushes what comes behind it where that can be read again. */
@@ -97,7 +107,7 @@ final class PushSteps {
         if (raw) {
             again.add("--raw");
         }
-        Long end = isStream() ? Long.valueOf(first() + items - 1) : toLine;
+        Long end = isStream() ? Long.valueOf(nextLine() - 1) : toLine;
         if (end != null) {
             again.addAll(List.of("--to-line", end.toString()));
         }

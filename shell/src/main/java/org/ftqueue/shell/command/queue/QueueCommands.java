@@ -17,6 +17,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -123,7 +124,8 @@ public final class QueueCommands extends CommandGroup {
             if (done.number() < 0) {
                 throw new Failure(
                         ExitCode.REJECTED,
-                        "no queue has the label '" + label + "'; 'ftq queue create " + label + "' makes one");
+                        "no queue has the label '" + label + "'; 'ftq queue create " + ShellWord.operands(label)
+                                + "' makes one");
             }
             return shell.print(
                     Result.one(Field.everywhere("id", done.number()), Field.onlyData("label", label), done.position()));
@@ -132,7 +134,7 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "top",
-            description = "Print the head of a queue and leave it there; exit code 3 if the queue is empty.",
+            description = "Print the head of a queue and leave it there; exit code 3 if no item is ready.",
             footer = {"", "Examples:", "  ftq queue top jobs", "  ftq queue top --id 1 --stale"})
     static final class Top extends ShellCommand implements DashedWords {
         @Mixin
@@ -143,14 +145,17 @@ public final class QueueCommands extends CommandGroup {
 
         @Override
         protected ExitCode run(Invocation shell) {
-            var done = new Operations(shell).read(new Query.Top(argument.queue(), false), read.stale());
+            Operations operations = new Operations(shell);
+            QueueRef queue = argument.queue();
+            var done = ItemCounts.explaining(
+                    List.of(queue), operations, () -> operations.read(new Query.Top(queue, false), read.stale()));
             return shell.print(Result.one(Field.everywhere("item", done.items().get(0)), done.position()));
         }
     }
 
     @Command(
             name = "size",
-            description = "Print how many items a queue holds.",
+            description = "Print how many items of a queue are ready. Leased and delayed items are not counted.",
             footer = {"", "Examples:", "  ftq queue size jobs", "  ftq queue size --id 1 --stale"})
     static final class Size extends ShellCommand implements DashedWords {
         @Mixin
@@ -161,7 +166,13 @@ public final class QueueCommands extends CommandGroup {
 
         @Override
         protected ExitCode run(Invocation shell) {
-            var done = new Operations(shell).read(new Query.Size(argument.queue()), read.stale());
+            Operations operations = new Operations(shell);
+            var done = operations.read(new Query.Size(argument.queue()), read.stale());
+            if (shell.output().forPeople()) {
+                ItemCounts.of(List.of(argument.queue()), operations)
+                        .flatMap(ItemCounts::notReady)
+                        .ifPresent(counts -> shell.output().remark("not counted: " + counts));
+            }
             return shell.print(Result.one(Field.everywhere("size", done.number()), done.position()));
         }
     }
@@ -177,8 +188,11 @@ public final class QueueCommands extends CommandGroup {
         @Override
         protected ExitCode run(Invocation shell) {
             var purge = new QueueCommand.Purge(argument.queue());
-            shell.confirm("throw away all items of the queue " + argument.display());
             Operations operations = new Operations(shell);
+            shell.confirm(() -> "throw away all items of the queue " + argument.display()
+                    + ItemCounts.of(List.of(argument.queue()), operations)
+                            .map(counts -> " (" + counts.all() + ")")
+                            .orElse(""));
             var done = operations.change(purge);
             return operations.print(done, Field.everywhere("purged", done.number()));
         }

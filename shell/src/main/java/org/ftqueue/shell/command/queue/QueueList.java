@@ -25,18 +25,18 @@ import picocli.CommandLine.Parameters;
         name = "list",
         description = {
             "List queues in order of their ids.",
-            "Size is how many items are ready. Workers have the leased ones, delayed ones are ready later, dead",
-            "ones are in the dead-letter queue; a cluster at level 1 knows none of these.",
+            "Ready items ('size' in JSON and CSV) can be taken now. Workers hold leased items, delayed items",
+            "become ready later, dead items are in the dead-letter queue; level 1 has only ready items.",
             "Waiting are consumers at the node that answers, the leader as a rule; rates are means of the",
             "last 10 to 20 seconds.",
-            "Plain output has three columns, separated by tabs: id, label, size."
+            "Plain output has three columns, separated by tabs: id, label, ready."
         },
         footer = {"", "Examples:", "  ftq queue list", "  ftq queue list 'job*'", "  ftq queue list -o json"})
 final class QueueList extends ShellCommand {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("id"),
             Column.everywhere("label"),
-            Column.everywhere("size"),
+            Column.everywhere("size").titled("ready"),
             Column.notPlain("bytes"),
             Column.onlyData("pushed"),
             Column.onlyData("popped"));
@@ -46,7 +46,7 @@ final class QueueList extends ShellCommand {
                     Column.notPlain("leased"),
                     Column.notPlain("delayed"),
                     Column.notPlain("dead"),
-                    Column.notPlain("oldestReadyMillis").titled("oldest ms")),
+                    Column.notPlain("oldestReadyMillis").titled("oldest")),
             TrafficColumns.COLUMNS);
 
     @Parameters(
@@ -109,7 +109,7 @@ final class QueueList extends ShellCommand {
                                                 queue.leased(),
                                                 queue.delayed(),
                                                 queue.dead(),
-                                                queue.oldestReadyMillis()),
+                                                new Cell.Millis(queue.oldestReadyMillis())),
                                         TrafficColumns.cells(queue.traffic()))))
                         .toList(),
                 page.lastId(),

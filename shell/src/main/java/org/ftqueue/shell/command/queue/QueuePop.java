@@ -49,7 +49,10 @@ final class QueuePop extends ShellCommand implements DashedWords {
         QueueCommand pop = Invocation.checked(() ->
                 one ? new QueueCommand.Pop(queues.get(0), count, false) : new QueueCommand.Take(queues, count, 0));
         Operations operations = new Operations(shell);
-        var done = wait.take(pop, operations, shell.options().requestId().isPresent());
+        var done = ItemCounts.explaining(
+                queues,
+                operations,
+                () -> wait.take(pop, operations, shell.options().requestId().isPresent()));
         List<byte[]> items = one
                 ? done.items()
                 : Replies.leasedItems(done.applied()).stream()

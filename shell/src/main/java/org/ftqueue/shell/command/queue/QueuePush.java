@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "In a sequencer group a step is what one datagram carries.",
             "Lines of a file are items as a person sees them, whatever system saved it: without a byte-order",
             "mark and carriage returns at their ends, UTF-16 as UTF-8. What is no text is refused; --raw takes",
-            "the bytes between line feeds as they are."
+            "the bytes between line feeds as they are. An empty line is an item too, with a warning."
         },
         footer = {
             "",
@@ -58,12 +58,18 @@ final class QueuePush extends ShellCommand implements DashedWords {
     private Integer id;
 
     private static final Path STANDARD_INPUT = Path.of("-");
+    private static final String NOTHING_PUSHED = "; nothing was pushed";
 
     @Option(names = "--file", paramLabel = "FILE", description = "Items, one a line; - is standard input.")
     private Path file;
 
     @Option(names = "--raw", description = "With --file: items are bytes, each up to the next line feed.")
     private boolean raw;
+
+    @Option(
+            names = "--skip-empty",
+            description = "With --file: leave out lines that are empty or have only white space.")
+    private boolean skipEmpty;
 
     @Option(
             names = "--from-line",
@@ -94,6 +100,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (raw && file == null) {
             throw Failure.usage("--raw goes with --file; items on the command line are what was typed");
         }
+        if (skipEmpty && file == null) {
+            throw Failure.usage("--skip-empty goes with --file; items on the command line are what was typed");
+        }
         try (ItemBatches batches = file == null ? ItemBatches.of(itemBytes(items)) : open(shell)) {
             return push(queue, batches, shell);
         }
@@ -109,21 +118,31 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (options.key().isPresent()) {
             batches.holdBack();
         }
+        SuspectLines suspects = new SuspectLines(source());
+        if (file != null && !raw) {
+            batches.observe(suspects::examine);
+        }
+        List<String> typed = new ArrayList<>(timing.words());
+        if (skipEmpty) {
+            batches.skipEmpty();
+            typed.add("--skip-empty");
+        }
         PushSteps steps = new PushSteps(id, words, file == null ? null : file.toString(), raw, fromLine, toLine)
-                .withOptions(timing.words());
+                .withOptions(typed);
         Operations.Done done = null;
-        List<byte[]> batch = next(batches, 0);
-        if (options.key().isPresent() && !next(batches, 0).isEmpty()) {
+        List<byte[]> batch = next(batches, steps);
+        if (options.key().isPresent() && !next(batches, steps).isEmpty()) {
             throw Failure.usage("--key is for items that go in one step, and these are too many; nothing was pushed");
         }
-        for (; !batch.isEmpty(); batch = next(batches, steps.items())) {
+        for (; !batch.isEmpty(); batch = next(batches, steps)) {
             var push = new QueueCommand.Push(queue, batch, options);
-            steps.next(batch.size());
+            steps.next(batch.size(), batches.lastLine());
             try {
                 done = done == null ? operations.change(push) : operations.changeAnew(push);
             } catch (Failure failure) {
                 throw steps.interrupted(failure);
             }
+            suspects.warn(warning -> shell.output().remark("ftq: " + warning));
         }
         if (done != null) {
             print(operations, done, steps);
@@ -149,11 +168,17 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
     }
 
-    /** @param pushed items before, which the failure of this batch tells of */
-    private List<byte[]> next(ItemBatches batches, long pushed) throws IOException {
-        String before = pushed == 0
-                ? "; nothing was pushed"
-                : "; the " + pushed + " items before were pushed, so go on with --from-line " + (fromLine + pushed);
+    private static List<byte[]> next(ItemBatches batches, PushSteps steps) throws IOException {
+        return next(
+                batches,
+                steps.items() == 0
+                        ? NOTHING_PUSHED
+                        : "; the " + steps.items() + " items before were pushed, so go on with --from-line "
+                                + steps.nextLine());
+    }
+
+    /** @param before what a failure of this batch says of the items before it */
+    private static List<byte[]> next(ItemBatches batches, String before) throws IOException {
         try {
             return batches.next();
         } catch (TextException e) {
@@ -170,7 +195,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (toLine != null && toLine < fromLine) {
             throw Failure.usage("--to-line " + toLine + " is before the first line to push, " + fromLine);
         }
-        ItemBatches batches = file.equals(STANDARD_INPUT) ? items("standard input", shell.dataInput()) : ofFile(file);
+        ItemBatches batches = file.equals(STANDARD_INPUT) ? items(source(), shell.dataInput()) : ofFile(file);
         batches.skip(fromLine - 1);
         if (toLine != null) {
             batches.end(toLine - fromLine + 1);
@@ -181,12 +206,16 @@ final class QueuePush extends ShellCommand implements DashedWords {
         return batches;
     }
 
+    private String source() {
+        return STANDARD_INPUT.equals(file) ? "standard input" : String.valueOf(file);
+    }
+
     /** Looked through before anything is pushed: half of a file would be in the way when the whole is pushed. */
     private ItemBatches ofFile(Path path) throws IOException {
         Failure.refuseDirectory(path);
         if (Files.isRegularFile(path)) {
             try (ItemBatches all = items(path.toString(), Files.newInputStream(path))) {
-                while (!next(all, 0).isEmpty()) {
+                while (!next(all, NOTHING_PUSHED).isEmpty()) {
                     // can be pushed
                 }
             }

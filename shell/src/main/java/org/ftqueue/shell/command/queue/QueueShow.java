@@ -23,9 +23,9 @@ import picocli.CommandLine.Mixin;
         name = "show",
         description = {
             "Tell what is in a queue, and what happens to its items.",
-            "Size is how many items are ready. Workers have the leased ones, delayed ones are ready later, dead",
-            "ones are in the dead-letter queue. Waiting are consumers at the node that answers, the leader as a",
-            "rule; rates are means of the last 10 to 20 seconds.",
+            "Ready items ('size' in JSON and CSV) can be taken now. Workers hold leased items, delayed items",
+            "become ready later, dead items are in the dead-letter queue. Waiting are consumers at the node",
+            "that answers, the leader as a rule; rates are means of the last 10 to 20 seconds.",
             "Plain output has the first seven columns, separated by tabs.",
             "Needs a cluster at level 2 ('ftq cluster upgrade')."
         },
@@ -46,13 +46,13 @@ final class QueueShow extends ShellCommand implements DashedWords {
         List<Field> fields = new ArrayList<>(List.of(
                 Field.everywhere("id", queue.id()),
                 Field.everywhere("label", queue.label().toString()),
-                Field.everywhere("size", queue.size()),
+                new Field(Column.everywhere("size").titled("ready"), Cell.of(queue.size())),
                 Field.everywhere("leased", details.leased()),
                 Field.everywhere("delayed", details.delayed()),
                 Field.everywhere("dead", details.dead()),
                 new Field(
-                        Column.everywhere("oldestReadyMillis").titled("oldest ms"),
-                        Cell.of(details.oldestReadyMillis())),
+                        Column.everywhere("oldestReadyMillis").titled("oldest"),
+                        new Cell.Millis(details.oldestReadyMillis())),
                 Field.onlyData("bytes", queue.bytes()),
                 Field.onlyData("pushed", queue.pushed()),
                 Field.onlyData("popped", queue.popped()),

@@ -59,7 +59,10 @@ final class QueueTake extends ShellCommand implements DashedWords {
         var queues = names.queues();
         var take = Invocation.checked(() -> new QueueCommand.Take(queues, count, lease.toMillis()));
         Operations operations = new Operations(shell);
-        var done = wait.take(take, operations, shell.options().requestId().isPresent());
+        var done = ItemCounts.explaining(
+                queues,
+                operations,
+                () -> wait.take(take, operations, shell.options().requestId().isPresent()));
         List<List<Cell>> rows =
                 Replies.leasedItems(done.applied()).stream().map(QueueTake::row).toList();
         List<Column> columns =

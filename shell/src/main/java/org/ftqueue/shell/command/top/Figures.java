@@ -3,11 +3,11 @@ package org.ftqueue.shell.command.top;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import org.ftqueue.shell.render.Cell;
 
 /** Numbers as short as a person still wants them. What is not known is a dash. */
 final class Figures {
     private static final String UNKNOWN = "-";
-    private static final long MINUTE_MILLIS = 60_000;
 
     private Figures() {}
 
@@ -46,17 +46,6 @@ final class Figures {
     }
 
     static String time(OptionalLong millis) {
-        if (millis.isEmpty()) {
-            return UNKNOWN;
-        }
-        long value = millis.getAsLong();
-        if (value < 1_000) {
-            return value + " ms";
-        } else if (value < 10_000) {
-            return String.format(Locale.ROOT, "%.1f s", value / 1e3);
-        } else if (value < 2 * MINUTE_MILLIS) {
-            return value / 1_000 + " s";
-        }
-        return value < 120 * MINUTE_MILLIS ? value / MINUTE_MILLIS + " min" : value / (60 * MINUTE_MILLIS) + " h";
+        return millis.isEmpty() ? UNKNOWN : new Cell.Millis(millis.getAsLong()).withUnit();
     }
 }

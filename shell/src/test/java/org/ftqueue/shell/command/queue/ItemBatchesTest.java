@@ -63,6 +63,19 @@ class ItemBatchesTest {
     }
 
     @Test
+    void emptyLinesAreLeftOutOnRequestAndKeepTheirNumbers() throws IOException {
+        ItemBatches batches = lines("\na\n \t\r\n\u00a0\n b\n\nc\n\n");
+        batches.skipEmpty();
+        batches.limit(3, 0);
+
+        assertThat(texts(batches.next())).containsExactly("a", " b");
+        assertThat(batches.lastLine()).isEqualTo(5);
+        assertThat(texts(batches.next())).containsExactly("c");
+        assertThat(batches.lastLine()).isEqualTo(7);
+        assertThat(batches.next()).isEmpty();
+    }
+
+    @Test
     void aLimitCountsWhatGoesAroundEachItemToo() throws IOException {
         ItemBatches batches = ItemBatches.of(List.of(new byte[6], new byte[6], new byte[40], new byte[1]));
         batches.limit(20, 4);

@@ -25,7 +25,7 @@ class PushStepsTest {
     @Test
     void theFirstStepIsAskedForByTheSameCommand() {
         PushSteps steps = new PushSteps(null, List.of("jobs", "a", "b"), null, false, 1, null);
-        steps.next(1);
+        steps.next(1, 1);
 
         assertThat(steps.interrupted(UNKNOWN)).isSameAs(UNKNOWN);
         assertThat(steps.interrupted(REJECTED)).isSameAs(REJECTED);
@@ -34,8 +34,8 @@ class PushStepsTest {
     @Test
     void aLaterStepOfWordsIsAskedForWithThoseThatAreLeft() {
         PushSteps steps = new PushSteps(null, List.of("jobs", "a", "b", "c"), null, false, 1, null);
-        steps.next(2);
-        steps.next(1);
+        steps.next(2, 2);
+        steps.next(1, 3);
 
         assertTold(
                 steps.interrupted(UNKNOWN),
@@ -48,8 +48,8 @@ class PushStepsTest {
     void aFileIsPushedFromThatStepOn() throws IOException {
         String file = Files.createFile(directory.resolve("items")).toString();
         PushSteps steps = new PushSteps(7, List.of(), file, false, 11, 99L);
-        steps.next(10);
-        steps.next(5);
+        steps.next(10, 20);
+        steps.next(5, 25);
 
         String again = "queue push --id 7 --file " + file + " --from-line 21 --to-line 99";
         String told = "10 items were pushed before; items 21 to 25 are in question";
@@ -61,13 +61,26 @@ class PushStepsTest {
     @Test
     void ofAStreamOnlyThatStepCanBeAskedFor() {
         PushSteps steps = new PushSteps(null, List.of("jobs"), "-", true, 1, null);
-        steps.next(3);
+        steps.next(3, 3);
 
         assertTold(
                 steps.interrupted(UNKNOWN),
                 "items 1 to 3 are in question; when that is known, go on with --from-line 4",
                 "queue push --file - --from-line 1 --raw --to-line 3 -- jobs");
         assertThat(steps.interrupted(REJECTED)).isSameAs(REJECTED);
+    }
+
+    @Test
+    void skippedLinesCountWhereThePushGoesOn() {
+        PushSteps steps =
+                new PushSteps(null, List.of("jobs"), "-", false, 1, null).withOptions(List.of("--skip-empty"));
+        steps.next(3, 5);
+        steps.next(2, 9);
+
+        assertTold(
+                steps.interrupted(UNKNOWN),
+                "3 items were pushed before; lines 6 to 9 are in question; when that is known, go on with --from-line 10",
+                "queue push --skip-empty --file - --from-line 6 --to-line 9 -- jobs");
     }
 
     private static void assertTold(Failure failure, String line, String command) {

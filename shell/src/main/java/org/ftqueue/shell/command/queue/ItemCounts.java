@@ -1,0 +1,85 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.client.Replies;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Operations;
+
+/** The items of some queues by state, for messages: a queue with delayed or leased items must not be called empty. */
+record ItemCounts(long ready, long leased, long delayed) {
+
+    /** Counts on the connected node. Returns empty if the cluster does not tell, as at level 1. */
+    static Optional<ItemCounts> of(List<QueueRef> queues, Operations operations) {
+        try {
+            List<QueueDetails> all = queues.stream()
+                    .distinct()
+                    .flatMap(queue -> details(queue, operations).stream())
+                    .toList();
+            return all.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new ItemCounts(
+                            all.stream()
+                                    .mapToLong(queue -> queue.summary().size())
+                                    .sum(),
+                            all.stream().mapToLong(QueueDetails::leased).sum(),
+                            all.stream().mapToLong(QueueDetails::delayed).sum()));
+        } catch (Failure unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** Uses a listing, since a request for details would be logged as denied for a client that may only take items. */
+    private static Optional<QueueDetails> details(QueueRef queue, Operations operations) {
+        int id = queue instanceof QueueRef.ByLabel named
+                ? (int) operations.glance(new Query.Id(named.label())).number()
+                : ((QueueRef.ById) queue).id();
+        if (id < 1) {
+            return Optional.empty();
+        }
+        var page = operations.glance(new Query.ListDetails(new Query.ListQueues("*", id - 1, 1)));
+        return Replies.detailsPage(page.applied()).queues().stream()
+                .filter(listed -> listed.summary().id() == id)
+                .findFirst();
+    }
+
+    /** Runs a request for ready items. If it finds none, its failure counts the items that are not ready. */
+    static Operations.Done explaining(List<QueueRef> queues, Operations operations, Supplier<Operations.Done> request) {
+        try {
+            return request.get();
+        } catch (Failure failure) {
+            if (!failure.isRejected(Reason.QUEUE_EMPTY)) {
+                throw failure;
+            }
+            String noneReady = String.valueOf(failure.getMessage())
+                    .replaceFirst("' is empty(?= \\(\\w+\\)$)", "' has no item that is ready");
+            throw of(queues, operations)
+                    .flatMap(ItemCounts::notReady)
+                    .map(counts -> failure.because(noneReady + "; " + counts))
+                    .orElse(failure);
+        }
+    }
+
+    /** Returns a text such as "1 leased, 2 delayed"; empty if all items are ready. */
+    Optional<String> notReady() {
+        List<String> parts = new ArrayList<>();
+        if (leased > 0) {
+            parts.add(leased + " leased");
+        }
+        if (delayed > 0) {
+            parts.add(delayed + " delayed");
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
+    }
+
+    /** Returns a text such as "0 ready, 2 delayed". */
+    String all() {
+        return ready + " ready" + notReady().map(others -> ", " + others).orElse("");
+    }
+}
