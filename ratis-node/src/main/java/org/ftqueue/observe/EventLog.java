@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,8 +55,8 @@ public final class EventLog {
 
     /** Returns the line, for those who do not read the log. */
     public String waitsToBeAdded(String binaryAddress) {
-        String line = self + " waits to be added: 'ftq cluster add " + binaryAddress
-                + "', or in place of another node 'ftq cluster replace OLD " + binaryAddress + "'";
+        String line = self + " waits to be added: 'ftq cluster add " + ShellWord.of(binaryAddress)
+                + "', or in place of another node 'ftq cluster replace OLD " + ShellWord.of(binaryAddress) + "'";
         notice(line);
         return line;
     }

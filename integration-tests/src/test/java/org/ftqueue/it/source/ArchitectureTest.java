@@ -42,11 +42,11 @@ class ArchitectureTest {
     private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
             Map.entry("api", List.of()),
             Map.entry("wire", List.of("api")),
-            Map.entry("tls", List.of()),
+            Map.entry("tls", List.of("text")),
             Map.entry("env", List.of("api", "tls")),
             Map.entry("text", List.of()),
             Map.entry("config", List.of("api", "text", "tls")),
-            Map.entry("observe", List.of("api")),
+            Map.entry("observe", List.of("api", "text")),
             Map.entry("ordering", List.of("api")),
             Map.entry("ordering.raft", List.of("ordering", "api", "wire", "config", "env", "observe", "tls")),
             Map.entry("ordering.sequencer", List.of("ordering", "api", "wire", "env", "observe")),
@@ -54,9 +54,11 @@ class ArchitectureTest {
             Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "tls")),
             Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "tls")),
             Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "tls")),
-            Map.entry("client", List.of("api", "wire", "config", "env", "tls")),
+            Map.entry("client", List.of("api", "wire", "config", "env", "text", "tls")),
             Map.entry("certificate", List.of("env")),
-            Map.entry("lab.clock", List.of("lab.spacetime", "lab.page", "api", "wire", "env", "config", "observe")),
+            Map.entry(
+                    "lab.clock",
+                    List.of("lab.spacetime", "lab.page", "api", "wire", "env", "config", "observe", "text")),
             Map.entry("lab.causal", List.of("api")),
             Map.entry("lab.causal.check", List.of("lab.causal")),
             Map.entry("lab.causal.client", List.of("lab.causal", "lab.causal.wire", "api", "wire", "env", "client")),
@@ -74,7 +76,9 @@ class ArchitectureTest {
                             "config",
                             "observe")),
             // Judged and drawn from what was written down.
-            Map.entry("lab.causal.record", List.of("lab.causal", "lab.causal.check", "lab.spacetime", "api", "env")),
+            Map.entry(
+                    "lab.causal.record",
+                    List.of("lab.causal", "lab.causal.check", "lab.spacetime", "api", "env", "text")),
             Map.entry("lab.causal.wire", List.of("lab.causal", "api", "wire", "config")),
             // What the labs draw their runs with; they may import it.
             Map.entry("lab.spacetime", List.of("api")),

@@ -59,8 +59,8 @@ class BadInputIT {
                 bad(3, "queue 'empty' is empty (QUEUE_EMPTY)", "queue pop empty --wait 100ms"),
                 bad(
                         2,
-                        "this would throw away all items of the queue 'text' (1 ready); add --yes to do it where"
-                                + " nobody can be asked",
+                        "this would throw away all items of the queue 'text'; add --yes to do it where nobody can be"
+                                + " asked",
                         "queue purge text"),
                 bad(
                         2,

@@ -119,7 +119,11 @@ class TextIT {
         assertThat(ftq.run("queue", "size", "jobs")).isEqualTo(new Ended(0, "0\n", ""));
         assertThat(ftq.runWatched(List.of("queue", "size", "jobs")))
                 .isEqualTo(new Ended(0, "0\n", "not counted: 1 leased, 2 delayed\n"));
-        assertThat(ftq.run("queue", "purge", "jobs").err()).contains("'jobs' (0 ready, 1 leased, 2 delayed)");
+
+        TerminalSession shell = DESK.shell();
+        DESK.awaitPrompt(shell);
+        shell.type("queue purge jobs\r");
+        shell.awaitScreen("'jobs' (0 ready, 1 leased, 2 delayed)");
     }
 
     /** The shell that gets the command knows no cluster, so the command must name it. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.text.ShellWord;
 
 /**
  * All that a node or a client needs for TLS, as read from its {@link TlsFiles}: its private key, its certificate, the
@@ -114,7 +115,8 @@ public record IdentityFile(PrivateKey key, List<X509Certificate> chain, List<X50
     public static Optional<String> warning(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         return view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)
-                ? Optional.of("everyone on this machine can read the private key in " + file + "; chmod 600 " + file)
+                ? Optional.of("everyone on this machine can read the private key in " + file + "; chmod 600 "
+                        + ShellWord.of(file))
                 : Optional.empty();
     }
 

@@ -206,11 +206,9 @@ public record Invocation(
         }
     }
 
-    /** The same for a question that takes a request to word: {@code --yes} saves that request. */
-    public void confirm(Supplier<String> deed) {
-        if (!options.yes()) {
-            confirm(deed.get());
-        }
+    /** The same with details that take a request to find out. They are added only if a person is asked. */
+    public void confirm(String deed, Supplier<String> details) {
+        confirm(options.yes() || !canAsk() ? deed : deed + details.get());
     }
 
     /** Whether somebody wants it: by --yes, or by an answer. For commands that first show what they would do. */

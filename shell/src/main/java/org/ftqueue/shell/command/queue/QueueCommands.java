@@ -189,8 +189,9 @@ public final class QueueCommands extends CommandGroup {
         protected ExitCode run(Invocation shell) {
             var purge = new QueueCommand.Purge(argument.queue());
             Operations operations = new Operations(shell);
-            shell.confirm(() -> "throw away all items of the queue " + argument.display()
-                    + ItemCounts.of(List.of(argument.queue()), operations)
+            shell.confirm(
+                    "throw away all items of the queue " + argument.display(),
+                    () -> ItemCounts.of(List.of(argument.queue()), operations)
                             .map(counts -> " (" + counts.all() + ")")
                             .orElse(""));
             var done = operations.change(purge);

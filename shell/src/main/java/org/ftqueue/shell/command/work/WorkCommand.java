@@ -26,6 +26,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.Tls;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -156,7 +157,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         if (new Operations(shell).readNow(new Query.Id(label)).number() < 0) {
             throw new Failure(
                     ExitCode.REJECTED,
-                    "no queue has the label '" + label + "'; 'ftq queue create " + label + "' makes one");
+                    "no queue has the label '" + label + "'; 'ftq queue create " + ShellWord.operands(label)
+                            + "' makes one");
         }
     }
 

@@ -105,7 +105,7 @@ final class WorkReport implements WorkListener {
 
     @Override
     public synchronized void disconnected(String why) {
-        remark("no answer, trying on: " + why);
+        remark(why + "; retrying");
     }
 
     @Override
