@@ -120,7 +120,7 @@ class TextIT {
         assertThat(ftq.runWatched(List.of("queue", "size", "jobs")))
                 .isEqualTo(new Ended(0, "0\n", "not counted: 1 leased, 2 delayed\n"));
 
-        TerminalSession shell = DESK.shell();
+        TerminalSession shell = DESK.terminal(120, 24, Desk.XTERM, DESK.environment());
         DESK.awaitPrompt(shell);
         shell.type("queue purge jobs\r");
         shell.awaitScreen("'jobs' (0 ready, 1 leased, 2 delayed)");
