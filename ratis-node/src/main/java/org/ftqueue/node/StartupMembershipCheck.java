@@ -18,6 +18,7 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.ordering.NewerVersionException;
+import org.ftqueue.text.ShellWord;
 
 /**
  * What a node asks the others before it takes part. An empty directory is a new node, or one whose disk was lost or is not
@@ -102,12 +103,13 @@ final class StartupMembershipCheck {
         if (known.isPresent() && !who.membership().awaited().contains(self.id())) {
             throw new NodeStartException(self.id() + " belongs to cluster " + config.name() + " already, and "
                     + config.dataOf(self.id()) + " is empty: its disk was lost or is not mounted; if it is lost, start "
-                    + self.id() + " with --join, then 'ftq cluster replace " + self.id() + " " + self.binaryAddress()
+                    + self.id() + " with --join, then 'ftq cluster replace " + self.id() + " "
+                    + ShellWord.of(self.binaryAddress())
                     + "'");
         }
         if (known.isEmpty() && founded) {
             throw new NodeStartException("cluster " + config.name() + " exists already, without " + self.id()
-                    + "; start it with --join, then 'ftq cluster add " + self.binaryAddress() + "'");
+                    + "; start it with --join, then 'ftq cluster add " + ShellWord.of(self.binaryAddress()) + "'");
         }
         requireSameFounders(other, who);
     }

@@ -3,6 +3,7 @@ package org.ftqueue.it.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -228,6 +229,22 @@ class ExitCodeIT {
         Ended ended = new FtqCommand(incomplete, DESK.environment(), "").run("qId", "7");
         assertThat(ended.code()).isEqualTo(70);
         assertThat(ended.err()).startsWith("ftq: this is a mistake in ftq").hasLineCount(1);
+    }
+
+    @Test
+    void jvmOptionsAreReadAsEditorsSaveThemOrNamed() throws IOException {
+        Path home = DESK.home().resolve("edited");
+        FtqCommand ftq = new FtqCommand(LinkedDistribution.in(home, jar -> true), DESK.environment(), "");
+        Path options = home.resolve("conf/jvm.options");
+        String text = Files.readString(options);
+        String[] start = {"node", "start", "--config", "none.yaml", "--id", "n1"};
+
+        Files.writeString(options, "\uFEFF" + text.replace("\n", "\r\n"));
+        assertThat(ftq.run(start).err()).startsWith("ftq: none.yaml: no such file");
+        Files.writeString(options, "\uFEFF" + text, StandardCharsets.UTF_16LE);
+        assertThat(ftq.run(start).err()).endsWith("jvm.options is UTF-16; save it as UTF-8\n");
+        Files.writeString(options, text.replace('\n', '\r'));
+        assertThat(ftq.run(start).err()).contains("jvm.options has lines that end with a carriage return alone");
     }
 
     @Test

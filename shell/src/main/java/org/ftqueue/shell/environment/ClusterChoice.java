@@ -16,6 +16,7 @@ import org.ftqueue.config.GroupConfigFile;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.node.StoredClusterId;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.PemSource;
 import org.ftqueue.tls.Tls;
@@ -146,7 +147,7 @@ public record ClusterChoice(
         Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {
             throw Failure.configuration(name + ": there is no cluster in " + directory + " (no " + FILE
-                    + "); 'ftq local start --dir " + directory + "' makes one");
+                    + "); 'ftq local start --dir " + ShellWord.of(directory) + "' makes one");
         }
         ClusterConfig config = ClusterConfigFile.read(file);
         return ofDirectory(source, directory, config).called(title(config.name(), directory));

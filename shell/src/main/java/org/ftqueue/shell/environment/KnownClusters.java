@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.ftqueue.text.TextFile;
 
 /**
  * The clusters that a user has started or chosen, the last one last. Each has a name that no other one has, because most
@@ -159,7 +160,7 @@ public final class KnownClusters {
 
     private List<String> lines() {
         try {
-            return Files.readAllLines(file);
+            return TextFile.read(file).lines().toList();
         } catch (IOException none) {
             return List.of();
         }

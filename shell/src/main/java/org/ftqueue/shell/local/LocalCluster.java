@@ -23,6 +23,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.text.ShellWord;
 
 /** A cluster whose nodes are processes of this machine. */
 public final class LocalCluster extends LocalProcesses<NodeId> {
@@ -46,7 +47,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
                         + " holds a sequencer group, not a Raft cluster; its commands are those of 'ftq sequencer'");
             }
             throw Failure.configuration("there is no cluster in " + directory.root() + "; 'ftq local start --dir "
-                    + directory.root() + "' makes one");
+                    + ShellWord.of(directory.root()) + "' makes one");
         }
         return new LocalCluster(directory, ClusterConfigFile.read(directory.clusterFile()));
     }
@@ -149,7 +150,7 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
     public LocalCluster withTls() throws IOException {
         if (!running().isEmpty()) {
             throw Failure.configuration("the nodes in " + root() + " run without TLS; first 'ftq local stop --dir "
-                    + root() + "', or choose another --dir for another cluster");
+                    + ShellWord.of(root()) + "', or choose another --dir for another cluster");
         }
         return rewritten(config.nodes(), Optional.of(new TlsConfig(directory.certificates(), TlsConfig.Mode.REQUIRED)));
     }

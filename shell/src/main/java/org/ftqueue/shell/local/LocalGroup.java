@@ -13,6 +13,7 @@ import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.GroupView;
+import org.ftqueue.text.ShellWord;
 
 /**
  * A sequencer group whose members are processes of this machine. Its directory has {@code group.yaml}, and {@code N/pid}
@@ -39,7 +40,7 @@ public final class LocalGroup extends LocalProcesses<Integer> {
     public static LocalGroup open(Path root) {
         if (!existsIn(root)) {
             throw Failure.configuration("there is no sequencer group in " + root + "; 'ftq sequencer local start --dir "
-                    + root + "' makes one");
+                    + ShellWord.of(root) + "' makes one");
         }
         return new LocalGroup(root, GroupConfigFile.read(file(root)));
     }

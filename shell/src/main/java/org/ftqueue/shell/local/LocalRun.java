@@ -12,6 +12,7 @@ import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunView;
+import org.ftqueue.text.ShellWord;
 
 /**
  * Causal data centres that are processes of this machine. Their directory has {@code causal.yaml}, and for each
@@ -36,7 +37,7 @@ public final class LocalRun extends LocalProcesses<Integer> {
     public static LocalRun open(Path root) {
         if (!existsIn(root)) {
             throw Failure.configuration("there are no data centres in " + root + "; 'ftq causal local start --dir "
-                    + root + "' makes some");
+                    + ShellWord.of(root) + "' makes some");
         }
         return new LocalRun(root, CausalConfigFile.read(file(root)));
     }

@@ -16,11 +16,11 @@ public record Suggestions(List<String> clusterOptions) {
     /** Leaves all messages unchanged. */
     public static final Suggestions UNCHANGED = new Suggestions(List.of());
 
-    /** The name of a command that talks to a cluster, or (group 1) that needs the directory of a local one. */
+    /** The name of a command that talks to a cluster, or (group 1) that needs only its directory. */
     private static final Pattern COMMAND = Pattern.compile("(?<='|: )ftq (?:"
-            + "(?:queue|access|cluster|session|chat) [a-z][a-z-]*|sequencer status|status|work|top|doctor"
+            + "(?:queue|access|cluster|session|chat) [a-z][a-z-]*|sequencer status|status|work|top|doctor|console"
             + "|((?:sequencer |causal )?local (?:start|stop|restart|heal|link)|causal link)"
-            + ")(?=[ ']|$)(?! --dir| --connect)");
+            + ")(?=[ ']|$)(?! --dir| --connect| --config)");
 
     public Suggestions {
         clusterOptions = List.copyOf(clusterOptions);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,5 +108,23 @@ class GivenTextTest {
     void aBlankThatIsNoneIsSeenInTheMessage() {
         assertThat(world.run("queue\u00a0list")).isEqualTo(2);
         assertThat(world.err()).startsWith("ftq: 'ftq' has no command 'queue\\u00a0list'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aClockRunThatWasSavedAgainGivesTheSameReport(String encoding) throws IOException {
+        Path run = directory.resolve("run");
+        assertThat(world.run(("clocks run --virtual --rates 1,3 --seed 1 --seconds 5 --out " + run).split(" ")))
+                .isZero();
+        String report = world.out();
+        for (Path file : List.of(run.resolve("A.csv"), run.resolve("run.yaml"))) {
+            String saved = "\uFEFF" + Files.readString(file).replace("\n", "\r\n") + "\r\n";
+            Files.writeString(file, saved, Charset.forName(encoding));
+        }
+        makeWorld();
+        assertThat(world.run("clocks", "report", run.toString()))
+                .as(world.err())
+                .isZero();
+        assertThat(world.out()).isEqualTo(report);
     }
 }

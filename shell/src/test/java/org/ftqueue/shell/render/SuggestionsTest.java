@@ -21,6 +21,7 @@ class SuggestionsTest {
     @Test
     void aCommandForLocalProcessesGetsOnlyTheDirectory() {
         assertThat(LOCAL.completed("'ftq local restart n1'")).isEqualTo("'ftq local restart --dir '/a $b' n1'");
+        assertThat(LOCAL.completed("'ftq causal link 1 3 cut'")).isEqualTo("'ftq causal link --dir '/a $b' 1 3 cut'");
         assertThat(REMOTE.completed("'ftq local restart n1'")).isEqualTo("'ftq local restart n1'");
     }
 

@@ -22,6 +22,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -109,7 +110,7 @@ final class CausalLink extends ShellCommand {
 
     private LinkConfig link(CausalConfig config) {
         if (to == null) {
-            throw Failure.usage("a link has two ends; for example: ftq causal link " + from + " 3 cut");
+            throw Failure.usage("a link has two ends; for example: ftq causal link " + ShellWord.of(from) + " 3 cut");
         }
         int first = RunOption.dataCentre(config, from).id();
         int second = RunOption.dataCentre(config, to).id();
@@ -123,7 +124,8 @@ final class CausalLink extends ShellCommand {
             throw Failure.usage("'" + wanted + "' cannot be done to a link; there are delay, cut, heal and show");
         }
         if (wanted.equals("delay") && delay == null) {
-            throw Failure.usage("how long? For example: ftq causal link " + from + " " + to + " delay 5s");
+            throw Failure.usage("how long? For example: ftq causal link " + ShellWord.of(from) + " " + ShellWord.of(to)
+                    + " delay 5s");
         }
         if (!wanted.equals("delay") && delay != null) {
             throw Failure.usage("'" + delay + "' is a word too many; only 'delay' takes one");

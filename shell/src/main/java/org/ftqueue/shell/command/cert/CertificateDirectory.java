@@ -15,6 +15,7 @@ import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.IdentityFile;
 
 /** Where an authority keeps its key, and a file for each node and client that it certified. */
@@ -23,9 +24,16 @@ record CertificateDirectory(Path path) {
 
     static final String SUFFIX = ".pem";
 
+    private static final Path USUAL = Path.of("certs");
+
     /** That of {@code --dir}. */
     static CertificateDirectory of(Invocation shell) {
-        return new CertificateDirectory(shell.options().directory().orElse(Path.of("certs")));
+        return new CertificateDirectory(shell.options().directory().orElse(USUAL));
+    }
+
+    /** What a suggested command needs to mean this directory. */
+    private String option() {
+        return path.equals(USUAL) ? "" : " --dir " + ShellWord.of(path);
     }
 
     /** Of that node or client. */
@@ -40,7 +48,8 @@ record CertificateDirectory(Path path) {
     /** All that are there, the authority's first. */
     List<Path> files() throws IOException {
         if (!Files.isDirectory(path)) {
-            throw Failure.configuration("there is no directory " + path + "; 'ftq cert init' makes one");
+            throw Failure.configuration(
+                    "there is no directory " + path + "; 'ftq cert init" + option() + "' makes one");
         }
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path, "*" + SUFFIX)) {
@@ -55,7 +64,8 @@ record CertificateDirectory(Path path) {
     CertificateAuthority authority() throws IOException {
         Path file = file(AUTHORITY);
         if (!Files.exists(file)) {
-            throw Failure.configuration("there is no authority in " + path + "; 'ftq cert init' makes one");
+            throw Failure.configuration(
+                    "there is no authority in " + path + "; 'ftq cert init" + option() + "' makes one");
         }
         IdentityFile identity = IdentityFile.read(file);
         if (!isAuthority(identity.certificate())) {
@@ -84,8 +94,8 @@ record CertificateDirectory(Path path) {
     void requireFree(List<String> names, boolean force) {
         for (String name : names) {
             if (!force && Files.exists(file(name))) {
-                throw Failure.configuration(file(name) + " is there already; 'ftq cert renew " + file(name)
-                        + "' renews it, and --force writes another one over it");
+                throw Failure.configuration(file(name) + " is there already; 'ftq cert renew "
+                        + ShellWord.of(file(name)) + option() + "' renews it, and --force writes another one over it");
             }
         }
     }

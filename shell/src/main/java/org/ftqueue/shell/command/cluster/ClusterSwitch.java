@@ -12,7 +12,7 @@ import org.ftqueue.shell.environment.KnownClusters.Known;
 import org.ftqueue.shell.environment.StateDirectory;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
-import org.ftqueue.shell.render.Cell;
+import org.ftqueue.text.ShellWord;
 
 /**
  * Changes which cluster commands go to, and says so on standard error, whatever the format of the answer: otherwise
@@ -114,16 +114,16 @@ public final class ClusterSwitch {
                 ? ClusterChoice.VARIABLE + " is set"
                 : (next.source() == ClusterChoice.Source.DIR_OPTION ? "--dir" : "--connect") + " was given before";
         String there = shell.outer().isPresent()
-                ? "'use " + current.name() + "' changes that"
+                ? "'use " + ShellWord.of(current.name()) + "' changes that"
                 : "for " + current.name() + " add " + option(current.place()) + ", or unset " + ClusterChoice.VARIABLE;
         remark("commands go on to " + NodeAddress.join(next.nodes()) + ", because " + why + "; " + there);
     }
 
     private static String option(ClusterPlace place) {
-        return (place.directory().isPresent() ? "--dir " : "--connect ") + place;
+        return (place.directory().isPresent() ? "--dir " : "--connect ") + ShellWord.of(place);
     }
 
     private void remark(String line) {
-        shell.output().remark(Cell.visible(line));
+        shell.output().remark(line);
     }
 }

@@ -21,6 +21,7 @@ import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.local.LocalGroup;
 import org.ftqueue.shell.local.LocalProcesses;
+import org.ftqueue.text.ShellWord;
 
 /** Why a cluster does not answer: what one node says of it is a guess, all nodes together know. */
 public final class NoQuorum {
@@ -72,7 +73,8 @@ public final class NoQuorum {
             return failure;
         }
         String start = cluster.isGroup() ? "ftq sequencer local start" : "ftq local start";
-        return failure.because(failure.getMessage() + "; '" + start + " --dir " + directory.get() + "' starts it");
+        return failure.because(
+                failure.getMessage() + "; '" + start + " --dir " + ShellWord.of(directory.get()) + "' starts it");
     }
 
     private static boolean isStopped(ClusterChoice cluster, Path directory) throws IOException {

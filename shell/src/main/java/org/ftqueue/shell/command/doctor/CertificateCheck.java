@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.CertificateName;
 import org.ftqueue.tls.IdentityFile;
 import org.ftqueue.tls.TlsFiles;
@@ -46,7 +47,9 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
     private Finding judge(IdentityFile identity) {
         Instant end = identity.end();
         String whose = CertificateName.of(identity.certificate()).toString();
-        String renew = "'ftq cert renew " + file + "' where the authority is, or ask the one that issued it";
+        String renew = "'ftq cert renew "
+                + ShellWord.of(file.certificate().path().map(Object.class::cast).orElse("FILE"))
+                + "' where the authority is, or ask the one that issued it";
         if (now.isAfter(end)) {
             return failed("that of " + whose + " ended on " + end, renew);
         }

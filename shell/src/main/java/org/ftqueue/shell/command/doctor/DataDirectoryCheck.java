@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Set;
+import org.ftqueue.text.ShellWord;
 
 /**
  * A directory that this user must be able to write, now or when it is made.
@@ -45,7 +46,7 @@ record DataDirectoryCheck(String name, String subject, Path directory, String us
                     "run nodes as " + owner() + ", or chown the directory");
         }
         if (permissions().contains(PosixFilePermission.OTHERS_WRITE)) {
-            return warning(directory + " can be written by everybody", "chmod o-w " + directory);
+            return warning(directory + " can be written by everybody", "chmod o-w " + ShellWord.of(directory));
         }
         String readers = permissions().contains(PosixFilePermission.OTHERS_READ) ? "; every user may look into it" : "";
         return ok(directory + " can be written" + readers);

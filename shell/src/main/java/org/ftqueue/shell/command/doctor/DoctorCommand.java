@@ -47,7 +47,7 @@ public final class DoctorCommand extends ShellCommand {
 
     private void tell(Report report, Invocation shell) {
         Output output = shell.output();
-        report.remedies().forEach(output::tell);
+        report.remedies().stream().map(output.suggestions()::completed).forEach(output::tell);
         Report well = report.well();
         int count = well.findings().size();
         String rest = count == report.findings().size()

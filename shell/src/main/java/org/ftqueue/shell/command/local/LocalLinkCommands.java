@@ -22,6 +22,7 @@ import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalLinks.Link;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -114,7 +115,8 @@ final class LocalLinkCommands {
 
         private Link link(LocalCluster cluster) {
             if (to == null) {
-                throw Failure.usage("a link has two ends; for example: ftq local link " + from + " n2 cut");
+                throw Failure.usage(
+                        "a link has two ends; for example: ftq local link " + ShellWord.of(from) + " n2 cut");
             }
             NodeId one = LocalArguments.node(from, cluster);
             NodeId other = LocalArguments.node(to, cluster);
@@ -126,7 +128,8 @@ final class LocalLinkCommands {
 
         private void slow(LocalLinks links, Link link, Invocation shell) throws IOException, InterruptedException {
             if (delay == null) {
-                throw Failure.usage("how slow? For example: ftq local link " + from + " " + to + " slow 200ms");
+                throw Failure.usage("how slow? For example: ftq local link " + ShellWord.of(from) + " "
+                        + ShellWord.of(to) + " slow 200ms");
             }
             if (delay.matches("[0-9.]+")) {
                 throw Failure.usage("'" + delay + "' has no unit; a delay looks like 200ms or 1s");

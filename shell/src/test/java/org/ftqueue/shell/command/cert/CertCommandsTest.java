@@ -77,7 +77,8 @@ class CertCommandsTest {
     void nothingIsWrittenOverUnlessAsked() throws IOException {
         ftq("cert", "node", "n2");
         IdentityFile before = read("n2");
-        assertThat(ftq(7, "cert", "node", "n1", "n2")).contains("n2.pem is there already");
+        assertThat(ftq(7, "cert", "node", "n1", "n2"))
+                .contains("n2.pem is there already", "n2.pem --dir " + certs + "' renews it");
         assertThat(certs.resolve("n1.pem")).doesNotExist();
         assertThat(ftq(7, "cert", "init", "--cluster", "orders")).contains("authority.pem is there already");
         assertThat(read("n2").certificate()).isEqualTo(before.certificate());

@@ -2,7 +2,6 @@ package org.ftqueue.lab.causal.record;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.ftqueue.text.TextException;
+import org.ftqueue.text.TextLines;
 
 /**
  * What all data centres of a run wrote down.
@@ -90,12 +91,14 @@ public record RecordedRun(String run, int dataCentres, Map<Integer, List<Recorde
     /** As {@link #read}, of one data centre. */
     static List<Recorded> readFile(Path file) throws IOException {
         List<Recorded> events = new ArrayList<>();
-        try (BufferedReader reader = Files.newBufferedReader(file)) {
+        try (BufferedReader reader = TextLines.reader(file.toString(), Files.newInputStream(file))) {
             String line = reader.readLine();
             for (int number = 1; line != null; number++) {
                 String next = reader.readLine();
                 try {
-                    events.add(RecordLine.parse(line));
+                    if (!line.isBlank()) {
+                        events.add(RecordLine.parse(line));
+                    }
                 } catch (JsonLine.CutOffException e) {
                     // Of a process that was killed, or that writes it at this moment.
                     if (next != null) {
@@ -106,8 +109,8 @@ public record RecordedRun(String run, int dataCentres, Map<Integer, List<Recorde
                 }
                 line = next;
             }
-        } catch (CharacterCodingException e) {
-            throw new RecordException(file + " is not UTF-8 text");
+        } catch (TextException e) {
+            throw new RecordException(e.getMessage());
         }
         return events;
     }

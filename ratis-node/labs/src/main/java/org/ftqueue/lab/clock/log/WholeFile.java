@@ -1,10 +1,8 @@
 package org.ftqueue.lab.clock.log;
 
 import java.io.BufferedWriter;
-import java.io.FileInputStream;
 import java.io.FileWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,14 +32,6 @@ public final class WholeFile {
         } catch (IOException e) {
             Files.deleteIfExists(next);
             throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
-        }
-    }
-
-    /** The text, also for a thread that was interrupted: what was made until then is still to be reported. */
-    public static String read(Path file) throws IOException {
-        // Not a channel, which an interrupt closes. Bytes that are no UTF-8 become characters that nothing expects.
-        try (InputStream in = new FileInputStream(file.toFile())) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

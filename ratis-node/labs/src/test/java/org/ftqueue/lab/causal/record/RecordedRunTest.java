@@ -48,6 +48,13 @@ class RecordedRunTest {
     }
 
     @Test
+    void aRecordThatAnEditorSavedSaysTheSame() throws IOException {
+        RecordFiles.ring(directory, 3, text -> "\uFEFF" + text.replace("\n", "\r\n") + "\r\n\r\n");
+        assertThat(RecordedRun.read(directory).byDataCentre())
+                .isEqualTo(RecordedRun.read(RecordFiles.ring()).byDataCentre());
+    }
+
+    @Test
     void halfALineAtTheEndIsNoDamageAndElsewhereIs() throws IOException {
         int all = RecordedRun.read(RecordFiles.ring()).byDataCentre().get(3).size();
         RecordFiles.ring(directory, 3, text -> text.substring(0, text.length() - 20));
