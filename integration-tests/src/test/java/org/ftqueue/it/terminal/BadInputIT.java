@@ -207,6 +207,16 @@ class BadInputIT {
                                 + " --dir /nowhere' makes one\n"));
     }
 
+    @Test
+    void aBackupDoesNotReplaceAPipe() throws Exception {
+        Path pipe = DESK.home().resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        assertThat(ftq.run("backup", "create", pipe.toString(), "--force"))
+                .isEqualTo(new Ended(
+                        7, "", "ftq: " + pipe + " is a pipe or a device; write the backup to a file, and copy that\n"));
+    }
+
     /** A backup of this cluster, and what can become of it on its way. */
     @Test
     void aBackupThatIsNoneAnyMoreIsRefusedWithItsPlace() throws IOException {

@@ -16,6 +16,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.environment.StandardOutput;
 import org.ftqueue.shell.invocation.CommandGroup;
+import org.ftqueue.shell.invocation.DashAsFile;
 import org.ftqueue.shell.invocation.FailureReport;
 import org.ftqueue.shell.invocation.GlobalOptions;
 import org.ftqueue.shell.invocation.Invocation;
@@ -183,6 +184,11 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
             // It lists its commands, and a value among the arguments may be called like one of them.
             tree = CommandTree.of(this, environment);
             return parseAndRun(arguments, report);
+        }
+        try {
+            DashAsFile.refuse(parsed);
+        } catch (Failure dash) {
+            return failed(dash, report);
         }
         return new RunLast().execute(parsed);
     }

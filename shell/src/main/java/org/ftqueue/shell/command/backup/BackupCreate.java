@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
@@ -30,6 +31,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  ftq backup create monday.ftqb", "  ftq backup create monday.ftqb --force"})
 final class BackupCreate extends ShellCommand {
+    private static final Pattern STREAM = Pattern.compile("/dev/(std(in|out|err)|fd/[0-9]+)");
+
     @Parameters(paramLabel = "FILE", description = "The file to write.")
     private Path file;
 
@@ -78,6 +81,12 @@ final class BackupCreate extends ShellCommand {
 
     private void requireWritable() {
         Failure.refuseDirectory(file);
+        // The backup is written beside its name and then renamed, which would replace a pipe or /dev/stdout itself.
+        if (Files.exists(file)
+                && (!Files.isRegularFile(file)
+                        || STREAM.matcher(file.toString()).matches())) {
+            throw Failure.configuration(file + " is a pipe or a device; write the backup to a file, and copy that");
+        }
         Path directory = file.toAbsolutePath().getParent();
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw Failure.configuration("there is no directory " + directory + " to write to");
