@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.text.AddressList;
 import org.ftqueue.tls.Tls;
 
 /**
@@ -21,7 +23,10 @@ import org.ftqueue.tls.Tls;
 public record NodeAddress(
         Protocol protocol, String host, int port, Optional<Tls> tls, Optional<UUID> clusterId, Optional<Relay> relay) {
     private static final String UDP = "udp://";
-    private static final String SCHEME = "udp:";
+
+    /** A name, or an IPv6 address. A URL, quotes or two addresses must not pass for a host that cannot be reached. */
+    private static final Pattern HOST =
+            Pattern.compile("[\\p{L}\\p{M}\\p{N}._-]+|(?=.*:.*:)[0-9A-Fa-f:.]+(%[\\w.-]+)?");
 
     /** What is spoken there. */
     public enum Protocol {
@@ -94,8 +99,7 @@ public record NodeAddress(
     private static NodeAddress parse(Protocol protocol, String text, String hostAndPort) {
         try {
             HostAndPort parsed = HostAndPort.parse(hostAndPort);
-            // What begins like a URL and is none must not pass for the name of a host.
-            if (!parsed.host().contains("/") && !parsed.host().startsWith(SCHEME)) {
+            if (HOST.matcher(parsed.host()).matches()) {
                 return new NodeAddress(protocol, parsed.host(), parsed.port());
             }
         } catch (IllegalArgumentException notAnAddress) {
@@ -111,12 +115,13 @@ public record NodeAddress(
     }
 
     /**
-     * Parses addresses separated by commas. All of them are of one kind; {@code udp://} in front of the first is enough.
+     * Parses addresses separated by commas, semicolons or white space. All of them are of one kind; {@code udp://} in front of
+     * the first is enough.
      */
     public static List<NodeAddress> parseList(String text) {
         List<NodeAddress> addresses = new ArrayList<>();
-        for (String part : text.split(",", -1)) {
-            NodeAddress address = parse(part.trim());
+        for (String part : AddressList.split(text)) {
+            NodeAddress address = parse(part);
             boolean udp = address.protocol == Protocol.UDP;
             boolean first = addresses.isEmpty();
             if (udp && !first && addresses.get(0).protocol != Protocol.UDP) {

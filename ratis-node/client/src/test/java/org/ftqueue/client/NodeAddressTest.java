@@ -27,6 +27,19 @@ class NodeAddressTest {
         assertThat(NodeAddress.parseList(NodeAddress.join(members))).isEqualTo(members);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a_1:1 [fe80::1%eth0]:2",
+                "a_1:1;[fe80::1%eth0]:2",
+                "a_1:1 ,\u00a0fe80::1%eth0:2",
+                "\uFEFFa_1:1\r\n[fe80::1%eth0]:2\r"
+            })
+    void aListIsReadWithAnyUsualSeparator(String text) {
+        assertThat(NodeAddress.parseList(text))
+                .containsExactly(new NodeAddress("a_1", 1), new NodeAddress("fe80::1%eth0", 2));
+    }
+
     @Test
     void aListIsOfOneKind() {
         assertThatThrownBy(() -> NodeAddress.parseList("h:1,udp://h:2")).hasMessageContaining("mixes a Raft cluster");
@@ -46,7 +59,12 @@ class NodeAddressTest {
                 "udp:h:1",
                 "tcp://h:1",
                 "udp://udp://h:1",
-                "h/x:1"
+                "h/x:1",
+                "a:1 b:2",
+                "a:1|b:2",
+                "\"h:1",
+                "ann@h:1",
+                "\u200bh:1"
             })
     void everythingElseIsRefusedWithAnExampleOfEach(String text) {
         assertThatThrownBy(() -> NodeAddress.parse(text))

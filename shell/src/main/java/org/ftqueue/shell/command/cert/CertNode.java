@@ -12,6 +12,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.text.AddressList;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +39,7 @@ final class CertNode extends ShellCommand {
     @Option(
             names = "--host",
             paramLabel = "NAME,…",
-            split = ",",
+            split = AddressList.SEPARATOR,
             hideParamSyntax = true,
             description = "Host names and IP addresses under which others reach the node.")
     private List<String> hosts;

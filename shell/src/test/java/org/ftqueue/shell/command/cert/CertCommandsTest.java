@@ -93,7 +93,7 @@ class CertCommandsTest {
 
     @Test
     void whatIsRenewedKeepsItsNamesAndWhomItTrusts() throws IOException {
-        ftq("cert", "node", "n1", "--host", "a.example,10.0.0.1,::1", "--days", "3");
+        ftq("cert", "node", "n1", "--host", "a.example, 10.0.0.1 ::1", "--days", "3");
         Path file = certs.resolve("n1.pem");
         CertificateAuthority company = CertificateAuthority.create(
                 new CertificateName("Company", CertificateName.Role.OTHER, "root").subject(),
