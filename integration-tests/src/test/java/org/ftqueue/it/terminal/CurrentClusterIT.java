@@ -25,7 +25,9 @@ class CurrentClusterIT {
 
         Ended started = other.run("local", "start", "--nodes", "1", "--dir", two.toString());
         try {
-            assertThat(started.err()).isEqualTo("commands now go to two (" + two + ")\n");
+            assertThat(started.err())
+                    .startsWith("commands now go to two (" + two + ")\nconsole: http://127.0.0.1:")
+                    .endsWith("/ ('ftq console --dir " + two + "' prints addresses that also show items)\n");
             other.run("queue", "create", "of-two");
 
             shell.type("queue create of-one; queue list\r");
@@ -63,5 +65,10 @@ class CurrentClusterIT {
         assertThat(ftq.run("--dir", stopped, "--deadline", "1s", "cluster", "status")
                         .out())
                 .contains("unreachable");
+
+        // The warning comes first; the wrong count saves the start of three more nodes.
+        assertThat(ftq.run("local", "start", "--nodes", "0").err())
+                .contains("1 of 1 in " + stopped + " will stay down until you run 'ftq local start --dir " + stopped
+                        + "'");
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.shell.command.local.DeadElsewhere;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.RunView;
@@ -50,6 +51,7 @@ final class CausalLocalStart extends ShellCommand {
         Path path = shell.options()
                 .directory()
                 .orElseGet(() -> shell.environment().state().defaultRun());
+        DeadElsewhere.ofRun(shell, path);
         LocalRun run = openOrCreate(path, shell);
         Map<Integer, Process> started = run.startDead(run.ids(), shell.environment());
         shell.environment().state().setCurrentRun(run.root());

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeStatus;
 import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.shell.command.cert.LocalCertificates;
 import org.ftqueue.shell.command.cluster.ClusterSwitch;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Option;
             "Start a cluster of real processes on this machine, or those of its nodes that are dead.",
             "Returns when a leader serves and the nodes that were started follow it. The cluster becomes the",
             "current one: commands go to it from then on, but for those of shells that are open elsewhere.",
-            "Without --dir it is always the same one, kept in your state directory."
+            "Without --dir it is always the same one, kept in your state directory.",
+            "Prints the address of the web console on standard error."
         },
         footer = {
             "",
@@ -58,6 +61,7 @@ final class LocalStart extends ShellCommand {
         Path path = shell.options()
                 .directory()
                 .orElseGet(() -> shell.environment().state().defaultCluster());
+        DeadElsewhere.ofCluster(shell, path);
         LocalCluster cluster = openOrCreate(path);
         if (tls && !cluster.hasTls()) {
             cluster = cluster.withTls();
@@ -73,7 +77,20 @@ final class LocalStart extends ShellCommand {
         }
         shell.print(NodeTable.of(cluster, view));
         new ClusterSwitch(shell).started(cluster.root());
+        if (!shell.output().format().isData()) {
+            console(cluster, view).ifPresent(shell.output()::remark);
+        }
         return ExitCode.APPLIED;
+    }
+
+    /** Without the token, since this output often ends in a log. */
+    private static Optional<String> console(LocalCluster cluster, ClusterView view) {
+        return view.members().stream()
+                .filter(member -> member.id().equals(view.leader().map(NodeStatus::id)))
+                .flatMap(member -> member.endpoints().flatMap(Endpoints::http).stream())
+                .findFirst()
+                .map(address -> "console: " + (cluster.hasTls() ? "https://" : "http://") + address
+                        + "/ ('ftq console' prints addresses that also show items)");
     }
 
     private static BackupFile.Loaded load(Path file) throws IOException {
