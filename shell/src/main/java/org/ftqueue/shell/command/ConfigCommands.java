@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.config.CausalConfigFile;
 import org.ftqueue.config.CausalExample;
@@ -132,7 +133,9 @@ final class ConfigCommands extends CommandGroup {
                 EffectiveConfig cluster = overrides.read(path, shell);
                 Field name = Field.notPlain("cluster", cluster.config().name());
                 Field nodes = Field.notPlain("nodes", cluster.config().nodes().size());
-                tell(shell, cluster.warnings(), name, nodes);
+                List<String> warnings = new ArrayList<>(cluster.warnings());
+                warnings.addAll(CertificateWarnings.of(cluster.config()));
+                tell(shell, warnings, name, nodes);
             }
             return ExitCode.APPLIED;
         }

@@ -70,6 +70,29 @@ class ConfigCommandsTest {
     }
 
     @Test
+    void checkWarnsOfACertificateThatNoNodeCouldStartWith() {
+        String certs = directory.resolve("certs").toString();
+        assertThat(world.run("cert", "init", "--config", THREE, "--dir", certs)).isZero();
+        assertThat(world.run("cert", "node", "n2", "--dir", certs)).isZero();
+        assertThat(world.run("cert", "client", "ann", "--dir", certs)).isZero();
+
+        assertThat(warningsWith(certs)).isEmpty();
+        assertThat(warningsWith(certs + "/n2.pem")).isEmpty();
+        assertThat(warningsWith(certs + "/ann.pem")).hasLineCount(1).contains("would not start", "ann.pem");
+        assertThat(warningsWith(certs + "/none.pem"))
+                .hasLineCount(1)
+                .contains("there is no file " + certs + "/none.pem");
+        assertThat(warningsWith("~ann/n2.pem")).hasLineCount(1).contains("there is no file", "~ann/n2.pem");
+    }
+
+    private String warningsWith(String certificate) {
+        makeWorld();
+        assertThat(world.run("config", "check", THREE, "--set", "tls.certificate=" + certificate))
+                .isZero();
+        return world.err();
+    }
+
+    @Test
     void checkTellsEveryMistakeAndTheExitCodeSaysSo() throws Exception {
         assertThat(mistakesIn("clutser: c\nnodes: [{id: n1, raft: 0, binary: 2}]\n"))
                 .containsExactlyInAnyOrder(
