@@ -52,20 +52,21 @@ final class Drawing {
     private record QueueColumn(Title title, boolean wide, Function<QueueRow, String> cell) {}
 
     private static final List<QueueColumn> QUEUE_COLUMNS = List.of(
-            new QueueColumn(new Title("size", 0, false, 9), false, queue -> Long.toString(queue.size())),
-            new QueueColumn(new Title("leased", 4, false, 6), true, queue -> Figures.whole(queue.held(Held::leased))),
-            new QueueColumn(new Title("delayed", 6, false, 7), true, queue -> Figures.whole(queue.held(Held::delayed))),
-            new QueueColumn(new Title("dead", 4, false, 5), true, queue -> Figures.whole(queue.held(Held::dead))),
+            new QueueColumn(new Title("ready", 0, false, 9), false, queue -> Long.toString(queue.size())),
+            new QueueColumn(new Title("leased", 2, false, 6), false, queue -> Figures.whole(queue.held(Held::leased))),
+            new QueueColumn(
+                    new Title("delayed", 2, false, 7), false, queue -> Figures.whole(queue.held(Held::delayed))),
+            new QueueColumn(new Title("dead", 1, false, 5), false, queue -> Figures.whole(queue.held(Held::dead))),
             new QueueColumn(
                     new Title("oldest", 1, false, 7),
                     false,
                     queue -> Figures.time(
                             queue.size() == 0 ? OptionalLong.empty() : queue.held(Held::oldestReadyMillis))),
-            new QueueColumn(new Title("waiting", 5, false, 7), true, queue -> Figures.whole(queue.held(Held::waiting))),
-            new QueueColumn(new Title("bytes", 3, false, 10), true, queue -> Figures.bytes(queue.bytes())),
-            new QueueColumn(new Title("pushes/s", 1, false, 8), false, queue -> Figures.rate(queue.pushesPerSecond())),
-            new QueueColumn(new Title("pops/s", 1, false, 8), false, queue -> Figures.rate(queue.popsPerSecond())),
-            new QueueColumn(new Title("growth/s", 2, false, 8), false, queue -> Figures.growth(queue.growth())),
+            new QueueColumn(new Title("waiting", 6, false, 7), true, queue -> Figures.whole(queue.held(Held::waiting))),
+            new QueueColumn(new Title("bytes", 5, false, 10), true, queue -> Figures.bytes(queue.bytes())),
+            new QueueColumn(new Title("pushes/s", 3, false, 8), false, queue -> Figures.rate(queue.pushesPerSecond())),
+            new QueueColumn(new Title("pops/s", 3, false, 8), false, queue -> Figures.rate(queue.popsPerSecond())),
+            new QueueColumn(new Title("growth/s", 4, false, 8), true, queue -> Figures.growth(queue.growth())),
             // The last column, because characters that are twice as wide would push others out of line.
             new QueueColumn(new Title("queue", 0, true, 5), false, queue -> Cell.visible(queue.label())));
 

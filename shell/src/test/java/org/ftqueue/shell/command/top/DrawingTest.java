@@ -90,7 +90,7 @@ class DrawingTest {
     @Test
     void queuesComeInTheChosenOrderAndScroll() {
         assertThat(firstQueue(View.of(Sort.SIZE, Duration.ofSeconds(1)))).endsWith("queue-30");
-        assertThat(firstQueue(View.of(Sort.LABEL, Duration.ofSeconds(1)))).contains("a label with\\na line feed");
+        assertThat(firstQueue(View.of(Sort.LABEL, Duration.ofSeconds(1)))).contains("a label with\\na line fe");
         assertThat(firstQueue(new View(Sort.SIZE, 4, false, false, Duration.ofSeconds(1))))
                 .endsWith("queue-26");
         // The last page is full, however far somebody scrolls.
