@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarFile;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,5 +110,24 @@ class ClientApiTest {
                         .run(null, null, null, "-d", directory.toString(), file.toString()))
                 .isZero();
         return new URLClassLoader(new URL[] {directory.toUri().toURL()}, null);
+    }
+
+    @Test
+    void thePageImportsEveryTypeOfItsExamples() throws IOException {
+        String page = Files.readString(PAGE);
+        List<String> types = Pattern.compile("(?s)```java(.*?)```")
+                .matcher(page)
+                .results()
+                .flatMap(block ->
+                        Pattern.compile("\\b[A-Z]\\w+").matcher(block.group(1)).results())
+                .map(MatchResult::group)
+                .toList();
+        for (String used : List.of("org.ftqueue.api", "org.ftqueue.client", "org.ftqueue.tls")) {
+            if (types.stream()
+                    .anyMatch(type -> CLASSES.getResource(used.replace('.', '/') + "/" + type + ".class") != null)) {
+                assertThat(page).contains("import " + used + ".*;");
+            }
+        }
+        assertThat(types).contains("QueueRef");
     }
 }
