@@ -25,6 +25,9 @@ public interface ReplicatedStateMachine extends StateMemory {
     /** Replicated time of the last entry delivered or restored. */
     long stampNanos();
 
+    /** Returns whether all replicas can read entries that have a time of day. Never blocks; once true, it stays true. */
+    boolean takesTimeOfDay();
+
     /** Whether time must go on without requests, because a lease or session is running. */
     boolean needsTime();
 
@@ -58,6 +61,10 @@ public interface ReplicatedStateMachine extends StateMemory {
         /** Writes it, checksum included. Any thread. */
         void writeTo(OutputStream out) throws IOException;
     }
+
+    /** An evaluation for {@link Answers#later} that passes over items. An engine may pace these, or answer BUSY instead. */
+    @FunctionalInterface
+    interface Scan extends Supplier<Outcome> {}
 
     /** Receives the answers of one entry. */
     interface Answers {

@@ -139,6 +139,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public boolean takesTimeOfDay() {
+        return level.isPresent() && level.get().isAtLeast(Level.THIRD);
+    }
+
+    @Override
     public synchronized boolean needsTime() {
         return host.needsTime();
     }

@@ -86,6 +86,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         index = entry.index();
         stampNanos = Math.max(stampNanos, entry.stampNanos());
         sessions.expire(stampNanos);
+        queues.entryBegins(index / ERA, entry.crc(), entry.dayMillis());
         queues.timePasses(stampNanos);
         chat.timePasses(stampNanos);
         DigestChain.Link link = chain.next(entry);
@@ -266,6 +267,10 @@ public final class StateMachineHost implements ReplicatedStateMachine {
                 // A leader of the second release orders every request for access control; the answer is its replicas'.
                 return null;
             }
+            if (request.machine() == Machine.QUEUE && QueueOps.TRANSACTION.begins(request.command())) {
+                // It also orders every transaction, whatever its steps are; the machine calls later ones malformed.
+                return null;
+            }
             throw new NewerVersionException("entry " + at.index() + " has a request that is not known at level "
                     + level.number() + ": " + CommandLevels.unknown(request));
         }
@@ -357,6 +362,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     @Override
     public long stampNanos() {
         return stampNanos;
+    }
+
+    @Override
+    public boolean takesTimeOfDay() {
+        return level.isAtLeast(Level.THIRD);
     }
 
     @Override

@@ -6,12 +6,14 @@ import java.util.zip.CRC32C;
 import org.ftqueue.api.Envelope;
 
 /**
- * A log entry as bytes: version, replicated time, envelopes, CRC32C. Entries live as long as the log, so a layout once
+ * A log entry as bytes: version, replicated time, in version 2 the time of day, envelopes, CRC32C. Entries live as long as the log, so a layout once
  * written is read for ever; a new one gets a new version.
  */
 public final class LogEntryCodec {
-    /** The version that this build writes, and the newest that it reads. */
-    public static final int VERSION = 1;
+    /** The newest version: that of entries with a time of day, which begin at level 3. */
+    public static final int VERSION = 2;
+
+    private static final int WITHOUT_TIME_OF_DAY = 1;
 
     /** An entry takes envelopes until it has this many bytes; one more that is larger alone still fits. */
     public static final int SOFT_LIMIT_BYTES = 1 << 20;
@@ -28,26 +30,39 @@ public final class LogEntryCodec {
 
     /**
      * @param stampNanos replicated time of the entry, nanoseconds since the cluster was founded
+     * @param dayMillis  the leader's time of day, milliseconds since 1970; 0 if the entry has none
      * @param crc        CRC32C of everything before it
      */
-    public record LogEntry(long stampNanos, List<Envelope> envelopes, int crc) {}
+    public record LogEntry(long stampNanos, long dayMillis, List<Envelope> envelopes, int crc) {}
 
     /** An entry and its bytes. */
     public record Encoded(LogEntry entry, byte[] bytes) {}
 
     /** Writes one entry, envelope by envelope. */
     public static final class Builder {
-        private static final int COUNT_AT = 9;
 
         private final WireWriter out = new WireWriter(4096);
         private long stampNanos;
+        private long dayMillis;
+        private int countAt;
         private List<Envelope> envelopes = new ArrayList<>();
 
-        /** Starts a new entry. */
+        /** Starts a new entry without a time of day. */
         public Builder start(long stampNanos) {
+            return start(stampNanos, 0);
+        }
+
+        /** Starts a new entry; it has no time of day if {@code dayMillis} is 0. */
+        public Builder start(long stampNanos, long dayMillis) {
             out.reset(2 * SOFT_LIMIT_BYTES);
-            out.u8(VERSION).u64(stampNanos).u32(0);
+            out.u8(dayMillis == 0 ? WITHOUT_TIME_OF_DAY : VERSION).u64(stampNanos);
+            if (dayMillis != 0) {
+                out.u64(dayMillis);
+            }
+            countAt = out.length();
+            out.u32(0);
             this.stampNanos = stampNanos;
+            this.dayMillis = dayMillis;
             envelopes = new ArrayList<>();
             return this;
         }
@@ -62,10 +77,10 @@ public final class LogEntryCodec {
         }
 
         public Encoded finish() {
-            out.patch32(COUNT_AT, envelopes.size());
+            out.patch32(countAt, envelopes.size());
             int crc = out.crcFrom(0);
             out.u32(crc);
-            return new Encoded(new LogEntry(stampNanos, envelopes, crc), out.toByteArray());
+            return new Encoded(new LogEntry(stampNanos, dayMillis, envelopes, crc), out.toByteArray());
         }
     }
 
@@ -88,12 +103,13 @@ public final class LogEntryCodec {
         }
         WireReader in = new WireReader(bytes, offset, body);
         int version = in.u8("version");
-        if (version != VERSION) {
+        if (version != VERSION && version != WITHOUT_TIME_OF_DAY) {
             throw new WireException("log entry has version " + version + ", this build reads up to " + VERSION);
         }
         long stampNanos = in.count64("stamp");
+        long dayMillis = version == VERSION ? in.count64("time of day") : 0;
         List<Envelope> envelopes = in.list(in.count32("envelope count", MAX_ENVELOPES), EnvelopeCodec::decode);
         in.expectEnd("log entry");
-        return new LogEntry(stampNanos, envelopes, stored);
+        return new LogEntry(stampNanos, dayMillis, envelopes, stored);
     }
 }

@@ -143,7 +143,7 @@ public enum Mutant {
             "who has an item under a lease is not in the snapshot",
             List.of(FaultKind.KILL_ALL, FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/TrackedItems.java",
+                    "statemachine/queue/RecordFormat.java",
                     "out.writeBoolean(item.leaseHolds())",
                     "out.writeBoolean(false)")),
 

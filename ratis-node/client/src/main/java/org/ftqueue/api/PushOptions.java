@@ -1,5 +1,6 @@
 package org.ftqueue.api;
 
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -9,28 +10,83 @@ import java.util.Optional;
  * @param delayMillis how long they are not ready
  * @param key         if set, nothing is stored while the queue remembers an earlier push with this key
  * @param keyMillis   how long the key is remembered; 0 without one
+ * @param attributes  of each item. From level 3 on, as the next two
+ * @param dueAt       the time of day until which they are not ready, at most 366 days ahead; rounded up to a millisecond
+ * @param ttlMillis   time to live: how long they may be ready without being delivered; 0 for no limit
  */
-public record PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
+public record PushOptions(
+        long delayMillis,
+        Optional<Label> key,
+        long keyMillis,
+        Attributes attributes,
+        Optional<Instant> dueAt,
+        long ttlMillis) {
     /** Longest delay of an item, and longest memory of a key. */
     public static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1000;
+
+    private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
     public static final PushOptions NONE = new PushOptions(0, Optional.empty(), 0);
 
     public PushOptions {
         Objects.requireNonNull(key, "key");
+        Objects.requireNonNull(attributes, "attributes");
         if (delayMillis < 0 || delayMillis > MAX_MILLIS || keyMillis < 0 || keyMillis > MAX_MILLIS) {
             throw new IllegalArgumentException("items are delayed, and keys remembered, for at most 366 days");
         }
         if (key.isPresent() != keyMillis > 0) {
             throw new IllegalArgumentException("a key and how long it is remembered belong together");
         }
+        if (ttlMillis < 0 || ttlMillis > MAX_MILLIS) {
+            throw new IllegalArgumentException("a time to live is at most 366 days");
+        }
+        if (dueAt.isPresent()) {
+            if (delayMillis > 0) {
+                throw new IllegalArgumentException("a push has a delay or a time of day, not both");
+            }
+            if (dueAt.get().isBefore(Instant.EPOCH) || dueAt.get().isAfter(LAST_TIME)) {
+                throw new IllegalArgumentException("the time of a push is between the years 1970 and 9999");
+            }
+            dueAt = Optional.of(
+                    Instant.ofEpochMilli(dueAt.get().plusNanos(999_999).toEpochMilli()));
+        }
+    }
+
+    /** Options that a cluster accepts from level 2 on. */
+    public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
+        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0);
     }
 
     public PushOptions delayedBy(long millis) {
-        return new PushOptions(millis, key, keyMillis);
+        return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis);
     }
 
     public PushOptions onceFor(Label newKey, long millis) {
-        return new PushOptions(delayMillis, Optional.of(newKey), millis);
+        return new PushOptions(delayMillis, Optional.of(newKey), millis, attributes, dueAt, ttlMillis);
+    }
+
+    /** Returns these options with one more attribute for each item. */
+    public PushOptions withAttribute(String name, String value) {
+        return withAttributes(attributes.with(name, value));
+    }
+
+    /** Returns these options with exactly these attributes for each item. */
+    public PushOptions withAttributes(Attributes all) {
+        return new PushOptions(delayMillis, key, keyMillis, all, dueAt, ttlMillis);
+    }
+
+    /** Returns these options for items that are ready from this time of day on; at once if it has passed. */
+    public PushOptions at(Instant time) {
+        return new PushOptions(delayMillis, key, keyMillis, attributes, Optional.of(time), ttlMillis);
+    }
+
+    /** Returns these options with a time to live. */
+    public PushOptions expiringAfter(long millis) {
+        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, millis);
+    }
+
+    /** Returns whether a cluster needs level 3 for them. */
+    public boolean needsLevel3() {
+        return !attributes.isEmpty() || dueAt.isPresent() || ttlMillis > 0;
     }
 }

@@ -2,6 +2,8 @@ package org.ftqueue.api;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What a client can ask of the queue machine. Commands change state and are numbered; queries do neither. */
 public sealed interface QueueCommand {
@@ -26,7 +28,7 @@ public sealed interface QueueCommand {
      */
     record Destroy(QueueRef queue, boolean onlyIfEmpty) implements QueueCommand {}
 
-    /** Most items of a queue that are leased, and most that are delayed. */
+    /** Most items of a queue that are leased, most that are delayed, and most that have a time to live. */
     int MAX_UNREADY = 1_000_000;
 
     /** Most keys of pushes that a queue remembers. */
@@ -38,7 +40,7 @@ public sealed interface QueueCommand {
     /**
      * Adds at the tail, all items or none. Answer: how many ready items the queue holds now, or {@link #STORED_BEFORE}.
      *
-     * @param options from level 2 on, if there are any
+     * @param options from level 2 on, if there are any; see {@link PushOptions#needsLevel3}
      */
     record Push(QueueRef queue, List<byte[]> items, PushOptions options) implements QueueCommand {
         public Push(QueueRef queue, List<byte[]> items) {
@@ -55,6 +57,13 @@ public sealed interface QueueCommand {
             if (items.isEmpty() || items.size() > MAX_BATCH || bytes > MAX_BATCH_BYTES) {
                 throw new IllegalArgumentException("one push carries 1 to " + MAX_BATCH + " items and at most "
                         + MAX_BATCH_BYTES + " bytes, not " + items.size() + " items of " + bytes + " bytes");
+            }
+            long withAttributes =
+                    bytes + (long) items.size() * options.attributes().storedBytes();
+            if (withAttributes > MAX_BATCH_BYTES + Attributes.MAX_STORED_BYTES) {
+                throw new IllegalArgumentException("each item of a push stores the attributes, so these " + items.size()
+                        + " items take " + withAttributes + " bytes of at most "
+                        + (MAX_BATCH_BYTES + Attributes.MAX_STORED_BYTES) + "; push fewer at once");
             }
         }
     }
@@ -161,6 +170,8 @@ public sealed interface QueueCommand {
             }
             for (QueueCommand operation : operations) {
                 if (!(operation instanceof Push
+                        || operation instanceof PushForIds
+                        || operation instanceof TakeItems
                         || operation instanceof Pop
                         || operation instanceof Take
                         || operation instanceof Settlement)) {
@@ -173,6 +184,111 @@ public sealed interface QueueCommand {
 
     /** Answer: nothing. */
     record SetOptions(QueueRef queue, QueueOptions options) implements QueueCommand {}
+
+    // ---- from level 3 on: items with records
+
+    /** A push that answers {@link Pushed}. */
+    record PushForIds(Push push) implements QueueCommand {}
+
+    /**
+     * A take that answers {@link TakenItem}s, as many as fit one answer with their records.
+     *
+     * @param worker how the caller is shown as their holder, usually host and process; cut to {@link #MAX_WORKER_BYTES}
+     */
+    record TakeItems(Take take, String worker) implements QueueCommand {
+        /** Longest name of a worker in bytes of UTF-8. */
+        public static final int MAX_WORKER_BYTES = 128;
+
+        public TakeItems {
+            worker = Utf8.cut(worker, MAX_WORKER_BYTES);
+        }
+    }
+
+    /**
+     * A release or a rejection with a reason. Answer: {@link GivenBack}.
+     *
+     * @param delayMillis after which the item is ready again, if it stays in its queue
+     * @param reason      stored as the item's failure; cut to {@link QueuedItem.Failure#MAX_REASON_BYTES}; may be empty
+     */
+    record GiveBack(Lease lease, How how, long delayMillis, String reason) implements Settlement {
+        /** What the attempt means for the item. */
+        public enum How {
+            /** It failed; after its last allowed delivery it becomes a dead letter. */
+            RELEASE,
+            /**
+             * It was not really tried: the delivery is not counted, and without a reason no failure is stored. Without a delay and a
+             * reason, the holder may do this also after it has lost its rights.
+             */
+            UNCOUNTED,
+            /** It can never succeed, and becomes a dead letter now. */
+            REJECT
+        }
+
+        public GiveBack {
+            Objects.requireNonNull(how, "how");
+            if (delayMillis < 0 || delayMillis > PushOptions.MAX_MILLIS) {
+                throw new IllegalArgumentException("an item is delayed for at most 366 days");
+            }
+            reason = Utf8.cut(reason, QueuedItem.Failure.MAX_REASON_BYTES);
+        }
+    }
+
+    /** Most ids in one {@link DeleteItems} or {@link RetryItems}. */
+    int MAX_IDS = 1_000;
+
+    private static List<ItemId> checked(List<ItemId> ids) {
+        if (ids.isEmpty() || ids.size() > MAX_IDS) {
+            throw new IllegalArgumentException("one command names 1 to " + MAX_IDS + " items, not " + ids.size());
+        }
+        return List.copyOf(ids);
+    }
+
+    /**
+     * Removes items of a queue, whatever their state, and dead letters of it. A worker that holds one loses its lease. Answer: for each
+     * id the {@link ItemState} that the item had, or none if it was not found.
+     */
+    record DeleteItems(QueueRef queue, List<ItemId> ids) implements QueueCommand {
+        public DeleteItems {
+            ids = checked(ids);
+        }
+    }
+
+    /**
+     * Makes delayed items ready now, and returns dead letters to the end of the queue that they failed in, with no deliveries. The
+     * queue may be that one or the dead-letter queue. Other items stay as they are. Answer: as {@link DeleteItems}, with {@link
+     * ItemState#DEAD} for each item that was returned. If one does not fit, nothing is done.
+     */
+    record RetryItems(QueueRef queue, List<ItemId> ids) implements QueueCommand {
+        public RetryItems {
+            ids = checked(ids);
+        }
+    }
+
+    /**
+     * From now on, takes and pops find the queue empty; pushes, leases and moves go on. Answer: 1, or 0 if it was paused already.
+     */
+    record Pause(QueueRef queue) implements QueueCommand {}
+
+    /** Ends a {@link Pause}. Answer: 1, or 0 if the queue was not paused. */
+    record Resume(QueueRef queue) implements QueueCommand {}
+
+    /** Lets the next push with this key be stored. Answer: 1, or 0 if the queue did not remember the key. */
+    record ForgetKey(QueueRef queue, Label key) implements QueueCommand {}
+
+    /** Changes those {@link QueueSettings} and {@link QueueOptions} that are given, in one step. Answer: nothing. */
+    record Configure(
+            QueueRef queue,
+            Optional<QueueOptions> options,
+            Optional<Boolean> dropExpired,
+            OptionalLong maxItems,
+            OptionalLong maxBytes)
+            implements QueueCommand {
+        public Configure {
+            if (maxItems.orElse(0) < 0 || maxBytes.orElse(0) < 0) {
+                throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
+            }
+        }
+    }
 
     /** Reads; ordered when strict, from one node's applied state when stale. */
     sealed interface Query {
@@ -215,5 +331,36 @@ public sealed interface QueueCommand {
 
         /** Answer: the {@link QueueLimits} in force. */
         record Limits() implements Query {}
+
+        /** As {@link Details}, with the queue's settings. From level 3 on. */
+        record Describe(QueueRef queue) implements Query {}
+
+        /** As {@link ListDetails}, with the settings of each queue. From level 3 on. */
+        record DescribeAll(ListQueues queues) implements Query {}
+
+        /**
+         * Answer: an {@link ItemPage}. From level 3 on.
+         *
+         * @param from      empty for the first page
+         * @param count     most items of the page
+         * @param bodyBytes most bytes of each body; {@link Item#MAX_BYTES} for whole ones
+         */
+        record Items(QueueRef queue, ItemFilter filter, Optional<ItemPage.Cursor> from, int count, int bodyBytes)
+                implements Query {
+            public Items {
+                if (count < 1 || count > MAX_PAGE) {
+                    throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " items, not " + count);
+                }
+                if (bodyBytes < 0 || bodyBytes > Item.MAX_BYTES) {
+                    throw new IllegalArgumentException(
+                            "a page has 0 to " + Item.MAX_BYTES + " bytes of each body, not " + bodyBytes);
+                }
+            }
+
+            /** Returns the query for the page at this cursor. */
+            public Items at(ItemPage.Cursor cursor) {
+                return new Items(queue, filter, Optional.of(cursor), count, bodyBytes);
+            }
+        }
     }
 }

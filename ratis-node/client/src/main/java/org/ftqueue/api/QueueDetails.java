@@ -12,6 +12,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
  * @param delayed           items that become ready later
  * @param dead              items in its dead-letter queue
  * @param oldestReadyMillis how long the oldest ready item has been ready; 0 if there is none
+ * @param settings          the defaults if the cluster is below level 3
  */
 public record QueueDetails(
         QueueSummary summary,
@@ -20,7 +21,20 @@ public record QueueDetails(
         long dead,
         long oldestReadyMillis,
         QueueOptions options,
-        QueueTraffic traffic) {
+        QueueTraffic traffic,
+        QueueSettings settings) {
+
+    /** A queue with the default settings. */
+    public QueueDetails(
+            QueueSummary summary,
+            long leased,
+            long delayed,
+            long dead,
+            long oldestReadyMillis,
+            QueueOptions options,
+            QueueTraffic traffic) {
+        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, QueueSettings.DEFAULT);
+    }
 
     /** Whether it was made for items that other queues gave up: they wait for a person, and their age is no fault. */
     public boolean isForDeadLetters() {

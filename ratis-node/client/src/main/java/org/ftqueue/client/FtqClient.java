@@ -4,26 +4,37 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.FTQueue;
+import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
@@ -187,6 +198,11 @@ public final class FtqClient implements AutoCloseable {
         return waiting(take, take.queues(), wait);
     }
 
+    /** As {@link #popWaiting}, of items that are leased and come with their records. */
+    public CompletableFuture<Answer> takeWaiting(QueueCommand.TakeItems take, Duration wait) {
+        return waiting(take, take.take().queues(), wait);
+    }
+
     private CompletableFuture<Answer> waiting(QueueCommand command, List<QueueRef> queues, Duration wait) {
         CompletableFuture<Answer> result = new CompletableFuture<>();
         dispatcher
@@ -296,7 +312,7 @@ public final class FtqClient implements AutoCloseable {
         return call(QueueOps.PUSH, new QueueCommand.Push(queue, items));
     }
 
-    /** The same with a delay or a key; {@link QueueCommand#STORED_BEFORE} if an item with this key was stored before. */
+    /** The same with options; {@link QueueCommand#STORED_BEFORE} if an item with this key was stored before. */
     public CompletableFuture<Long> push(QueueRef queue, List<byte[]> items, PushOptions options) {
         return call(QueueOps.PUSH_WITH, new QueueCommand.Push(queue, items, options));
     }
@@ -393,16 +409,101 @@ public final class FtqClient implements AutoCloseable {
         return query(QueueOps.LIST, new QueueCommand.Query.ListQueues(glob, afterId, rows));
     }
 
-    /** A queue with its leased, delayed and dead items. */
+    /** A queue with its leased, delayed and dead items, and its settings. */
     public CompletableFuture<QueueDetails> details(QueueRef queue) {
-        return query(QueueOps.DETAILS, new QueueCommand.Query.Details(queue));
+        return orBelowLevel(
+                query(QueueOps.DESCRIBE, new QueueCommand.Query.Describe(queue)),
+                () -> query(QueueOps.DETAILS, new QueueCommand.Query.Details(queue)));
     }
 
     /** As {@link #list}, with details. */
     public CompletableFuture<QueueDetails.Page> listDetails(String glob, int afterId, int rows) {
-        return query(
-                QueueOps.LIST_DETAILS,
-                new QueueCommand.Query.ListDetails(new QueueCommand.Query.ListQueues(glob, afterId, rows)));
+        QueueCommand.Query.ListQueues list = new QueueCommand.Query.ListQueues(glob, afterId, rows);
+        return orBelowLevel(
+                query(QueueOps.DESCRIBE_ALL, new QueueCommand.Query.DescribeAll(list)),
+                () -> query(QueueOps.LIST_DETAILS, new QueueCommand.Query.ListDetails(list)));
+    }
+
+    private static <T> CompletableFuture<T> orBelowLevel(
+            CompletableFuture<T> newer, Supplier<CompletableFuture<T>> older) {
+        return newer.exceptionallyCompose(thrown -> {
+            Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+            return cause instanceof RejectedException refusal
+                            && refusal.reason().mayMeanLowerLevel()
+                    ? older.get()
+                    : CompletableFuture.failedFuture(cause);
+        });
+    }
+
+    // ---- items with records, from level 3 on
+
+    /** As {@link #push(QueueRef, List, PushOptions)}, and returns the ids of the items. */
+    public CompletableFuture<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
+        return call(QueueOps.PUSH_FOR_IDS, new QueueCommand.PushForIds(new QueueCommand.Push(queue, items, options)));
+    }
+
+    /**
+     * As {@link #take}, and returns the items with their records.
+     *
+     * @param worker how listings show the caller as their holder
+     */
+    public CompletableFuture<List<TakenItem>> takeItems(
+            List<QueueRef> queues, int count, Duration lease, Duration wait, String worker) {
+        QueueCommand.Take take = new QueueCommand.Take(queues, count, lease.toMillis());
+        return takeWaiting(new QueueCommand.TakeItems(take, worker), wait)
+                .thenApply(answer ->
+                        QueueOps.TAKE_ITEMS.decodeReply(applied(answer).reply()));
+    }
+
+    /** Releases or rejects an item with a reason, or gives it back uncounted; returns what became of it. */
+    public CompletableFuture<GivenBack> giveBack(QueueCommand.GiveBack giveBack) {
+        return call(QueueOps.GIVE_BACK, giveBack);
+    }
+
+    /**
+     * Lists up to {@code count} items with their whole bodies, and changes nothing.
+     *
+     * @param from {@link ItemPage#next} of the previous page; empty for the first
+     */
+    public CompletableFuture<ItemPage> items(
+            QueueRef queue, ItemFilter filter, Optional<ItemPage.Cursor> from, int count) {
+        return query(QueueOps.ITEMS, new QueueCommand.Query.Items(queue, filter, from, count, Item.MAX_BYTES));
+    }
+
+    /** Returns the item with this id, if it is in the queue or among its dead letters. */
+    public CompletableFuture<Optional<QueuedItem>> item(QueueRef queue, ItemId id) {
+        return items(queue, ItemFilter.ALL.withId(id), Optional.empty(), 1)
+                .thenApply(page -> page.items().stream().findFirst());
+    }
+
+    /** Removes items or dead letters; returns for each id the state that the item had, or none if it was not found. */
+    public CompletableFuture<List<Optional<ItemState>>> delete(QueueRef queue, List<ItemId> ids) {
+        return call(QueueOps.DELETE, new QueueCommand.DeleteItems(queue, ids));
+    }
+
+    /** Returns dead letters to their queue and makes delayed items ready; the result is as that of {@link #delete}. */
+    public CompletableFuture<List<Optional<ItemState>>> retry(QueueRef queue, List<ItemId> ids) {
+        return call(QueueOps.RETRY, new QueueCommand.RetryItems(queue, ids));
+    }
+
+    /** Stops the deliveries of a queue; returns false if it was paused already. */
+    public CompletableFuture<Boolean> pause(QueueRef queue) {
+        return call(QueueOps.PAUSE, new QueueCommand.Pause(queue)).thenApply(changed -> changed > 0);
+    }
+
+    /** Lets a paused queue deliver again; returns false if it was not paused. */
+    public CompletableFuture<Boolean> resume(QueueRef queue) {
+        return call(QueueOps.RESUME, new QueueCommand.Resume(queue)).thenApply(changed -> changed > 0);
+    }
+
+    /** Lets the next push with this key be stored; returns false if the queue did not remember the key. */
+    public CompletableFuture<Boolean> forgetKey(QueueRef queue, Label key) {
+        return call(QueueOps.FORGET_KEY, new QueueCommand.ForgetKey(queue, key)).thenApply(changed -> changed > 0);
+    }
+
+    /** Changes the settings of one queue. */
+    public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
+        return call(QueueOps.CONFIGURE, changes);
     }
 
     /** The classic blocking operations over this client. Not to be used on the client's own thread. */

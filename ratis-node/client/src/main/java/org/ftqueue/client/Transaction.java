@@ -8,9 +8,11 @@ import java.util.function.Function;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -59,6 +61,12 @@ public final class Transaction {
         return add(new QueueCommand.Push(queue, items, options), QueueOps.PUSH_WITH::decodeReply);
     }
 
+    /** As {@link FtqClient#pushForIds}. */
+    public Result<Pushed> pushForIds(QueueRef queue, List<byte[]> items, PushOptions options) {
+        QueueCommand.Push push = new QueueCommand.Push(queue, items, options);
+        return add(new QueueCommand.PushForIds(push), QueueOps.PUSH_FOR_IDS::decodeReply);
+    }
+
     /** As {@link FtqClient#pop(QueueRef, int)}; if the queue is empty, nothing is done at all. */
     public Result<List<byte[]>> pop(QueueRef queue, int count) {
         return add(new QueueCommand.Pop(queue, count, false), QueueOps.POP::decodeReply);
@@ -67,6 +75,12 @@ public final class Transaction {
     /** As {@link FtqClient#take}, without waiting; if no item is ready, the result is empty and the rest is done. */
     public Result<List<LeasedItem>> take(List<QueueRef> queues, int count, Duration lease) {
         return add(new QueueCommand.Take(queues, count, lease.toMillis()), QueueOps.TAKE::decodeReply);
+    }
+
+    /** As {@link #take}, with the records of the items; see {@link FtqClient#takeItems}. */
+    public Result<List<TakenItem>> takeItems(List<QueueRef> queues, int count, Duration lease, String worker) {
+        QueueCommand.Take take = new QueueCommand.Take(queues, count, lease.toMillis());
+        return add(new QueueCommand.TakeItems(take, worker), QueueOps.TAKE_ITEMS::decodeReply);
     }
 
     /** As {@link FtqClient#settle}; if the lease was lost, nothing is done at all. */

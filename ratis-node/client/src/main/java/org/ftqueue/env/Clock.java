@@ -1,10 +1,15 @@
 package org.ftqueue.env;
 
-/** The only access to time. Wall clocks are not behind it: nothing that FTQueue promises depends on one. */
+/** The only access to time. Leases, delays and timeouts use the monotonic clock alone. */
 public interface Clock {
 
     /** Nanoseconds since some fixed moment; never goes back. Thread-safe. */
     long monotonicNanos();
+
+    /** Returns the time of day in milliseconds since 1970. It can jump in both directions. Thread-safe. */
+    default long timeOfDayMillis() {
+        return System.currentTimeMillis();
+    }
 
     /** The clock of this machine. */
     static Clock system() {

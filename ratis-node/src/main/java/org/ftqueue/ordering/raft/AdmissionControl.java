@@ -160,8 +160,8 @@ final class AdmissionControl implements EntryBatcher.Admission {
             return switch (demand.kind()) {
                 case NOTHING -> new Admit(envelope);
                 case SESSION -> open(envelope);
-                case SMALL_ANSWER -> free ? new Admit(envelope) : withSmallAnswer(envelope);
-                case LARGE_ANSWER -> free ? new Admit(envelope) : withLargeAnswer(envelope);
+                case SMALL_ANSWER -> free ? new Admit(envelope) : withSmallAnswer(FailureReasons.without(envelope));
+                case LARGE_ANSWER -> free ? new Admit(envelope) : withLargeAnswer(FailureReasons.without(envelope));
                 case LEASES -> free ? new Admit(envelope) : withLeases(envelope, demand);
                 case ADDITION ->
                     lack.isEmpty()
@@ -241,7 +241,9 @@ final class AdmissionControl implements EntryBatcher.Admission {
             QueueCommand.Take take = demand.onlyTake();
             return take != null && state.needsNoNewRecords(take)
                     ? withLargeAnswer(command)
-                    : refuse(Reason.NO_SPACE, "it leases no more items until some are acknowledged, popped or purged");
+                    : refuse(
+                            Reason.NO_SPACE,
+                            "it leases no more items until some are acknowledged, popped or purged, and neither moves, retries nor deletes any");
         }
 
         private Decision refuse(Reason reason, String consequence) {

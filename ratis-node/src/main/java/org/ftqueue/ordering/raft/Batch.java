@@ -106,7 +106,10 @@ final class Batch implements ReplicatedStateMachine.Answers {
                 answer.accept(ready);
             } else {
                 Supplier<?> evaluation = (Supplier<?>) outcomes[i];
-                background.execute(() -> answer.accept((Outcome) evaluation.get()));
+                background.execute(
+                        evaluation instanceof ReplicatedStateMachine.Scan scan
+                                ? new ScanPacer.Task(scan, answer)
+                                : () -> answer.accept((Outcome) evaluation.get()));
             }
         }
     }

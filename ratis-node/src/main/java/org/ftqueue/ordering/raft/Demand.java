@@ -21,8 +21,8 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
     /** Upper bound for a remembered answer that carries no items, such as a rejection that quotes a label. */
     static final int SMALL_ANSWER_BYTES = 1 << 10;
 
-    /** Upper bound for the record of a leased or delayed item. */
-    private static final int ITEM_RECORD_BYTES = 256;
+    /** Upper bound for the record of a leased, delayed or moved item, with a holder of the usual length. */
+    private static final int ITEM_RECORD_BYTES = 512;
 
     /** Upper bound for a new session, the key of a push, a queue or an account. */
     private static final int RECORD_BYTES = 2 << 10;
@@ -44,7 +44,7 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
         SMALL_ANSWER,
         /** Leaves an answer that may be large: as a rule, with items that it removed. */
         LARGE_ANSWER,
-        /** Leaves records of leases, and copies of the items in its answer. */
+        /** Leaves records of leased, moved or deleted items, and copies of the items in its answer. */
         LEASES,
         /** Adds items, messages, queues or accounts. */
         ADDITION
@@ -77,6 +77,7 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
             return SMALL;
         }
         long recordBytes = 0;
+        long otherBytes = 0;
         long items = 0;
         int acknowledgements = 0;
         boolean adds = false;
@@ -85,26 +86,31 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
             Growth growth = QueueOps.growth(operation);
             items += growth.answerItems();
             recordBytes += (long) growth.itemRecords() * ITEM_RECORD_BYTES + (long) growth.records() * RECORD_BYTES;
+            otherBytes += growth.otherBytes();
             adds |= growth.kind() == Growth.Kind.ADDS;
             acknowledgements += growth.kind() == Growth.Kind.FREES ? 1 : 0;
             leasing = growth.itemRecords() + growth.records() > 0 ? operation : leasing;
         }
         long itemBytes = Math.min(items * largestItemBytes, Envelope.MAX_COMMAND_BYTES)
                 + items * QueueReplies.BESIDE_LEASED_ITEM;
-        long most = recordBytes + itemBytes + (long) Integer.BYTES * operations.size();
+        long most = recordBytes + otherBytes + itemBytes + (long) Integer.BYTES * operations.size();
         if (adds) {
             return addition(most + bytes.length);
         } else if (leasing != null) {
             boolean alone = operations.size() == acknowledgements + 1;
-            return new Demand(
-                    Kind.LEASES,
-                    most + SMALL_ANSWER_BYTES,
-                    alone && leasing instanceof QueueCommand.Take take ? take : null);
+            return new Demand(Kind.LEASES, most + SMALL_ANSWER_BYTES, alone ? takeOf(leasing) : null);
         }
         // An acknowledgement frees more than its part of the answer takes.
         return items > 0 || operations.size() - acknowledgements > FEW_OPERATIONS
                 ? new Demand(Kind.LARGE_ANSWER, most + SMALL_ANSWER_BYTES, null)
-                : SMALL;
+                : otherBytes == 0 ? SMALL : new Demand(Kind.SMALL_ANSWER, otherBytes + SMALL_ANSWER_BYTES, null);
+    }
+
+    private static QueueCommand.@Nullable Take takeOf(QueueCommand operation) {
+        if (operation instanceof QueueCommand.TakeItems items) {
+            return items.take();
+        }
+        return operation instanceof QueueCommand.Take take ? take : null;
     }
 
     private static Demand addition(long bytes) {

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -47,6 +46,18 @@ final class EntryBatcher {
         EntryAdmission begin();
     }
 
+    /** Tells the times of the next entry. Called on the thread that fills entries. */
+    @FunctionalInterface
+    interface Times {
+        /** Returns replicated time. */
+        long stampNanos();
+
+        /** Returns the time of day in milliseconds since 1970; 0 if the entry is to have none. */
+        default long dayMillis() {
+            return 0;
+        }
+    }
+
     record Waiting(Envelope envelope, Consumer<Outcome> answer) {}
 
     private record InFlight(Batch batch, Runnable finished) {}
@@ -55,7 +66,7 @@ final class EntryBatcher {
     private final Executor submitter;
     private final Executor background;
     private final Submission submission;
-    private final LongSupplier stampNanos;
+    private final Times times;
     private final BooleanSupplier accepting;
     private final Admission admission;
     private final ReadTurns reads;
@@ -91,7 +102,7 @@ final class EntryBatcher {
             int entriesInFlight,
             Executor submitter,
             Executor background,
-            LongSupplier stampNanos,
+            Times times,
             BooleanSupplier accepting,
             Admission admission,
             ReadTurns reads,
@@ -99,7 +110,7 @@ final class EntryBatcher {
         this.entriesInFlight = entriesInFlight;
         this.submitter = submitter;
         this.background = background;
-        this.stampNanos = stampNanos;
+        this.times = times;
         this.accepting = accepting;
         this.admission = admission;
         this.reads = reads;
@@ -128,7 +139,7 @@ final class EntryBatcher {
     void addEmpty() {
         if (sendRequests.compareAndSet(0, 1)) {
             submitter.execute(() -> {
-                builder.start(stampNanos.getAsLong());
+                builder.start(times.stampNanos(), times.dayMillis());
                 submit(List.of(), () -> {});
                 sendWhileRoom();
             });
@@ -202,7 +213,7 @@ final class EntryBatcher {
     private boolean send() {
         EntryAdmission entry = admission.begin();
         reads.begin();
-        builder.start(stampNanos.getAsLong());
+        builder.start(times.stampNanos(), times.dayMillis());
         List<Consumer<Outcome>> answers = new ArrayList<>(waitingCount.get());
         int taken = 0;
         long takenBytes = 0;

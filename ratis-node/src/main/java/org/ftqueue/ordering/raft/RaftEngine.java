@@ -78,6 +78,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ExecutorService submitter = Executors.newSingleThreadExecutor(DaemonThreads.named("raft-submit"));
     private final AtomicBoolean closing = new AtomicBoolean();
     private final EntryClock stamps;
+    private final ScanPacer scans;
     private final LeadershipWatch watch;
     private final EntrySubmission submission;
     private final LeaderStepDown stepDown;
@@ -133,6 +134,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.fatal = fatal;
         this.metrics = metrics;
         this.stamps = new EntryClock(clock, config.electionTimeoutMaxMillis());
+        this.scans =
+                new ScanPacer(background, (task, nanos) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS), clock);
         this.stallDetector = new StallDetector(config.electionTimeoutMaxMillis());
         this.disk =
                 new StorageMaintenance(directory, config, self.id(), stateMachine, clock, metrics, events, this::halt);
@@ -146,8 +149,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.batcher = new EntryBatcher(
                 config.entriesInFlight(),
                 submitter,
-                background,
-                stamps::next,
+                scans,
+                new EntryTimes(stamps, stateMachine, clock),
                 this::accepting,
                 disk.room(),
                 reads,
@@ -307,6 +310,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         public void applied(int requests, int entryBytes) {
             metrics.entryApplied(requests, entryBytes);
             disk.applied(entryBytes);
+            scans.applied(requests);
         }
 
         @Override

@@ -213,7 +213,8 @@ final class RatisStateMachine extends BaseStateMachine {
                 batch.map(Batch::entry).orElseGet(() -> EntryInPlace.decode(logged.getLogData()));
         synchronized (cut) {
             stateMachine.deliver(
-                    new OrderedEntry(at.getIndex(), entry.stampNanos(), entry.envelopes(), entry.crc()),
+                    new OrderedEntry(
+                            at.getIndex(), entry.stampNanos(), entry.dayMillis(), entry.envelopes(), entry.crc()),
                     batch.isPresent() ? batch.get() : ReplicatedStateMachine.Answers.IGNORED);
             updateLastAppliedTermIndex(at);
         }

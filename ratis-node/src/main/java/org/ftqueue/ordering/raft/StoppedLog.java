@@ -171,7 +171,8 @@ public record StoppedLog(
         if (record.body() instanceof LogRecord.Requests requests) {
             LogEntryCodec.LogEntry entry = LogEntryCodec.decode(requests.entry());
             state.deliver(
-                    new OrderedEntry(record.index(), entry.stampNanos(), entry.envelopes(), entry.crc()),
+                    new OrderedEntry(
+                            record.index(), entry.stampNanos(), entry.dayMillis(), entry.envelopes(), entry.crc()),
                     ReplicatedStateMachine.Answers.IGNORED);
         }
     }

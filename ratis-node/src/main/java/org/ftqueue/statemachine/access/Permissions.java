@@ -70,6 +70,11 @@ public final class Permissions {
         return caller;
     }
 
+    /** Returns the name of the caller; empty if it has none, or access control is off. */
+    public String name() {
+        return caller.name();
+    }
+
     public boolean isAdmin() {
         return everywhere.has(Right.ADMIN);
     }

@@ -4,7 +4,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import org.pcollections.TreePMap;
 
 /**
  * Byte strings, first in first out. Small items are packed into byte chunks: each is its length (seven bits a byte, lowest first)
@@ -18,7 +20,10 @@ public final class ItemLog {
     private static final int FIRST_CHUNK_BYTES = 32;
     private static final int LARGEST_CHUNK_BYTES = 32 << 10;
     private static final int LONGEST_LENGTH_BYTES = 4;
-    private static final int CHUNK_OBJECT_BYTES = 32;
+    private static final int CHUNK_OBJECT_BYTES = 40;
+
+    /** So many chunks lie between two {@link #signposts}. */
+    private static final int SIGNPOST_CHUNKS = 64;
 
     /** Fewer than eight of them would fill a chunk, and leave up to half of it empty. */
     private static final int LARGE_ITEM_BYTES = LARGEST_CHUNK_BYTES / 8;
@@ -38,12 +43,23 @@ public final class ItemLog {
     /** Bytes of heap that the chunks from head to tail take, used or not. */
     private long heldBytes;
 
+    /** How many items were ever removed. The position of an item is that plus its index. */
+    private long removed;
+
+    /** Some chunks after the head by their {@link Chunk#position}, so that finding an item follows few links. */
+    private TreePMap<Long, Chunk> signposts = TreePMap.empty();
+
+    private int chunksAfterSignpost;
+
     /** Invariant: {@code next} is null in the tail only; {@code used} grows in the tail only. */
     private static final class Chunk {
         private final byte[] content;
 
         /** Whether the content is one item, and its length is not written in front of it. */
         private final boolean whole;
+
+        /** Of its first item. */
+        private long position;
 
         private int used;
         private Chunk next;
@@ -77,6 +93,9 @@ public final class ItemLog {
         copy.size = size;
         copy.bytes = bytes;
         copy.heldBytes = heldBytes;
+        copy.removed = removed;
+        copy.signposts = signposts;
+        copy.chunksAfterSignpost = chunksAfterSignpost;
         return copy;
     }
 
@@ -117,11 +136,16 @@ public final class ItemLog {
     }
 
     private void append(Chunk chunk) {
+        chunk.position = removed + size;
         if (tail == null) {
             head = chunk;
             headOffset = 0;
         } else {
             tail.next = chunk;
+            if (++chunksAfterSignpost == SIGNPOST_CHUNKS) {
+                signposts = signposts.plus(chunk.position, chunk);
+                chunksAfterSignpost = 0;
+            }
         }
         tail = chunk;
         tailEnd = chunk.used;
@@ -190,9 +214,7 @@ public final class ItemLog {
      * @throws IllegalStateException if there is none
      */
     public <T> T first(Slicer<T> slicer) {
-        Cursor cursor = cursor();
-        int length = cursor.skip();
-        return slicer.slice(cursor.chunk.content, cursor.offset - length, length);
+        return cursor().next(slicer);
     }
 
     /**
@@ -207,6 +229,7 @@ public final class ItemLog {
 
     private void removed(Cursor behind, int length) {
         size--;
+        removed++;
         bytes -= length;
         headOffset = behind.offset;
         if (size == 0) {
@@ -215,6 +238,9 @@ public final class ItemLog {
             heldBytes -= head.heldBytes();
             head = head.next;
             headOffset = 0;
+            if (!signposts.isEmpty() && signposts.firstKey() == removed) {
+                signposts = signposts.minusFirstEntry();
+            }
         }
     }
 
@@ -226,6 +252,8 @@ public final class ItemLog {
         size = 0;
         bytes = 0;
         heldBytes = 0;
+        signposts = TreePMap.empty();
+        chunksAfterSignpost = 0;
     }
 
     // ---- snapshots
@@ -347,6 +375,22 @@ public final class ItemLog {
         return new Cursor(head, headOffset, size);
     }
 
+    /** Reads items from this index on, removing none. Passes at most 64 chunks and the items of one. */
+    public Cursor cursorAt(long index) {
+        long position = removed + index;
+        Map.Entry<Long, Chunk> signpost = signposts.floorEntry(position);
+        Chunk chunk = signpost == null ? head : signpost.getValue();
+        while (chunk != tail && chunk.next.position <= position) {
+            chunk = chunk.next;
+        }
+        long before = chunk == head ? index : position - chunk.position;
+        Cursor cursor = new Cursor(chunk, chunk == head ? headOffset : 0, size - index + before);
+        for (long i = 0; i < before; i++) {
+            cursor.skip();
+        }
+        return cursor;
+    }
+
     /**
      * A place between two items. Keeps the bytes of all items behind it, so it is to be forgotten with the item behind it.
      */
@@ -393,6 +437,12 @@ public final class ItemLog {
         public byte[] next() {
             int length = skip();
             return chunk.whole ? chunk.content : Arrays.copyOfRange(chunk.content, offset - length, offset);
+        }
+
+        /** Goes on, and returns a view of the item. */
+        public <T> T next(Slicer<T> slicer) {
+            int length = skip();
+            return slicer.slice(chunk.content, offset - length, length);
         }
 
         /** Goes on without copying; answers how many bytes the item has. */

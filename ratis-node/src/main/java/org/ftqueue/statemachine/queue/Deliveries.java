@@ -1,143 +1,80 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Extend;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Settlement;
-import org.ftqueue.api.QueueCommand.Take;
-import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
-import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Items that are given out until their work is done. Leased, delayed and released are one thing: an item that is not ready before a
  * time. Nothing is remembered of old leases: a lease is good as long as its item has had no later delivery.
  */
 final class Deliveries {
-    /** The delay of an item that cannot become a dead letter, unless its worker asked for one. From level 3 on. */
-    private static final long STRANDED_MILLIS = 60_000;
-
     private final QueueTable queues;
+    private final Timers timers;
+    private final DeadLetters deadLetters;
+    private final Failures failures;
     private final QueueStateMachine.Changes changes;
 
-    private final Schedule schedule;
-
-    Deliveries(QueueTable queues, QueueStateMachine.Changes changes) {
+    Deliveries(QueueTable queues, Timers timers, DeadLetters deadLetters, QueueStateMachine.Changes changes) {
         this.queues = queues;
+        this.timers = timers;
+        this.deadLetters = deadLetters;
+        this.failures = new Failures(queues);
         this.changes = changes;
-        this.schedule = new Schedule(queues, queue -> queue.tracked().nextReadyNanos());
     }
 
     List<Handler<?>> handlers() {
         return List.of(
-                new Handler<>(
-                        QueueOps.TAKE,
-                        (access, take) -> access.each(take.queues(), (same, queue) -> same.needs(Right.TAKE, queue)),
-                        (call, take) -> take(call.stampNanos(), take)),
                 settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.settle(item)),
                 settlement(QueueOps.EXTEND, this::extend),
                 settlement(
                         QueueOps.RELEASE,
-                        (release, queue, item, stampNanos) ->
-                                giveBack(queue, stampNanos, item, release.delayMillis(), isExhausted(queue, item))),
+                        (release, queue, item, stampNanos) -> giveBack(
+                                new GiveBack(release.lease(), GiveBack.How.RELEASE, release.delayMillis(), ""),
+                                queue,
+                                item,
+                                stampNanos)),
                 settlement(
                         QueueOps.REJECT,
-                        (reject, queue, item, stampNanos) -> giveBack(queue, stampNanos, item, 0, true)));
+                        (reject, queue, item, stampNanos) -> giveBack(
+                                new GiveBack(reject.lease(), GiveBack.How.REJECT, 0, ""), queue, item, stampNanos)),
+                new Handler<>(QueueOps.GIVE_BACK, this::lacking, (call, back) -> giveBack(call.stampNanos(), back)));
     }
 
     // ---- time
 
-    /** When the leased and delayed items of each queue become ready. */
-    Schedule schedule() {
-        return schedule;
-    }
-
     /** Makes items ready in the order of their times, or moves them away if they were given out too often. */
     void timePasses(long stampNanos) {
-        schedule.runUntil(stampNanos, queue -> {
+        timers.unready().runUntil(stampNanos, queue -> {
             StoredItem item = queue.tracked().nextReady();
+            StoredItem after = item.leaseHolds() ? failures.failed(queue, item, "", Failure.LEASE_EXPIRED) : item;
             if (isExhausted(queue, item) && item.leaseHolds() && queues.isAt(Level.THIRD)) {
-                giveBack(queue, stampNanos, item, 0, true);
-            } else if (!isExhausted(queue, item) || !moveToDeadLetters(queue, stampNanos, item)) {
-                setReady(queue, item, item);
+                endLease(queue, stampNanos, item, after, 0, true);
+            } else if (!isExhausted(queue, item)
+                    || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
+                setReady(queue, item, after);
             }
         });
-    }
-
-    // ---- taking
-
-    private Result take(long stampNanos, Take take) {
-        Queue first = null;
-        for (QueueRef ref : take.queues()) {
-            Queue queue = queues.read(ref);
-            if (queue == null) {
-                return Result.noSuchQueue(ref);
-            }
-            first = first == null && queue.readyCount() > 0 ? queue : first;
-        }
-        if (first == null) {
-            return new Result.Rejected(
-                    Reason.QUEUE_EMPTY,
-                    take.queues().size() == 1
-                            ? "queue '" + queues.read(take.queues().get(0)).label() + "' has no item that is ready"
-                            : "none of the " + take.queues().size() + " queues has an item that is ready");
-        }
-        int room = QueueCommand.MAX_UNREADY - first.tracked().leasedCount();
-        if (take.leaseMillis() > 0 && room <= 0) {
-            return tooMany(first, first.tracked().leasedCount() + " leased");
-        }
-        int count = take.leaseMillis() > 0 ? Math.min(take.count(), room) : take.count();
-        return take(queues.write(first.id()), count, take.leaseMillis(), stampNanos);
-    }
-
-    static Result tooMany(Queue queue, String what) {
-        return new Result.Rejected(
-                Reason.LIMIT_EXCEEDED,
-                "queue '" + queue.label() + "' has " + what + " items of at most " + QueueCommand.MAX_UNREADY);
-    }
-
-    private Result take(Queue queue, int count, long leaseMillis, long stampNanos) {
-        long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
-        List<Lease> leases = new ArrayList<>(Math.min(count, 16));
-        List<Body> taken = new ArrayList<>(Math.min(count, 16));
-        long bytes = 0;
-        while (taken.size() < count && queue.readyCount() > 0) {
-            if (!taken.isEmpty()
-                    && !fitsOneAnswer(taken.size() + 1, bytes + queue.top().length())) {
-                break;
-            }
-            StoredItem item = queue.lease(untilNanos);
-            bytes += item.body().length();
-            leases.add(new Lease(queue.id(), item.number(), item.deliveries()));
-            taken.add(item.body());
-            if (leaseMillis == 0) {
-                queue.settle(item);
-            }
-        }
-        if (leaseMillis > 0) {
-            schedule.note(queue);
-        }
-        return new Result.Leased(leases, taken);
-    }
-
-    /** Below level 3 the leases are not counted, and the node that orders a take limits its count instead. */
-    private boolean fitsOneAnswer(int items, long itemBytes) {
-        long replyBytes = QueueReplies.BEFORE_ELEMENTS + (long) items * QueueReplies.BESIDE_LEASED_ITEM + itemBytes;
-        return itemBytes <= QueueCommand.MAX_BATCH_BYTES
-                && (replyBytes <= Envelope.MAX_COMMAND_BYTES || !queues.isAt(Level.THIRD));
+        timers.byTimeOfDay().runUntil(queues.timeOfDay().nanos(), queue -> {
+            StoredItem item = queue.tracked().nextByTimeOfDay();
+            setReady(queue, item, item.releasedUntil(stampNanos));
+        });
     }
 
     // ---- settling
@@ -149,78 +86,111 @@ final class Deliveries {
     }
 
     private <S extends Settlement> Handler<S> settlement(Op<S, ?> op, Settling<S> effect) {
-        return new Handler<>(
-                op,
-                (access, settlement) ->
-                        access.needs(Right.TAKE, QueueRef.of(settlement.lease().queueId())),
-                (call, settlement) -> settle(call.stampNanos(), settlement, effect));
+        return new Handler<>(op, Deliveries::needsTake, (call, settlement) -> {
+            Lease lease = settlement.lease();
+            StoredItem item = held(lease);
+            if (item == null) {
+                return lost(lease);
+            }
+            effect.apply(settlement, queues.write(lease.queueId()), item, call.stampNanos());
+            return Result.DONE;
+        });
     }
 
-    private <S extends Settlement> Result settle(long stampNanos, S settlement, Settling<S> effect) {
-        Lease lease = settlement.lease();
-        Queue held = queues.read(lease.queueId());
-        StoredItem item = held == null ? null : held.tracked().get(lease.item());
-        if (item == null || !item.leaseHolds() || item.deliveries() != lease.delivery()) {
-            return new Result.Rejected(
-                    Reason.LEASE_LOST,
-                    "lease " + lease + " is over: the item was settled, given to another worker, moved or purged");
-        }
-        effect.apply(settlement, queues.write(lease.queueId()), item, stampNanos);
-        return Result.DONE;
+    private static String needsTake(QueueAccess access, Settlement settlement) {
+        return access.needs(Right.TAKE, QueueRef.of(settlement.lease().queueId()));
+    }
+
+    /** A worker that loses its right while it holds an item must not cost that item a delivery. */
+    private String lacking(QueueAccess access, GiveBack back) {
+        StoredItem item = held(back.lease());
+        boolean onlyUndoes = back.how() == GiveBack.How.UNCOUNTED
+                && back.delayMillis() == 0
+                && back.reason().isEmpty();
+        String caller = access.caller().name();
+        boolean holds = item != null
+                && item.holder().length > 0
+                && !caller.isEmpty()
+                && ItemCodec.holder(new WireReader(item.holder())).identity().equals(caller);
+        return onlyUndoes && holds ? null : needsTake(access, back);
+    }
+
+    /** Returns the item of a valid lease, or null. */
+    private StoredItem held(Lease lease) {
+        Queue queue = queues.read(lease.queueId());
+        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
+        return item == null || !item.leaseHolds() || item.deliveries() != lease.delivery() ? null : item;
+    }
+
+    private Result lost(Lease lease) {
+        return new Result.Rejected(
+                Reason.LEASE_LOST,
+                "lease " + lease + " is over: the item was settled, given to another worker, moved"
+                        + (queues.isAt(Level.THIRD) ? ", deleted" : "") + " or purged");
     }
 
     private void extend(Extend extend, Queue queue, StoredItem item, long stampNanos) {
         queue.setUnready(item, item.extendedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis())));
-        schedule.note(queue);
+        timers.unready().note(queue);
     }
 
     private static boolean isExhausted(Queue queue, StoredItem item) {
         int most = queue.options().maxDeliveries();
-        return most > 0 && item.deliveries() >= most;
+        return most > 0 && item.counted() >= most;
+    }
+
+    private Result giveBack(long stampNanos, GiveBack back) {
+        StoredItem item = held(back.lease());
+        return item == null
+                ? lost(back.lease())
+                : new Result.Bytes(ItemCodec.givenBack(
+                        giveBack(back, queues.write(back.lease().queueId()), item, stampNanos)));
+    }
+
+    private GivenBack giveBack(GiveBack back, Queue queue, StoredItem item, long stampNanos) {
+        StoredItem after = switch (back.how()) {
+            case RELEASE -> failures.failed(queue, item, back.reason(), Failure.RELEASED);
+            case REJECT -> failures.failed(queue, item, back.reason(), Failure.REJECTED);
+            case UNCOUNTED ->
+                back.reason().isEmpty()
+                        ? item.withoutLastDelivery()
+                        : failures.failed(queue, item.withoutLastDelivery(), back.reason(), "");
+        };
+        boolean dead =
+                back.how() == GiveBack.How.REJECT || (back.how() == GiveBack.How.RELEASE && isExhausted(queue, item));
+        return endLease(queue, stampNanos, item, after, back.delayMillis(), dead);
     }
 
     /**
      * Ends a lease. An item that should become a dead letter and cannot is delayed, or it would be first in its queue again and
      * block the others. At level 2 it is ready at once, as on replicas of FTQueue 0.2.0.
+     *
+     * @param after the item with its failure
      */
-    private void giveBack(Queue queue, long stampNanos, StoredItem item, long delayMillis, boolean dead) {
-        if (dead && moveToDeadLetters(queue, stampNanos, item)) {
-            return;
+    private GivenBack endLease(
+            Queue queue, long stampNanos, StoredItem item, StoredItem after, long delayMillis, boolean dead) {
+        Optional<Label> movedTo = dead ? deadLetters.move(queue, stampNanos, item, after) : Optional.empty();
+        if (movedTo.isPresent()) {
+            return new GivenBack(movedTo, 0);
         }
         boolean stranded = dead && queues.isAt(Level.THIRD);
-        long millis = stranded && delayMillis == 0 ? STRANDED_MILLIS : delayMillis;
-        StoredItem released = item.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
+        long millis = stranded && delayMillis == 0 ? DeadLetters.STRANDED_MILLIS : delayMillis;
+        StoredItem released = after.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
         if (millis == 0 || (dead && !stranded)) {
             setReady(queue, item, released);
         } else {
             queue.setUnready(item, released);
-            schedule.note(queue);
+            timers.unready().note(queue);
         }
+        return new GivenBack(Optional.empty(), millis);
     }
 
-    private void setReady(Queue queue, StoredItem before, StoredItem after) {
+    /** @param before a tracked item, as it is in the queue */
+    void setReady(Queue queue, StoredItem before, StoredItem after) {
         queue.setReady(before, after);
+        if (after.extras().expires()) {
+            timers.expiring().note(queue);
+        }
         changes.itemsArrived(queue.id());
-    }
-
-    /** False if the queue for dead letters has no room or cannot be made: no item is dropped. */
-    private boolean moveToDeadLetters(Queue queue, long stampNanos, StoredItem item) {
-        Optional<Label> label = queue.deadLetters().filter(dead -> !dead.equals(queue.label()));
-        if (label.isEmpty()) {
-            return false;
-        }
-        Queue dead = queues.write(QueueRef.of(label.get()));
-        if (dead == null) {
-            // Its own dead-letter queue, so that an item that is dead stays where it is looked for.
-            dead = queues.create(label.get(), new QueueOptions(0, label)).orElse(null);
-        }
-        if (dead == null || queues.refusal(dead, 1, item.body().length()) != null) {
-            return false;
-        }
-        queue.settle(item);
-        dead.notePush(stampNanos);
-        dead.push(item.body());
-        changes.itemsArrived(dead.id());
-        return true;
     }
 }

@@ -3,152 +3,283 @@ package org.ftqueue.statemachine.queue;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.ftqueue.statemachine.machine.HeapSize;
-import org.ftqueue.statemachine.machine.SnapshotFormat;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
-import org.pcollections.TreePMap;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Items that were pushed and never given out, packed, in the order of their numbers. A number says how many items were pushed
- * before; those that are delayed are elsewhere and leave gaps here.
+ * Items that are ready and were never delivered, packed, in the order of their numbers. A number says how many items came to the
+ * queue before; those that are {@link TrackedItems} from the start leave gaps here.
+ *
+ * <p>Invariant: the first body is not that of a tombstone.
  */
 final class FreshItems {
-    /** As exact as the age of an item is known. */
-    private static final long RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private BodyList bodies;
+    private Numbering numbering;
+    private final PushTimes times;
+    private Runs runs = Runs.NONE;
+    private Tombstones tombstones = Tombstones.NONE;
 
-    private final BodyList items;
-
-    /** Number of the first item; of the next push if there is none. */
-    private long first;
-
-    /** Numbers behind {@link #first} that are not here: from the key up to the value, which is not one of them. */
-    private TreePMap<Long, Long> gaps;
-
-    /** Items from the key on were pushed at the value, or less than a second later. */
-    private TreePMap<Long, Long> times;
-
-    /** Up to here the last of {@link #times} is exact enough. */
-    private long timeHoldsUntil;
-
-    /** As they are where no item was ever delayed or given out under a lease. */
-    FreshItems(BodyList items, long pushed) {
-        this(items, pushed - items.size(), TreePMap.empty(), TreePMap.empty());
+    /** As they are where no item was ever delayed or delivered under a lease. */
+    FreshItems(BodyList bodies, long pushed) {
+        this(bodies, new Numbering(pushed - bodies.size()), new PushTimes());
     }
 
-    private FreshItems(BodyList items, long first, TreePMap<Long, Long> gaps, TreePMap<Long, Long> times) {
-        this.items = items;
-        this.first = first;
-        this.gaps = gaps;
+    private FreshItems(BodyList bodies, Numbering numbering, PushTimes times) {
+        this.bodies = bodies;
+        this.numbering = numbering;
         this.times = times;
-        this.timeHoldsUntil =
-                times.isEmpty() ? Long.MIN_VALUE : times.lastEntry().getValue() + RESOLUTION_NANOS;
     }
 
-    /** Shares the items: only one of the two may be pushed to afterwards; both may be read by removing. */
+    /** Shares the bodies: only one of the two may be pushed to afterwards; both may be read by removing. */
     FreshItems copy() {
-        return new FreshItems(items.copy(), first, gaps, times);
+        FreshItems copy = new FreshItems(bodies.copy(), numbering.copy(), times.copy());
+        copy.runs = runs;
+        copy.tombstones = tombstones;
+        return copy;
     }
 
     /** Takes back what a copy was pushed that nobody uses any more. */
     void forgetCopy() {
-        items.forgetCopy();
+        bodies.forgetCopy();
     }
 
-    BodyList items() {
-        return items;
+    /** Also those of tombstones. */
+    BodyList bodies() {
+        return bodies;
+    }
+
+    long size() {
+        return bodies.size() - tombstones.count();
+    }
+
+    /** Sum of the lengths of the items, with their attributes. */
+    long bytes() {
+        return bodies.bytes() - tombstones.bytes();
     }
 
     long heldBytes() {
-        return items.heldBytes() + (gaps.size() + times.size()) * (HeapSize.TREE_NODE + 2 * HeapSize.BOXED_LONG);
+        return bodies.heldBytes()
+                + numbering.heldBytes()
+                + times.heldBytes()
+                + runs.heldBytes()
+                + tombstones.heldBytes();
     }
 
-    /** Number of the first item, if there is one. */
-    long first() {
-        return first;
-    }
+    // ---- the end
 
     /** Returns the list, to add the items from this number on. */
     BodyList addingFrom(long number) {
-        if (items.size() == 0) {
-            first = number;
+        if (bodies.size() == 0) {
+            numbering.beginAt(number);
         }
-        return items;
+        return bodies;
     }
 
-    /** Notes when the items from this number on are pushed. */
-    void note(long number, long stampNanos) {
-        if (stampNanos >= timeHoldsUntil) {
-            times = times.plus(number, stampNanos);
-            timeHoldsUntil = stampNanos + RESOLUTION_NANOS;
-            Long second = times.higherKey(times.firstKey());
-            while (second != null && second <= first) {
-                times = times.minusFirstEntry();
-                second = times.higherKey(second);
-            }
-        }
+    /** Notes the extras of the items that were added last. */
+    void noteRun(Runs.Run run) {
+        runs = runs.appended(run);
     }
 
-    /** Leaves out these numbers, which follow the last one. */
-    void skip(long from, long to) {
-        if (items.size() == 0) {
-            first = to;
-            return;
-        }
-        Map.Entry<Long, Long> last = gaps.isEmpty() ? null : gaps.lastEntry();
-        gaps = gaps.plus(last != null && last.getValue() == from ? last.getKey() : (Long) from, (Long) to);
+    /** Notes when the items from this number on arrive. */
+    void noteTime(long number, long stampNanos, long dayMillis) {
+        times.note(number, numbering.first(), stampNanos, dayMillis);
     }
 
+    /** Leaves out this number, which follows the last one. */
+    void skip(long number) {
+        numbering.skip(number, number + 1, bodies.size());
+    }
+
+    // ---- the head
+
+    /** Number of the first item, if there is one. */
+    long first() {
+        return numbering.first();
+    }
+
+    /** Returns the first item; its body is valid until the command ends. */
+    StoredItem firstItem() {
+        return item(first(), bodies.first(), times.of(first()));
+    }
+
+    /** Returns the body of the first item without its attributes, and makes no record. */
+    Body firstContent() {
+        return bodies.first().after(firstAttributeBytes());
+    }
+
+    private int firstAttributeBytes() {
+        Runs.Run run = runs.of(first());
+        return run == null ? 0 : run.extras().attributeBytes();
+    }
+
+    /** Removes the first item, and returns what {@link #firstContent} did. */
     Body removeFirst() {
-        Body item = items.removeFirst();
-        first++;
-        if (!gaps.isEmpty() && gaps.firstKey() == first) {
-            first = gaps.firstEntry().getValue();
-            gaps = gaps.minusFirstEntry();
+        int attributeBytes = firstAttributeBytes();
+        runs = runs.withoutHead(first());
+        Body removed = removeFirstBody();
+        for (long dead = tombstones.runAt(first()); dead > 0; dead = tombstones.runAt(first())) {
+            long bytes = 0;
+            for (long i = 0; i < dead; i++) {
+                bytes += removeFirstBody().length();
+            }
+            tombstones = tombstones.withoutFirstRun(bytes);
         }
-        if (items.size() == 0) {
-            times = TreePMap.empty();
-            timeHoldsUntil = Long.MIN_VALUE;
+        if (bodies.size() == 0) {
+            times.clear();
         }
-        return item;
+        return removed.after(attributeBytes);
+    }
+
+    private Body removeFirstBody() {
+        Body body = bodies.removeFirst();
+        numbering.advance();
+        return body;
     }
 
     /** Since when the first item has been here; the largest number if there is none, or nobody knows. */
     long firstSinceNanos() {
-        Map.Entry<Long, Long> time = times.floorEntry(first);
-        return time == null ? Long.MAX_VALUE : time.getValue();
+        return times.of(first()).stampNanos();
+    }
+
+    // ---- any item
+
+    /** Returns the item with this number, or null. Its body is valid until the command ends. */
+    @Nullable
+    StoredItem get(long number) {
+        if (numbering.ceiling(number) != number || tombstones.contains(number)) {
+            return null;
+        }
+        long index = numbering.indexOf(number);
+        return index < bodies.size() ? item(number, bodies.from(index).next(), times.of(number)) : null;
+    }
+
+    /** Returns the item that came from elsewhere with this id, or null. */
+    @Nullable
+    StoredItem getMoved(ItemId id) {
+        long number = runs.numberOf(id);
+        return number == Runs.ABSENT ? null : get(number);
+    }
+
+    private StoredItem item(long number, Body body, PushTimes.Time time) {
+        Runs.Run run = runs.of(number);
+        ItemExtras extras = run == null ? ItemExtras.NONE : run.extrasOf(number);
+        long pushedAtMillis = run == null || extras.id() == null ? time.dayMillis() : run.pushedAtMillis();
+        return StoredItem.of(number, body, 0, pushedAtMillis, extras);
+    }
+
+    /** Removes an item that {@link #get} returned. */
+    void remove(StoredItem item) {
+        if (item.number() == first()) {
+            removeFirst();
+        } else {
+            runs = runs.withoutLater(item.number());
+            tombstones = tombstones.plus(item.number(), item.body().length());
+        }
+    }
+
+    /**
+     * Frees the bodies of tombstones once they are more than half of the list, so the copying costs no more than removing them did.
+     *
+     * @param end the number of the next item of the queue
+     */
+    void compact(ItemStore store, long end) {
+        if (tombstones.count() + tombstones.bytes() <= size() + bytes()) {
+            return;
+        }
+        BodyList kept = store.newList();
+        Numbering numbers = new Numbering(first());
+        long expected = first();
+        for (Iterator<StoredItem> items = from(first()); items.hasNext(); ) {
+            StoredItem item = items.next();
+            if (item.number() > expected) {
+                numbers.skip(expected, item.number(), kept.size());
+            }
+            kept.add(item.body());
+            expected = item.number() + 1;
+        }
+        if (end > expected) {
+            numbers.skip(expected, end, kept.size());
+        }
+        bodies = kept;
+        numbering = numbers;
+        tombstones = Tombstones.NONE;
+    }
+
+    /** Returns the items from this number on. Any thread may call it on a copy that is no longer changed. */
+    Iterator<StoredItem> from(long number) {
+        long start = numbering.ceiling(number);
+        long index = numbering.indexOf(start);
+        return index < bodies.size() ? new Walk(start, bodies.from(index)) : Collections.emptyIterator();
+    }
+
+    private final class Walk implements Iterator<StoredItem> {
+        private final Iterator<Body> rest;
+
+        /** Of the next body of {@link #rest}. */
+        private long number;
+
+        private PushTimes.Time time;
+        private long timeChangesAt;
+
+        Walk(long number, Iterator<Body> rest) {
+            this.rest = rest;
+            this.number = number;
+            this.time = times.of(number);
+            this.timeChangesAt = times.changesAfter(number);
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (rest.hasNext() && tombstones.contains(number)) {
+                nextBody();
+            }
+            return rest.hasNext();
+        }
+
+        @Override
+        public StoredItem next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            if (number >= timeChangesAt) {
+                time = times.of(number);
+                timeChangesAt = times.changesAfter(number);
+            }
+            return item(number, nextBody(), time);
+        }
+
+        private Body nextBody() {
+            number = numbering.ceiling(number + 1);
+            return rest.next();
+        }
     }
 
     // ---- snapshots
 
-    /** All but the items. */
-    void writeNumbersTo(DataOutputStream out) throws IOException {
-        out.writeLong(first);
-        write(out, gaps);
-        write(out, times);
-    }
-
-    private static void write(DataOutputStream out, TreePMap<Long, Long> map) throws IOException {
-        out.writeInt(map.size());
-        for (Map.Entry<Long, Long> entry : map.entrySet()) {
-            out.writeLong(entry.getKey());
-            out.writeLong(entry.getValue());
+    /** All but the bodies. */
+    void writeNumbersTo(DataOutputStream out, RecordFormat format) throws IOException {
+        numbering.writeTo(out);
+        times.writeTo(out, format);
+        if (format.hasRecords()) {
+            runs.writeTo(out, format);
+            tombstones.writeTo(out);
         }
     }
 
-    static FreshItems read(DataInputStream in, ItemStore store) throws IOException {
-        BodyList items = store.readList(in);
-        return new FreshItems(items, in.readLong(), readMap(in, "gaps"), readMap(in, "times"));
-    }
-
-    private static TreePMap<Long, Long> readMap(DataInputStream in, String what) throws IOException {
-        TreePMap<Long, Long> map = TreePMap.empty();
-        for (int left = SnapshotFormat.readCount(in, what, Integer.MAX_VALUE); left > 0; left--) {
-            map = map.plus(in.readLong(), in.readLong());
+    static FreshItems read(DataInputStream in, RecordFormat format) throws IOException {
+        FreshItems read = new FreshItems(format.store().readList(in), Numbering.read(in), PushTimes.read(in, format));
+        if (format.hasRecords()) {
+            read.runs = Runs.read(in, format);
+            read.tombstones = Tombstones.read(in);
         }
-        return map;
+        return read;
     }
 }

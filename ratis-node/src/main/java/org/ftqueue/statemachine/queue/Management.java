@@ -4,18 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
 import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the commands that create, configure, empty and destroy queues. */
+/** Handles the commands that create, configure, pause, empty and destroy queues. */
 final class Management {
     private final QueueTable queues;
     private final List<Schedule> schedules;
@@ -40,6 +42,15 @@ final class Management {
                         (access, purge) -> access.needs(Right.MANAGE, purge.queue()),
                         (call, purge) -> purge(purge.queue())),
                 new Handler<>(QueueOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
+                new Handler<>(QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change)),
+                new Handler<>(
+                        QueueOps.PAUSE,
+                        (access, pause) -> access.needs(Right.MANAGE, pause.queue()),
+                        (call, pause) -> setPaused(pause.queue(), true)),
+                new Handler<>(
+                        QueueOps.RESUME,
+                        (access, resume) -> access.needs(Right.MANAGE, resume.queue()),
+                        (call, resume) -> setPaused(resume.queue(), false)),
                 new Handler<>(
                         QueueOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)));
     }
@@ -116,6 +127,41 @@ final class Management {
         }
         queue.setOptions(set.options());
         return Result.DONE;
+    }
+
+    private @Nullable String lacking(QueueAccess access, Configure change) {
+        return change.options().isPresent()
+                ? lacking(
+                        access, new SetOptions(change.queue(), change.options().get()))
+                : access.needs(Right.MANAGE, change.queue());
+    }
+
+    private Result configure(Configure change) {
+        Queue queue = queues.write(change.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(change.queue());
+        }
+        QueueSettings before = queue.settings();
+        change.options().ifPresent(queue::setOptions);
+        queue.setSettings(new QueueSettings(
+                before.paused(),
+                change.dropExpired().orElse(before.dropExpired()),
+                change.maxItems().orElse(before.maxItems()),
+                change.maxBytes().orElse(before.maxBytes())));
+        return Result.DONE;
+    }
+
+    private Result setPaused(QueueRef ref, boolean paused) {
+        Queue queue = queues.write(ref);
+        if (queue == null) {
+            return Result.noSuchQueue(ref);
+        }
+        boolean changed = queue.settings().paused() != paused;
+        queue.setSettings(queue.settings().withPaused(paused));
+        if (!paused) {
+            changes.itemsArrived(queue.id());
+        }
+        return Result.number(changed ? 1 : 0);
     }
 
     private Result setLimits(SetLimits set) {

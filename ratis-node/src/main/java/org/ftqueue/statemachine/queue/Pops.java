@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Move;
 import org.ftqueue.api.QueueCommand.Pop;
@@ -9,6 +10,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,9 @@ final class Pops {
     List<Handler<?>> handlers() {
         return List.of(
                 new Handler<>(
-                        QueueOps.POP, (access, pop) -> access.needs(Right.TAKE, pop.queue()), (call, pop) -> pop(pop)),
+                        QueueOps.POP,
+                        (access, pop) -> access.needs(Right.TAKE, pop.queue()),
+                        (call, pop) -> pop(call.stampNanos(), pop)),
                 new Handler<>(
                         QueueOps.MOVE,
                         (access, move) -> QueueAccess.both(
@@ -35,16 +39,19 @@ final class Pops {
                         QueueOps.TOP, (access, top) -> access.needs(Right.READ, top.queue()), (call, top) -> top(top)));
     }
 
-    private Result pop(Pop pop) {
+    private Result pop(long stampNanos, Pop pop) {
         Queue queue = queues.write(pop.queue());
         if (queue == null) {
             return Result.noSuchQueue(pop.queue());
+        }
+        if (!queue.delivers(stampNanos)) {
+            return queue.settings().paused() ? Result.paused(queue) : empty(queue);
         }
         Result refusal = refusal(queue, pop.count(), pop.intOnly());
         if (refusal != null) {
             return refusal;
         }
-        return new Result.Items(pop.count() == 1 ? List.of(queue.pop()) : removeFirst(queue, pop.count()));
+        return new Result.Items(pop.count() == 1 ? List.of(queue.pop()) : removeFirst(queue, stampNanos, pop.count()));
     }
 
     private Result top(Query.Top top) {
@@ -59,7 +66,7 @@ final class Pops {
     /** Returns null if the queue has a ready item, and its first {@code count} are of the kind that was asked for. */
     private static @Nullable Result refusal(Queue queue, int count, boolean intOnly) {
         if (queue.readyCount() == 0) {
-            return new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' is empty");
+            return empty(queue);
         }
         if (intOnly && !queue.firstItemsMatch(Math.min(count, queue.readyCount()), Body::isInt)) {
             return new Result.Rejected(
@@ -68,11 +75,15 @@ final class Pops {
         return null;
     }
 
+    private static Result empty(Queue queue) {
+        return new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' is empty");
+    }
+
     /** Removes up to {@code wanted} ready items, as many as one reply carries: at least one if there is one. */
-    private static List<Body> removeFirst(Queue queue, int wanted) {
+    private static List<Body> removeFirst(Queue queue, long stampNanos, int wanted) {
         List<Body> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;
-        while (items.size() < wanted && queue.readyCount() > 0) {
+        while (items.size() < wanted && queue.delivers(stampNanos)) {
             bytes += queue.top().length();
             if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
                 break;
@@ -92,9 +103,25 @@ final class Pops {
             return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
         }
         return queues.allOrNothing(() -> {
-            List<Body> items = removeFirst(queues.write(from.id()), move.count());
+            List<StoredItem> items = moveOut(queues.write(from.id()), move.count());
             Result refusal = items.isEmpty() ? null : pushes.append(queues.write(to.id()), stampNanos, items);
             return refusal == null ? Result.number(items.size()) : refusal;
         });
+    }
+
+    /** As {@link #removeFirst}, also from a paused queue. From level 3 on the items keep their records. */
+    private List<StoredItem> moveOut(Queue queue, int wanted) {
+        List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
+        long bytes = 0;
+        while (items.size() < wanted && queue.readyCount() > 0) {
+            StoredItem item = queue.firstReady();
+            bytes += item.body().length();
+            if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
+                break;
+            }
+            items.add(queues.isAt(Level.THIRD) ? item.with(item.extras().moved(queue.idOf(item), false)) : item);
+            queue.settle(item);
+        }
+        return items;
     }
 }

@@ -69,6 +69,11 @@ final class PushKeys {
         forget(byTime.first());
     }
 
+    /** Forgets a key that is here. */
+    void forget(Label key) {
+        forget(new End(ends.get(key), key));
+    }
+
     private void forget(End end) {
         ends = ends.minus(end.key());
         byTime = byTime.minus(end);

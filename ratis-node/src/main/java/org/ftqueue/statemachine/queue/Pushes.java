@@ -1,16 +1,23 @@
 package org.ftqueue.statemachine.queue;
 
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.ForgetKey;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
-import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -23,28 +30,39 @@ import org.jspecify.annotations.Nullable;
 final class Pushes {
     private final QueueTable queues;
     private final ItemStore store;
-    private final Deliveries deliveries;
+    private final Timers timers;
     private final QueueStateMachine.Changes changes;
     private final Schedule keyEnds;
 
     /** No key expires later than this. Derived. */
     private long lastKeyEndNanos;
 
-    Pushes(QueueTable queues, ItemStore store, Deliveries deliveries, QueueStateMachine.Changes changes) {
+    Pushes(QueueTable queues, ItemStore store, Timers timers, QueueStateMachine.Changes changes) {
         this.queues = queues;
         this.store = store;
-        this.deliveries = deliveries;
+        this.timers = timers;
         this.changes = changes;
         this.keyEnds = new Schedule(queues, queue -> queue.keys().firstEndNanos());
     }
 
     List<Handler<?>> handlers() {
         Handler.Rule<Push> rule = (access, push) -> access.needs(Right.PUSH, push.queue());
+        Handler.Effect<Push> effect = (call, push) -> push(call, push, false);
         return List.of(
-                new Handler<>(QueueOps.PUSH, rule, this::push), new Handler<>(QueueOps.PUSH_WITH, rule, this::push));
+                new Handler<>(QueueOps.PUSH, rule, effect),
+                new Handler<>(QueueOps.PUSH_WITH, rule, effect),
+                new Handler<>(QueueOps.PUSH_TAGGED, rule, effect),
+                new Handler<>(
+                        QueueOps.PUSH_FOR_IDS,
+                        (access, push) -> rule.lacking(access, push.push()),
+                        (call, push) -> push(call, push.push(), true)),
+                new Handler<>(
+                        QueueOps.FORGET_KEY,
+                        (access, forget) -> access.needs(Right.PUSH, forget.queue()),
+                        this::forget));
     }
 
-    private Result push(Handler.Call call, Push push) {
+    private Result push(Handler.Call call, Push push, boolean answersIds) {
         long stampNanos = call.stampNanos();
         Queue queue = queues.write(push.queue());
         if (queue == null) {
@@ -54,9 +72,13 @@ final class Pushes {
         Label key = options.key().orElse(null);
         boolean storedBefore = key != null && queue.keys().holds(key, stampNanos);
         if (storedBefore && queues.isAt(Level.THIRD)) {
-            return Result.number(QueueCommand.STORED_BEFORE);
+            return storedBefore(answersIds);
         }
-        Result refusal = queues.refusal(queue, push.items().size(), bytes(push.items()));
+        int count = push.items().size();
+        Result refusal = queues.refusal(
+                queue,
+                count,
+                bytes(push.items()) + (long) count * options.attributes().storedBytes());
         if (refusal != null) {
             return refusal;
         }
@@ -64,18 +86,39 @@ final class Pushes {
             queue.keys().forgetUntil(stampNanos);
         }
         if (storedBefore) {
-            return Result.number(QueueCommand.STORED_BEFORE);
+            return storedBefore(answersIds);
         }
         refusal = limitRefusal(queue, push);
         if (refusal != null) {
             return refusal;
         }
-        add(queue, stampNanos, push.items(), options.delayMillis());
+        ItemId first = queue.nextId(queues.idEra().tag());
+        add(queue, stampNanos, push);
         if (key != null) {
             queue.keys().add(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
             schedule(queue);
         }
-        return Result.number(queue.readyCount());
+        return answersIds
+                ? new Result.Bytes(ItemCodec.pushed(queue.readyCount(), Optional.of(first), count))
+                : Result.number(queue.readyCount());
+    }
+
+    private static Result storedBefore(boolean answersIds) {
+        return answersIds
+                ? new Result.Bytes(ItemCodec.pushed(QueueCommand.STORED_BEFORE, Optional.empty(), 0))
+                : Result.number(QueueCommand.STORED_BEFORE);
+    }
+
+    private Result forget(Handler.Call call, ForgetKey forget) {
+        Queue queue = queues.write(forget.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(forget.queue());
+        }
+        boolean held = queue.keys().holds(forget.key(), call.stampNanos());
+        if (held) {
+            queue.keys().forget(forget.key());
+        }
+        return Result.number(held ? 1 : 0);
     }
 
     private static long bytes(List<byte[]> items) {
@@ -86,45 +129,102 @@ final class Pushes {
         return bytes;
     }
 
-    /** Returns null if the queue may have one more key and these delayed items. */
-    private static @Nullable Result limitRefusal(Queue queue, Push push) {
-        if (push.options().key().isPresent() && queue.keys().size() >= QueueCommand.MAX_PUSH_KEYS) {
+    /** Returns null if the queue may have one more key and these items with their times. */
+    private @Nullable Result limitRefusal(Queue queue, Push push) {
+        PushOptions options = push.options();
+        if (options.key().isPresent() && queue.keys().size() >= QueueCommand.MAX_PUSH_KEYS) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
                     "queue '" + queue.label() + "' remembers " + QueueCommand.MAX_PUSH_KEYS + " keys");
         }
-        int delayed = queue.tracked().delayedCount();
-        return push.options().delayMillis() > 0 && delayed + push.items().size() > QueueCommand.MAX_UNREADY
-                ? Deliveries.tooMany(queue, delayed + " delayed")
+        if (options.dueAt().isPresent()) {
+            long nowMillis = queues.timeOfDay().millis();
+            if (nowMillis == TimeOfDay.UNKNOWN) {
+                return new Result.Rejected(
+                        Reason.NOT_YET, "only a Raft cluster at level 3 has a time of day; push with a delay instead");
+            } else if (options.dueAt().get().toEpochMilli() - nowMillis > PushOptions.MAX_MILLIS) {
+                return new Result.Rejected(
+                        Reason.LIMIT_EXCEEDED,
+                        "an item is due in at most 366 days, and the cluster's time is "
+                                + Instant.ofEpochMilli(nowMillis));
+            }
+        }
+        int room = QueueCommand.MAX_UNREADY - push.items().size();
+        if (isDelayed(options) && queue.tracked().delayedCount() > room) {
+            return Takes.tooMany(queue, queue.tracked().delayedCount() + " delayed");
+        }
+        return options.ttlMillis() > 0 && queue.tracked().withTtlCount() > room
+                ? Takes.tooMany(queue, queue.tracked().withTtlCount() + " expiring")
                 : null;
     }
 
-    private void add(Queue queue, long stampNanos, List<byte[]> items, long delayMillis) {
-        if (delayMillis > 0) {
-            long readyAtNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis);
-            items.forEach(item -> queue.pushDelayed(store.add(item), readyAtNanos));
-            deliveries.schedule().note(queue);
-            return;
-        }
-        noteAge(queue, stampNanos);
-        queue.push(items);
-        changes.itemsArrived(queue.id());
+    private boolean isDelayed(PushOptions options) {
+        return options.delayMillis() > 0
+                || (options.dueAt().isPresent()
+                        && options.dueAt().get().toEpochMilli()
+                                > queues.timeOfDay().millis());
     }
 
-    private void noteAge(Queue queue, long stampNanos) {
-        if (queues.isAt(Level.SECOND)) {
-            queue.notePush(stampNanos);
+    private void add(Queue queue, long stampNanos, Push push) {
+        PushOptions options = push.options();
+        int attributeBytes = options.attributes().storedBytes();
+        List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push);
+        boolean delayed = isDelayed(options);
+        if (delayed || options.ttlMillis() > 0) {
+            stored.forEach(
+                    item -> queue.pushTracked(tracked(queue, stampNanos, item, attributeBytes, options), !delayed));
+            timers.note(queue);
+        } else {
+            queues.noteArrival(queue, stampNanos);
+            queue.push(stored, attributeBytes);
         }
+        if (!delayed) {
+            changes.itemsArrived(queue.id());
+        }
+    }
+
+    /** Attributes lie with each body, so that they are stored, moved and counted with it. */
+    private static List<byte[]> withAttributes(Push push) {
+        byte[] attributes = ItemCodec.attributes(push.options().attributes());
+        return push.items().stream()
+                .map(body -> {
+                    byte[] stored = Arrays.copyOf(attributes, attributes.length + body.length);
+                    System.arraycopy(body, 0, stored, attributes.length, body.length);
+                    return stored;
+                })
+                .toList();
+    }
+
+    private StoredItem tracked(Queue queue, long stampNanos, byte[] stored, int attributeBytes, PushOptions options) {
+        long ttlNanos =
+                options.ttlMillis() == 0 ? ItemExtras.NO_TTL : TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
+        StoredItem item = StoredItem.of(
+                queue.pushed(),
+                store.add(stored),
+                stampNanos + TimeUnit.MILLISECONDS.toNanos(options.delayMillis()),
+                queues.timeOfDay().millis(),
+                ItemExtras.of(null, attributeBytes, ttlNanos, null));
+        return options.dueAt().isPresent() && isDelayed(options)
+                ? item.delayedUntilTimeOfDay(
+                        TimeUnit.MILLISECONDS.toNanos(options.dueAt().get().toEpochMilli()))
+                : item;
     }
 
     /** Adds items that come from another queue, all or none. Returns null if they fit. */
     @Nullable
-    Result append(Queue queue, long stampNanos, List<Body> items) {
+    Result append(Queue queue, long stampNanos, List<StoredItem> items) {
         Result refusal = queues.refusal(
-                queue, items.size(), items.stream().mapToLong(Body::length).sum());
+                queue,
+                items.size(),
+                items.stream().mapToLong(item -> item.body().length()).sum());
         if (refusal == null) {
-            noteAge(queue, stampNanos);
-            items.forEach(queue::push);
+            for (StoredItem item : items) {
+                if (!item.extras().expires()) {
+                    queues.noteArrival(queue, stampNanos);
+                }
+                queue.arrive(item);
+            }
+            timers.note(queue);
             changes.itemsArrived(queue.id());
         }
         return refusal;

@@ -1,14 +1,20 @@
 package org.ftqueue.statemachine.queue;
 
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /**
@@ -17,7 +23,7 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
  */
 final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** The objects of an empty queue, and its places in the tables by id and by label. */
-    private static final long EMPTY_BYTES = 588;
+    private static final long EMPTY_BYTES = 640;
 
     private final int id;
     private final Label label;
@@ -26,6 +32,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     private final TrackedItems tracked;
     private final PushKeys keys;
     private QueueOptions options;
+    private QueueSettings settings = QueueSettings.DEFAULT;
+    private ItemIds ids = ItemIds.FIRST;
 
     /** The number of the next item. */
     private long pushed;
@@ -47,7 +55,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** What a queue holds. */
     record Content(FreshItems fresh, TrackedItems tracked, PushKeys keys) {
         long items() {
-            return fresh.items().size() + tracked.size();
+            return fresh.size() + tracked.size();
         }
     }
 
@@ -70,8 +78,14 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     @Override
     protected Queue copy() {
-        Content content = new Content(fresh.copy(), tracked.copy(), keys.copy());
-        return new Queue(id, label, options, totals, content, pushed, popped);
+        return with(new Content(fresh.copy(), tracked.copy(), keys.copy()));
+    }
+
+    private Queue with(Content content) {
+        Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
+        queue.settings = settings;
+        queue.ids = ids;
+        return queue;
     }
 
     /** Undoes what was done to a copy that nobody uses any more. */
@@ -81,30 +95,55 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     // ---- pushes
 
-    void push(List<byte[]> added) {
-        BodyList items = fresh.addingFrom(pushed);
+    /** Must be called before items are pushed; returns the id of the first. */
+    ItemId nextId(int era) {
+        ids = ids.from(pushed, era);
+        return new ItemId(id, pushed, era);
+    }
+
+    /** Adds ready items, each of which begins with so many bytes of attributes. */
+    void push(List<byte[]> added, int attributeBytes) {
+        long first = pushed;
+        BodyList items = fresh.addingFrom(first);
         for (int i = 0; i < added.size(); i++) {
             byte[] item = added.get(i);
             items.add(item);
             count(item.length);
         }
+        if (attributeBytes > 0) {
+            ItemExtras extras = ItemExtras.of(null, attributeBytes, ItemExtras.NO_TTL, null);
+            fresh.noteRun(new Runs.Run(first, pushed - 1, TimeOfDay.UNKNOWN, extras));
+        }
     }
 
-    /** Adds an item that comes from another queue. */
-    void push(Body moved) {
-        fresh.addingFrom(pushed).add(moved);
-        count(moved.length());
+    /** Adds an item of another queue as a ready one with no deliveries. From level 3 on, its extras have its id. */
+    void arrive(StoredItem item) {
+        if (item.extras().expires()) {
+            Body body = item.body().retained();
+            pushTracked(StoredItem.of(pushed, body, item.readyAtNanos(), item.pushedAtMillis(), item.extras()), true);
+            return;
+        }
+        fresh.addingFrom(pushed).add(item.body());
+        if (!item.extras().isEmpty()) {
+            fresh.noteRun(new Runs.Run(pushed, pushed, item.pushedAtMillis(), item.extras()));
+        }
+        count(item.body().length());
     }
 
-    /** Notes when the next items come, to know their age. */
-    void notePush(long stampNanos) {
-        fresh.note(pushed, stampNanos);
+    /** Notes when the next ready items come, to know their age. */
+    void noteTime(long stampNanos, long dayMillis) {
+        fresh.noteTime(pushed, stampNanos, dayMillis);
     }
 
-    void pushDelayed(Body item, long readyAtNanos) {
-        fresh.skip(pushed, pushed + 1);
-        tracked.addUnready(new StoredItem(pushed, item, 0, false, readyAtNanos));
-        count(item.length());
+    /** Adds an item whose number is {@link #pushed}. */
+    void pushTracked(StoredItem item, boolean ready) {
+        fresh.skip(pushed);
+        if (ready) {
+            tracked.addReady(item);
+        } else {
+            tracked.addUnready(item);
+        }
+        count(item.body().length());
     }
 
     private void count(int itemBytes) {
@@ -116,17 +155,26 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     // ---- ready items
 
     long readyCount() {
-        return fresh.items().size() + tracked.readyCount();
+        return fresh.size() + tracked.readyCount();
+    }
+
+    /**
+     * Returns whether a take or a pop gets an item now. The first one can have expired if more did at once than one entry removes.
+     */
+    boolean delivers(long stampNanos) {
+        return !settings.paused()
+                && readyCount() > 0
+                && (tracked.nextExpiryNanos() > stampNanos || firstReady().expiresAtNanos() > stampNanos);
     }
 
     private boolean firstIsFresh() {
         StoredItem first = tracked.firstReady();
-        return first == null || fresh.items().size() > 0 && fresh.first() < first.number();
+        return first == null || fresh.size() > 0 && fresh.first() < first.number();
     }
 
     /** Returns whether the first so many ready items, or all if there are fewer, have records of their own. */
     boolean firstAreTracked(int count) {
-        return fresh.items().size() == 0 || tracked.readyCountBelow(fresh.first()) >= count;
+        return fresh.size() == 0 || tracked.readyCountBelow(fresh.first()) >= count;
     }
 
     /**
@@ -137,29 +185,24 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     Body pop() {
         popped++;
         if (firstIsFresh()) {
-            totals.poppedOne();
+            totals.add(-1);
+            totals.countPopped();
             return fresh.removeFirst();
         }
-        return untrack(tracked.firstReady()).body();
+        StoredItem first = tracked.firstReady();
+        delete(first);
+        totals.countPopped();
+        return first.content();
     }
 
-    /** Gives the first ready item out; it stays in the queue. */
-    StoredItem lease(long untilNanos) {
-        StoredItem first;
-        if (firstIsFresh()) {
-            first = new StoredItem(fresh.first(), fresh.removeFirst().retained(), 0, false, 0);
-        } else {
-            first = tracked.firstReady();
-            tracked.remove(first);
-        }
-        StoredItem leased = first.leasedUntil(untilNanos);
-        tracked.addUnready(leased);
-        return leased;
+    /** The first ready item with its record, left where it is. */
+    StoredItem firstReady() {
+        return firstIsFresh() ? fresh.firstItem() : tracked.firstReady();
     }
 
-    /** The first ready item, left where it is. */
+    /** The body of the first ready item, left where it is. */
     Body top() {
-        return firstIsFresh() ? fresh.items().first() : tracked.firstReady().body();
+        return firstIsFresh() ? fresh.firstContent() : tracked.firstReady().content();
     }
 
     /** Whether the first so many ready items all pass. */
@@ -190,49 +233,90 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     /** The items that are here have an age from now on, if they had none. */
     void noteAge(long stampNanos) {
-        if (fresh.items().size() > 0) {
-            fresh.note(fresh.first(), stampNanos);
+        if (fresh.size() > 0) {
+            fresh.noteTime(fresh.first(), stampNanos, TimeOfDay.UNKNOWN);
         }
     }
 
-    // ---- items with a state of their own
+    // ---- single items; each is passed as it is here
 
     TrackedItems tracked() {
         return tracked;
     }
 
+    ItemId idOf(StoredItem item) {
+        return item.extras().id() == null
+                ? ids.of(id, item.number())
+                : item.extras().id();
+    }
+
+    /** Returns the item with this id, or null. */
+    StoredItem find(ItemId wanted) {
+        StoredItem item = tracked.getMoved(wanted);
+        item = item == null ? fresh.getMoved(wanted) : item;
+        if (item == null && wanted.queueId() == id && wanted.number() < pushed) {
+            item = tracked.get(wanted.number());
+            item = item == null ? fresh.get(wanted.number()) : item;
+        }
+        return item != null && idOf(item).equals(wanted) ? item : null;
+    }
+
+    /** Returns the ready items, the others or both, in their order from this number on. */
+    Iterator<StoredItem> itemsFrom(long number, boolean ready, boolean unready) {
+        if (number >= pushed) {
+            return Collections.emptyIterator();
+        }
+        return new ByNumber(
+                ready ? new ByNumber(fresh.from(number), tracked.readyFrom(number)) : Collections.emptyIterator(),
+                unready ? tracked.unreadyFrom(number) : Collections.emptyIterator());
+    }
+
     /** The item was worked on, or moved away. */
     void settle(StoredItem item) {
         popped++;
-        untrack(item);
+        totals.countPopped();
+        delete(item);
     }
 
-    private StoredItem untrack(StoredItem item) {
-        tracked.remove(item);
-        totals.poppedOne();
-        return item;
+    /** Throws the item away; it does not count as popped. */
+    void delete(StoredItem item) {
+        remove(item);
+        totals.add(-1);
     }
 
     void setReady(StoredItem before, StoredItem after) {
-        tracked.remove(before);
+        remove(before);
         tracked.addReady(after);
     }
 
     void setUnready(StoredItem before, StoredItem after) {
-        tracked.remove(before);
+        remove(before);
         tracked.addUnready(after);
+    }
+
+    private void remove(StoredItem item) {
+        if (item.deliveries() > 0 || tracked.get(item.number()) != null) {
+            tracked.remove(item);
+        } else {
+            fresh.remove(item);
+        }
+    }
+
+    /** Frees the bodies of deleted items if that pays. Not in a transaction, which would keep the old ones meanwhile. */
+    void compact(ItemStore store) {
+        fresh.compact(store, pushed);
     }
 
     // ---- all
 
     /** Ready or not. */
     long itemCount() {
-        return fresh.items().size() + tracked.size();
+        return fresh.size() + tracked.size();
     }
 
     /** Sum of the lengths of all items. */
     long bytes() {
-        return fresh.items().bytes() + tracked.bytes();
+        return fresh.bytes() + tracked.bytes();
     }
 
     /** Bytes of heap that it takes, with all that it holds. */
@@ -241,6 +325,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         return EMPTY_BYTES
                 + HeapSize.bytes(label.utf8().length)
                 + (named == null ? 0 : 24 + 2 * HeapSize.WRAPPER + HeapSize.bytes(named.utf8().length))
+                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 32)
+                + ids.heldBytes()
                 + fresh.heldBytes()
                 + tracked.heldBytes()
                 + keys.heldBytes();
@@ -249,7 +335,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** Adds its part to the totals, after it was read from a snapshot. */
     void joinTotals() {
         totals.add(itemCount());
-        fresh.items().forEachLength(totals::noteLength);
+        fresh.bodies().forEachLength(totals::noteLength);
         tracked.all().forEach(item -> totals.noteLength(item.body().length()));
     }
 
@@ -261,8 +347,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** The queue without items. */
     Queue purged(BodyList empty) {
         leaveTotals();
-        Content content = new Content(new FreshItems(empty, pushed), new TrackedItems(), keys.copy());
-        return new Queue(id, label, options, totals, content, pushed, popped);
+        return with(new Content(new FreshItems(empty, pushed), new TrackedItems(), keys.copy()));
     }
 
     /** Items ever pushed. */
@@ -270,7 +355,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         return pushed;
     }
 
-    /** Items ever popped, acknowledged or moved away; those purged are not among them. */
+    /** Items ever popped, acknowledged or moved away; those purged or deleted are not among them. */
     long popped() {
         return popped;
     }
@@ -289,6 +374,23 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     void setOptions(QueueOptions newOptions) {
         options = newOptions;
+    }
+
+    QueueSettings settings() {
+        return settings;
+    }
+
+    void setSettings(QueueSettings newSettings) {
+        settings = newSettings.equals(QueueSettings.DEFAULT) ? QueueSettings.DEFAULT : newSettings;
+    }
+
+    ItemIds ids() {
+        return ids;
+    }
+
+    /** For a queue that was read from a snapshot. */
+    void restoreIds(ItemIds stored) {
+        ids = stored;
     }
 
     /** Where items go that were given out too often. */

@@ -71,7 +71,8 @@ record QueueListing(
                 dead(queue),
                 readyMillis(queue.readySinceNanos()),
                 queue.options(),
-                traffic.of(queue.id(), queue.pushed(), queue.popped()));
+                traffic.of(queue.id(), queue.pushed(), queue.popped()),
+                queue.settings());
     }
 
     /** Items in its dead-letter queue. */

@@ -10,6 +10,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -19,32 +20,45 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
  *
  * @param level at level 1 a queue has only its items
  */
-record QueueSnapshot(Level level, ItemStore store, QueueLimits limits, int lastId, Collection<Queue> queues)
+record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Queue> queues)
         implements StateMachine.Frozen {
 
-    /** What stands before the queues. */
-    record Header(QueueLimits limits, int lastId) {}
+    /** What stands before the queues; the last two from level 3 on. */
+    record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra) {}
 
     @Override
     public void writeTo(DataOutputStream out) throws IOException {
+        RecordFormat format = new RecordFormat(level, store);
+        QueueLimits limits = header.limits();
         out.writeInt(limits.maxQueues());
         out.writeLong(limits.maxItemsPerQueue());
         out.writeLong(limits.maxBytesPerQueue());
-        out.writeInt(lastId);
+        out.writeInt(header.lastId());
+        if (format.hasRecords()) {
+            out.writeLong(header.dayMillis());
+            header.idEra().writeTo(out);
+        }
         out.writeInt(queues.size());
         for (Queue queue : queues) {
             out.writeInt(queue.id());
             SnapshotFormat.writeBytes(out, queue.label().utf8());
             out.writeLong(queue.pushed());
             out.writeLong(queue.popped());
-            queue.fresh().items().writeTo(out);
+            queue.fresh().bodies().writeTo(out);
             if (level.isAtLeast(Level.SECOND)) {
-                queue.fresh().writeNumbersTo(out);
-                queue.tracked().writeTo(out, store);
+                queue.fresh().writeNumbersTo(out, format);
+                queue.tracked().writeTo(out, format);
                 queue.keys().writeTo(out);
                 out.writeInt(queue.options().maxDeliveries());
                 SnapshotFormat.writeBytes(
                         out, queue.options().deadLetters().map(Label::utf8).orElse(new byte[0]));
+            }
+            if (format.hasRecords()) {
+                out.writeBoolean(queue.settings().paused());
+                out.writeBoolean(queue.settings().dropExpired());
+                out.writeLong(queue.settings().maxItems());
+                out.writeLong(queue.settings().maxBytes());
+                queue.ids().writeTo(out);
             }
         }
     }
@@ -53,33 +67,41 @@ record QueueSnapshot(Level level, ItemStore store, QueueLimits limits, int lastI
             throws IOException {
         try {
             QueueLimits limits = new QueueLimits(in.readInt(), in.readLong(), in.readLong());
-            int lastId = in.readInt();
+            RecordFormat format = new RecordFormat(level, store);
+            Header header = format.hasRecords()
+                    ? new Header(limits, in.readInt(), in.readLong(), IdEra.Stored.read(in))
+                    : new Header(limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST);
             int count = SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
-                queues.accept(queue(in, level, store, totals));
+                queues.accept(queue(in, level, format, totals));
             }
-            return new Header(limits, lastId);
+            return header;
         } catch (IllegalArgumentException e) {
             throw new IOException("snapshot is damaged: " + e.getMessage());
         }
     }
 
-    private static Queue queue(DataInputStream in, Level level, ItemStore store, Totals totals) throws IOException {
+    private static Queue queue(DataInputStream in, Level level, RecordFormat format, Totals totals) throws IOException {
         int id = in.readInt();
-        Label label = Label.ofUtf8(SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES));
+        Label label = format.readLabel(in);
         long pushed = in.readLong();
         long popped = in.readLong();
         if (!level.isAtLeast(Level.SECOND)) {
-            FreshItems fresh = new FreshItems(store.readList(in), pushed);
+            FreshItems fresh = new FreshItems(format.store().readList(in), pushed);
             Queue.Content content = new Queue.Content(fresh, new TrackedItems(), new PushKeys());
             return new Queue(id, label, QueueOptions.DEFAULT, totals, content, pushed, popped);
         }
         Queue.Content content =
-                new Queue.Content(FreshItems.read(in, store), TrackedItems.read(in, store), PushKeys.read(in));
+                new Queue.Content(FreshItems.read(in, format), TrackedItems.read(in, format), PushKeys.read(in));
         int maxDeliveries = in.readInt();
         byte[] deadLetters = SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES);
         QueueOptions options = new QueueOptions(
                 maxDeliveries, deadLetters.length == 0 ? Optional.empty() : Optional.of(Label.ofUtf8(deadLetters)));
-        return new Queue(id, label, options, totals, content, pushed, popped);
+        Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
+        if (format.hasRecords()) {
+            queue.setSettings(new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong()));
+            queue.restoreIds(ItemIds.read(in));
+        }
+        return queue;
     }
 }

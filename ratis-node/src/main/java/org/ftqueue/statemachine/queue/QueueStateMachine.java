@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -15,6 +16,7 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
@@ -31,7 +33,9 @@ public final class QueueStateMachine implements StateMachine {
     private final Traffic traffic;
     private final QueueTable queues = new QueueTable(store);
     private final Handlers handlers = new Handlers(queues);
+    private final Timers timers = new Timers(queues);
     private final Deliveries deliveries;
+    private final Expiries expiries;
     private final Pushes pushes;
 
     /** Replicated time of the last entry. */
@@ -51,15 +55,25 @@ public final class QueueStateMachine implements StateMachine {
     /** @param traffic what is shown of queues beside their state */
     public QueueStateMachine(Changes changes, Traffic traffic) {
         this.traffic = traffic;
-        this.deliveries = new Deliveries(queues, changes);
-        this.pushes = new Pushes(queues, store, deliveries, changes);
+        DeadLetters deadLetters = new DeadLetters(queues, changes);
+        this.deliveries = new Deliveries(queues, timers, deadLetters, changes);
+        this.expiries = new Expiries(timers, deadLetters, new Failures(queues));
+        this.pushes = new Pushes(queues, store, timers, changes);
         handlers.set(List.of(
                 pushes.handlers(),
+                new Takes(queues, timers).handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes).handlers(),
+                new ItemCommands(queues, pushes, deliveries).handlers(),
                 new Transactions(queues, handlers).handlers(),
-                new Management(queues, List.of(deliveries.schedule(), pushes.keyEnds()), changes).handlers(),
-                new Queries(queues, traffic).handlers()));
+                new Management(queues, schedules(), changes).handlers(),
+                new Queries(queues, store, traffic).handlers()));
+    }
+
+    private List<Schedule> schedules() {
+        List<Schedule> all = new ArrayList<>(timers.all());
+        all.add(pushes.keyEnds());
+        return all;
     }
 
     /** To be called when the level is raised, and before {@link #restore}. */
@@ -69,18 +83,37 @@ public final class QueueStateMachine implements StateMachine {
         if (queues.isAt(Level.SECOND) && !hadAges) {
             queues.noteAges(nowNanos);
         }
+        if (queues.isAt(Level.THIRD)) {
+            queues.idEra().renewIfRestored();
+        }
     }
 
-    /** Makes ready what was leased or delayed until now, and removes expired keys. */
+    /**
+     * To be called for each entry, before {@link #timePasses}.
+     *
+     * @param logEra    how often the cluster was restored or recovered
+     * @param crc       of the entry's bytes
+     * @param dayMillis the leader's time of day, in milliseconds since 1970; 0 if the entry has none
+     */
+    public void entryBegins(long logEra, int crc, long dayMillis) {
+        queues.idEra().entryBegins(logEra, crc);
+        if (queues.isAt(Level.THIRD)) {
+            queues.idEra().renewIfRestored();
+            queues.timeOfDay().follow(dayMillis);
+        }
+    }
+
+    /** Makes ready what was leased or delayed until now, and removes expired items and keys. */
     public void timePasses(long stampNanos) {
         nowNanos = stampNanos;
         deliveries.timePasses(stampNanos);
+        expiries.timePasses(stampNanos);
         pushes.timePasses(stampNanos);
     }
 
-    /** The time at which the next item may become ready; the largest number if none does by itself. */
+    /** The time at which the next item may become ready or expire; the largest number if none does by itself. */
     public long nextDueNanos() {
-        return deliveries.schedule().nextNanos();
+        return timers.nextNanos(nowNanos);
     }
 
     /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
@@ -99,7 +132,7 @@ public final class QueueStateMachine implements StateMachine {
     public Outcome apply(Position at, long stampNanos, byte[] command, Permissions caller) {
         QueueCommand decoded;
         try {
-            decoded = QueueOps.decodeCommand(command);
+            decoded = QueueOps.decodeCommand(command, queues.level());
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }
@@ -109,7 +142,7 @@ public final class QueueStateMachine implements StateMachine {
     /** Null if the caller may do that; bytes that are no command are refused elsewhere. */
     public Outcome refusal(Position at, byte[] command, Permissions caller) {
         try {
-            QueueCommand decoded = QueueOps.decodeCommand(command);
+            QueueCommand decoded = QueueOps.decodeCommand(command, queues.level());
             return outcomeOrNull(at, handlers.denial(handlers.of(command), caller, decoded));
         } catch (WireException malformed) {
             return null;
@@ -122,7 +155,7 @@ public final class QueueStateMachine implements StateMachine {
      */
     public Outcome refusalOfPast(Position at, byte[] command, Permissions caller) {
         try {
-            QueueCommand decoded = QueueOps.decodeCommand(command);
+            QueueCommand decoded = QueueOps.decodeCommand(command, queues.level());
             QueueAccess access = new QueueAccess(queues, caller, QueueAccess.UnknownId.NEEDS_ADMIN);
             return outcomeOrNull(at, access.denial(handlers.of(command).lacking(access, decoded)));
         } catch (WireException malformed) {
@@ -146,7 +179,7 @@ public final class QueueStateMachine implements StateMachine {
     public boolean needsNoNewRecords(Take take) {
         for (QueueRef ref : take.queues()) {
             Queue queue = queues.read(ref);
-            if (queue != null && queue.readyCount() > 0) {
+            if (queue != null && queue.delivers(nowNanos)) {
                 return queue.firstAreTracked(take.count());
             }
         }
@@ -167,6 +200,11 @@ public final class QueueStateMachine implements StateMachine {
             return new Reading.Now(Outcome.rejected(at, Reason.MALFORMED, e.getMessage()));
         }
         Result result = handlers.run(handlers.of(query), new Handler.Call(nowNanos, caller), decoded);
+        if (result instanceof Result.Scan scan) {
+            ReplicatedStateMachine.Scan evaluation =
+                    () -> new Outcome.Applied(at, scan.reply().get());
+            return new Reading.Later(evaluation);
+        }
         return result instanceof Result.Later later
                 ? new Reading.Later(() -> new Outcome.Applied(at, later.reply().get()))
                 : new Reading.Now(outcome(at, result));
@@ -184,10 +222,12 @@ public final class QueueStateMachine implements StateMachine {
         return queue == null ? OptionalInt.empty() : OptionalInt.of(queue.id());
     }
 
-    /** How many ready items a queue holds, if there is such a queue. */
+    /** How many items a queue can deliver now, if there is such a queue. */
     public OptionalLong sizeOf(int queueId) {
         Queue queue = queues.read(queueId);
-        return queue == null ? OptionalLong.empty() : OptionalLong.of(queue.readyCount());
+        return queue == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(queue.settings().paused() ? 0 : queue.readyCount());
     }
 
     public int queueCount() {
@@ -205,9 +245,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
-        return queues.heldBytes()
-                + deliveries.schedule().heldBytes()
-                + pushes.keyEnds().heldBytes();
+        return queues.heldBytes() + timers.heldBytes() + pushes.keyEnds().heldBytes();
     }
 
     /**
@@ -242,21 +280,19 @@ public final class QueueStateMachine implements StateMachine {
         return new QueueSnapshot(
                 queues.level(),
                 store,
-                queues.limits(),
-                queues.lastId(),
+                queues.header(),
                 queues.listing(nowNanos, traffic).queues().values());
     }
 
     @Override
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
-        deliveries.schedule().clear();
-        pushes.keyEnds().clear();
+        schedules().forEach(Schedule::clear);
         QueueSnapshot.Header header = QueueSnapshot.read(in, queues.level(), store, queues.totals(), queue -> {
             queues.restore(queue);
-            deliveries.schedule().note(queue);
+            timers.note(queue);
             pushes.schedule(queue);
         });
-        queues.restore(header.limits(), header.lastId());
+        queues.restore(header);
     }
 }

@@ -18,6 +18,8 @@ import org.pcollections.TreePMap;
 final class QueueTable {
     private final CopyOnWriteTable<Integer, Queue> queues = new CopyOnWriteTable<>(Queue::heldBytes);
     private final Totals totals = new Totals();
+    private final TimeOfDay timeOfDay = new TimeOfDay();
+    private final IdEra idEra = new IdEra();
     private final ItemStore store;
 
     /** Of {@link #queues}. */
@@ -81,6 +83,11 @@ final class QueueTable {
         return new QueueListing(queues.freeze(), ids, stampNanos, traffic, caller);
     }
 
+    /** Makes the queues that {@link #read} returns from now until the next change immutable, so that any thread may keep them. */
+    void freeze() {
+        queues.freeze();
+    }
+
     int size() {
         return queues.size();
     }
@@ -89,12 +96,16 @@ final class QueueTable {
         return totals;
     }
 
-    QueueLimits limits() {
-        return limits;
+    TimeOfDay timeOfDay() {
+        return timeOfDay;
     }
 
-    int lastId() {
-        return lastId;
+    IdEra idEra() {
+        return idEra;
+    }
+
+    QueueLimits limits() {
+        return limits;
     }
 
     Level level() {
@@ -143,21 +154,39 @@ final class QueueTable {
         queues.put(queue.id(), queue.purged(store.newList()));
     }
 
+    /** Frees the bodies of a queue's deleted items if that pays. */
+    void compact(int id) {
+        write(id).compact(store);
+    }
+
+    /** Must be called before ready items are added to a queue. */
+    void noteArrival(Queue queue, long stampNanos) {
+        if (isAt(Level.SECOND)) {
+            queue.noteTime(stampNanos, timeOfDay.millis());
+        }
+    }
+
     /** Null if so much more fits the queue. */
     Result refusal(Queue queue, int added, long bytes) {
-        if (queue.itemCount() + added > limits.maxItemsPerQueue()) {
+        long maxItems = lower(limits.maxItemsPerQueue(), queue.settings().maxItems());
+        if (queue.itemCount() + added > maxItems) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
-                    "queue '" + queue.label() + "' holds " + items(queue.itemCount()) + " of at most "
-                            + limits.maxItemsPerQueue() + "; " + added + " more do not fit");
+                    "queue '" + queue.label() + "' holds " + items(queue.itemCount()) + " of at most " + maxItems + "; "
+                            + added + " more do not fit");
         }
-        if (queue.bytes() + bytes > limits.maxBytesPerQueue()) {
+        long maxBytes = lower(limits.maxBytesPerQueue(), queue.settings().maxBytes());
+        if (queue.bytes() + bytes > maxBytes) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
-                    "queue '" + queue.label() + "' holds " + queue.bytes() + " bytes of at most "
-                            + limits.maxBytesPerQueue() + "; " + bytes + " more do not fit");
+                    "queue '" + queue.label() + "' holds " + queue.bytes() + " bytes of at most " + maxBytes + "; "
+                            + bytes + " more do not fit");
         }
         return null;
+    }
+
+    private static long lower(long ofCluster, long ofQueue) {
+        return ofQueue == 0 ? ofCluster : Math.min(ofCluster, ofQueue);
     }
 
     static String items(long count) {
@@ -214,8 +243,14 @@ final class QueueTable {
         queue.joinTotals();
     }
 
-    void restore(QueueLimits restoredLimits, int restoredLastId) {
-        limits = restoredLimits;
-        lastId = restoredLastId;
+    QueueSnapshot.Header header() {
+        return new QueueSnapshot.Header(limits, lastId, timeOfDay.millis(), idEra.freeze());
+    }
+
+    void restore(QueueSnapshot.Header header) {
+        limits = header.limits();
+        lastId = header.lastId();
+        timeOfDay.restore(header.dayMillis());
+        idEra.restore(header.idEra());
     }
 }

@@ -8,6 +8,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** The outcome of an operation, before it has a position and before the bodies of its items are read. */
@@ -24,11 +25,21 @@ sealed interface Result {
         return new Rejected(Reason.NO_SUCH_QUEUE, "there is no queue with " + name);
     }
 
+    /** Clients of every version wait or go on to other queues when they hear that one is empty. */
+    static Rejected paused(Queue queue) {
+        return new Rejected(
+                Reason.QUEUE_EMPTY,
+                "queue '" + queue.label() + "' is paused; 'ftq queue resume' lets it deliver again");
+    }
+
     /** The operation changed nothing. Replicas compare the hint, so a changed wording needs a new level. */
     record Rejected(Reason reason, String hint) implements Result {}
 
     /** The reply to a query, which another thread computes from a frozen state. */
     record Later(Supplier<byte[]> reply) implements Result {}
+
+    /** As {@link Later}, for a query that passes over items: a node paces these. */
+    record Scan(Supplier<byte[]> reply) implements Result {}
 
     /** The operation was applied. */
     sealed interface Reply extends Result {
@@ -75,6 +86,19 @@ sealed interface Result {
         @Override
         public byte[] encode(ItemStore store) {
             return QueueReplies.leasedItems(leases, bodies, store);
+        }
+    }
+
+    /** A reply with items and their records; see {@link ItemCodec#items}. */
+    record Records(byte[] before, List<byte[]> heads, List<Body> stored) implements Reply {
+        @Override
+        public long length() {
+            return before.length + heads.stream().mapToLong(head -> head.length).sum() + Result.length(stored, 0);
+        }
+
+        @Override
+        public byte[] encode(ItemStore store) {
+            return ItemCodec.items(before, heads, stored, store);
         }
     }
 

@@ -31,8 +31,8 @@ final class Totals {
         return longestBytes;
     }
 
-    void poppedOne() {
-        add(-1);
+    /** Counts an item that leaves as popped, acknowledged or moved away. */
+    void countPopped() {
         popped++;
     }
 

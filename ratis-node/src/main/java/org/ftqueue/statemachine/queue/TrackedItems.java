@@ -4,39 +4,62 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
-import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** The items of one queue that have a state of their own. Each change costs O(log n); a copy costs nothing. */
 final class TrackedItems {
-    /** Beside its body: the record and its place by number. */
-    private static final long BYTES_PER_ITEM = 40 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
+    /** Beside its body and its extras: the record and its place by number. */
+    private static final long BYTES_PER_ITEM = 64 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
+
+    private static final TreePSet<StoredItem> NONE_BY_TIME = TreePSet.empty(StoredItem.BY_TIME);
+    private static final TreePSet<StoredItem> NONE_BY_EXPIRY = TreePSet.empty(StoredItem.BY_EXPIRY);
 
     private TreePMap<Long, StoredItem> ready = TreePMap.empty();
     private TreePMap<Long, StoredItem> unready = TreePMap.empty();
 
-    /** The same as {@link #unready}. */
-    private TreePSet<StoredItem> schedule = TreePSet.empty(StoredItem.BY_TIME);
+    /** Those of {@link #unready} that wait for replicated time. */
+    private TreePSet<StoredItem> schedule = NONE_BY_TIME;
+
+    /** The others of {@link #unready}. */
+    private TreePSet<StoredItem> byTimeOfDay = NONE_BY_TIME;
+
+    /** Those of {@link #ready} that have a time to live. */
+    private TreePSet<StoredItem> expiring = NONE_BY_EXPIRY;
+
+    /** The numbers of those that came from elsewhere. */
+    private TreePMap<ItemId, Long> moved = TreePMap.empty();
 
     /** How many of {@link #unready} a worker has. */
     private int leased;
 
+    /** How many have a time to live, ready or not. */
+    private int withTtl;
+
     private long bytes;
-    private long bodyHeapBytes;
+
+    /** Of bodies, holders and extras. */
+    private long heapBytes;
 
     TrackedItems copy() {
         TrackedItems copy = new TrackedItems();
         copy.ready = ready;
         copy.unready = unready;
         copy.schedule = schedule;
+        copy.byTimeOfDay = byTimeOfDay;
+        copy.expiring = expiring;
+        copy.moved = moved;
         copy.leased = leased;
+        copy.withTtl = withTtl;
         copy.bytes = bytes;
-        copy.bodyHeapBytes = bodyHeapBytes;
+        copy.heapBytes = heapBytes;
         return copy;
     }
 
@@ -57,6 +80,10 @@ final class TrackedItems {
         return unready.size() - leased;
     }
 
+    int withTtlCount() {
+        return withTtl;
+    }
+
     int size() {
         return ready.size() + unready.size();
     }
@@ -67,11 +94,24 @@ final class TrackedItems {
     }
 
     long heldBytes() {
-        return bodyHeapBytes + size() * BYTES_PER_ITEM + schedule.size() * HeapSize.TREE_NODE;
+        return heapBytes
+                + size() * BYTES_PER_ITEM
+                + ((long) unready.size() + expiring.size()) * HeapSize.TREE_NODE
+                + moved.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG);
     }
 
     Stream<StoredItem> all() {
         return Stream.concat(ready.values().stream(), unready.values().stream());
+    }
+
+    /** Returns the ready items from this number on. */
+    Iterator<StoredItem> readyFrom(long number) {
+        return ready.tailMap(number, true).values().iterator();
+    }
+
+    /** Returns the leased and delayed items from this number on. */
+    Iterator<StoredItem> unreadyFrom(long number) {
+        return unready.tailMap(number, true).values().iterator();
     }
 
     /** The item, or null. */
@@ -80,30 +120,78 @@ final class TrackedItems {
         return item == null ? ready.get(number) : item;
     }
 
+    /** The item that came from elsewhere with this id, or null. */
+    StoredItem getMoved(ItemId id) {
+        Long number = moved.get(id);
+        return number == null ? null : get(number);
+    }
+
+    /** Returns the state of any item of the queue, tracked or not. */
+    ItemState stateOf(StoredItem item) {
+        if (!unready.containsKey(item.number())) {
+            return ItemState.READY;
+        }
+        return item.leaseHolds() ? ItemState.LEASED : ItemState.DELAYED;
+    }
+
     /** The ready one with the lowest number, or null. */
     StoredItem firstReady() {
         return ready.isEmpty() ? null : ready.firstEntry().getValue();
     }
 
-    /** The one that becomes ready next, or null. */
+    // ---- what is due next; each item may be asked for only if its time is not Schedule.NEVER
+
+    /** The one that replicated time makes ready next. */
     StoredItem nextReady() {
-        return schedule.isEmpty() ? null : schedule.first();
+        return schedule.first();
     }
 
-    /** When {@link #nextReady} becomes ready, or {@link Schedule#NEVER}. */
     long nextReadyNanos() {
         return schedule.isEmpty() ? Schedule.NEVER : schedule.first().readyAtNanos();
     }
 
+    /** The one that the time of day makes ready next. */
+    StoredItem nextByTimeOfDay() {
+        return byTimeOfDay.first();
+    }
+
+    long nextTimeOfDayNanos() {
+        return byTimeOfDay.isEmpty() ? Schedule.NEVER : byTimeOfDay.first().readyAtNanos();
+    }
+
+    StoredItem nextExpiring() {
+        return expiring.first();
+    }
+
+    long nextExpiryNanos() {
+        return expiring.isEmpty() ? Schedule.NEVER : expiring.first().expiresAtNanos();
+    }
+
+    // ---- changes
+
     void addReady(StoredItem item) {
         ready = ready.plus(item.number(), item);
-        count(item, 1);
+        if (item.extras().expires()) {
+            expiring = expiring.plus(item);
+        }
+        added(item);
     }
 
     void addUnready(StoredItem item) {
         unready = unready.plus(item.number(), item);
-        schedule = schedule.plus(item);
+        if (item.byTimeOfDay()) {
+            byTimeOfDay = byTimeOfDay.plus(item);
+        } else {
+            schedule = schedule.plus(item);
+        }
         leased += item.leaseHolds() ? 1 : 0;
+        added(item);
+    }
+
+    private void added(StoredItem item) {
+        if (item.extras().id() != null) {
+            moved = moved.plus(item.extras().id(), item.number());
+        }
         count(item, 1);
     }
 
@@ -111,53 +199,53 @@ final class TrackedItems {
     void remove(StoredItem item) {
         if (unready.containsKey(item.number())) {
             unready = unready.minus(item.number());
-            schedule = schedule.minus(item);
+            if (item.byTimeOfDay()) {
+                byTimeOfDay = byTimeOfDay.minus(item);
+            } else {
+                schedule = schedule.minus(item);
+            }
             leased -= item.leaseHolds() ? 1 : 0;
         } else {
             ready = ready.minus(item.number());
+            expiring = item.extras().expires() ? expiring.minus(item) : expiring;
+        }
+        if (item.extras().id() != null) {
+            moved = moved.minus(item.extras().id());
         }
         count(item, -1);
     }
 
     private void count(StoredItem item, int sign) {
+        long holderBytes = item.holder().length == 0 ? 0 : HeapSize.bytes(item.holder().length);
         bytes += (long) sign * item.body().length();
-        bodyHeapBytes += sign * item.body().heldBytes();
+        heapBytes +=
+                sign * (item.body().heldBytes() + holderBytes + item.extras().heldBytes());
+        withTtl += item.extras().expires() ? sign : 0;
     }
 
     // ---- snapshots
 
-    void writeTo(DataOutputStream out, ItemStore store) throws IOException {
-        write(out, store, ready.values());
-        write(out, store, unready.values());
+    void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
+        write(out, format, ready.values());
+        write(out, format, unready.values());
     }
 
-    private static void write(DataOutputStream out, ItemStore store, Collection<StoredItem> items) throws IOException {
+    private static void write(DataOutputStream out, RecordFormat format, Collection<StoredItem> items)
+            throws IOException {
         out.writeInt(items.size());
         for (StoredItem item : items) {
-            out.writeLong(item.number());
-            out.writeInt(item.deliveries());
-            out.writeBoolean(item.leaseHolds());
-            out.writeLong(item.readyAtNanos());
-            store.write(out, item.body());
+            format.write(out, item);
         }
     }
 
-    static TrackedItems read(DataInputStream in, ItemStore store) throws IOException {
+    static TrackedItems read(DataInputStream in, RecordFormat format) throws IOException {
         TrackedItems items = new TrackedItems();
         for (int left = SnapshotFormat.readCount(in, "ready items", Integer.MAX_VALUE); left > 0; left--) {
-            items.addReady(readItem(in, store));
+            items.addReady(format.readItem(in));
         }
         for (int left = SnapshotFormat.readCount(in, "unready items", Integer.MAX_VALUE); left > 0; left--) {
-            items.addUnready(readItem(in, store));
+            items.addUnready(format.readItem(in));
         }
         return items;
-    }
-
-    private static StoredItem readItem(DataInputStream in, ItemStore store) throws IOException {
-        long number = in.readLong();
-        int deliveries = in.readInt();
-        boolean leaseHolds = in.readBoolean();
-        long readyAtNanos = in.readLong();
-        return new StoredItem(number, store.read(in), deliveries, leaseHolds, readyAtNanos);
     }
 }

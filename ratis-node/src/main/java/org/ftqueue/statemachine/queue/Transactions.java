@@ -11,6 +11,7 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /** Handles transactions: applies all steps, or none and answers the first rejection. */
 final class Transactions {
+    /** The same bytes for both kinds of take. */
     private static final Result NO_ITEMS = new Result.Leased(List.of(), List.of());
 
     private final QueueTable queues;
@@ -57,7 +58,7 @@ final class Transactions {
         // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
         Handler<?> handler = handlers.of(step);
         Result result = queues.isAt(Level.THIRD) ? handlers.run(handler, call, step) : handler.apply(call, step);
-        boolean tookNothing = step instanceof Take
+        boolean tookNothing = (step instanceof Take || step instanceof QueueCommand.TakeItems)
                 && result instanceof Result.Rejected refusal
                 && refusal.reason() == Reason.QUEUE_EMPTY;
         return tookNothing ? NO_ITEMS : result;

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.ftqueue.api.Item;
@@ -24,23 +25,26 @@ class DeliveriesTest {
     void leasesThatWereUsedBeforeTheirTimeLeaveNothing() {
         QueueTable queues = new QueueTable(new HeapItemStore());
         Queue queue = queues.create(Label.of("jobs"), QueueOptions.DEFAULT).orElseThrow();
-        Deliveries deliveries = new Deliveries(queues, Ignored.CHANGES);
+        Timers timers = new Timers(queues);
+        List<Handler<?>> handlers = new ArrayList<>(new Takes(queues, timers).handlers());
+        handlers.addAll(
+                new Deliveries(queues, timers, new DeadLetters(queues, Ignored.CHANGES), Ignored.CHANGES).handlers());
         Deque<Lease> held = new ArrayDeque<>();
         long withOneLease = 0;
         for (int now = 0; now < 1_000; now++) {
-            queue.push(List.of(Item.of(now)));
+            queue.push(List.of(Item.of(now)), 0);
             Take take = new Take(List.of(QueueRef.of(queue.id())), 1, Lease.MAX_MILLIS);
-            held.addAll(((Result.Leased) apply(deliveries, now, take)).leases());
-            withOneLease = now == 0 ? deliveries.schedule().heldBytes() : withOneLease;
+            held.addAll(((Result.Leased) apply(handlers, now, take)).leases());
+            withOneLease = now == 0 ? timers.heldBytes() : withOneLease;
             if (held.size() > 2) {
-                assertThat(apply(deliveries, now, new Acknowledge(held.poll()))).isEqualTo(Result.DONE);
+                assertThat(apply(handlers, now, new Acknowledge(held.poll()))).isEqualTo(Result.DONE);
             }
         }
-        assertThat(deliveries.schedule().heldBytes()).isEqualTo(withOneLease);
+        assertThat(timers.heldBytes()).isEqualTo(withOneLease);
     }
 
-    private static Result apply(Deliveries deliveries, long now, QueueCommand command) {
-        return deliveries.handlers().stream()
+    private static Result apply(List<Handler<?>> handlers, long now, QueueCommand command) {
+        return handlers.stream()
                 .filter(handler -> handler.op() == QueueOps.of(command))
                 .findFirst()
                 .orElseThrow()

@@ -260,10 +260,8 @@ class RightsPropertyTest {
             int lastId = QueueSnapshot.read(in, level, store, new Totals(), queue -> {
                         String label = queue.label().toString();
                         deadLetters.put(label, queue.deadLetters().orElseThrow().toString());
-                        queue.tracked().all().forEach(item -> queueOfItem.put(text(store, item.body()), label));
-                        while (queue.fresh().items().size() > 0) {
-                            queueOfItem.put(text(store, queue.fresh().removeFirst()), label);
-                        }
+                        queue.itemsFrom(0, true, true)
+                                .forEachRemaining(item -> queueOfItem.put(text(store, item.content()), label));
                     })
                     .lastId();
             return new Contents(queueOfItem, deadLetters, lastId);

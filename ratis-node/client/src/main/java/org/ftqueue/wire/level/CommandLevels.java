@@ -38,7 +38,7 @@ public final class CommandLevels {
         if (envelope.machine() == Machine.CHAT) {
             return ChatCodec.isKnown(command) ? 1 : UNKNOWN;
         }
-        Op<?, ?> op = QueueOps.find(command);
+        Op<?, ?> op = QueueOps.findNewest(command);
         return op == null ? UNKNOWN : op.level().number();
     }
 
@@ -65,7 +65,7 @@ public final class CommandLevels {
         if (envelope.machine() == Machine.CHAT) {
             return "'" + ChatCodec.operationName(command) + "'";
         }
-        Op<?, ?> op = QueueOps.find(command);
+        Op<?, ?> op = QueueOps.findNewest(command);
         return op == null ? "'malformed'" : op.title();
     }
 

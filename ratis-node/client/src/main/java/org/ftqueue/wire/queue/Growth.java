@@ -6,10 +6,15 @@ import java.util.function.Function;
  * Says how a command can change the size of the state. The leader admits or rejects the command by it while heap or disk are short.
  *
  * @param answerItems most items in its answer, which the session remembers
- * @param itemRecords most items that get a record of their own, because they are leased or delayed
+ * @param itemRecords most items that get a record of their own, because they are leased, delayed or moved
  * @param records     most other new records: queues and push keys
+ * @param otherBytes  most bytes of attributes and reasons that it stores, and of item records in its answer
  */
-public record Growth(Kind kind, int answerItems, int itemRecords, int records) {
+public record Growth(Kind kind, int answerItems, int itemRecords, int records, int otherBytes) {
+    Growth(Kind kind, int answerItems, int itemRecords, int records) {
+        this(kind, answerItems, itemRecords, records, 0);
+    }
+
     /** The direction in which the stored items and queues change. */
     public enum Kind {
         /** Frees more than its answer takes. */

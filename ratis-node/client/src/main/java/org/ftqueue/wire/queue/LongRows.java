@@ -2,13 +2,14 @@ package org.ftqueue.wire.queue;
 
 import java.util.stream.Collectors;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.Transaction;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
@@ -35,11 +36,6 @@ final class LongRows {
             throw new WireException("a push without options has opcode " + QueueOps.PUSH.opcode());
         }
         return new Push(queue, QueueFields.items(in), options);
-    }
-
-    static Growth growth(Push push) {
-        int delayed = push.options().delayMillis() > 0 ? push.items().size() : 0;
-        return new Growth(Growth.Kind.ADDS, 0, delayed, push.options().key().isPresent() ? 1 : 0);
     }
 
     static String text(Push push, boolean payload) {
@@ -80,16 +76,38 @@ final class LongRows {
         transaction.operations().forEach(operation -> out.bytes32(QueueOps.encode(operation)));
     }
 
-    static Transaction readTransaction(WireReader in) {
-        return new Transaction(in.list(in.u16("operation count"), LongRows::readStep));
+    /** @param level steps that begin above it are malformed, in the words of the versions that do not know them */
+    static Transaction readTransaction(WireReader in, Level level) {
+        return new Transaction(in.list(in.u16("operation count"), each -> readStep(each, level)));
     }
 
-    private static QueueCommand readStep(WireReader in) {
+    private static QueueCommand readStep(WireReader in, Level level) {
         byte[] step = in.bytes32("operation", in.remaining());
         if (QueueOps.TRANSACTION.begins(step)) {
             throw new WireException("a transaction stands in a transaction");
         }
+        Op<?, ?> op = QueueOps.find(step);
+        if (op != null && op.level().isAbove(level)) {
+            throw QueueOps.unknown(op.opcode(), false);
+        }
         return QueueOps.decodeCommand(step);
+    }
+
+    /** Returns the row with the highest level among a transaction and its steps, as far as the bytes can be read. */
+    static Op<?, ?> newestOf(byte[] transaction) {
+        Op<?, ?> newest = QueueOps.TRANSACTION;
+        int at = 1 + Short.BYTES;
+        while (transaction.length - at > Integer.BYTES) {
+            int length = new WireReader(transaction, at, Integer.BYTES).i32("length");
+            at += Integer.BYTES;
+            if (length < 1 || length > transaction.length - at) {
+                break;
+            }
+            Op<?, ?> op = QueueOps.find(transaction[at]);
+            newest = op != null && op.level().isAbove(newest.level()) ? op : newest;
+            at += length;
+        }
+        return newest;
     }
 
     static String text(Transaction transaction, boolean payload) {
@@ -100,11 +118,10 @@ final class LongRows {
 
     // ---- set-options
 
-    static String text(SetOptions set) {
-        int most = set.options().maxDeliveries();
-        return set.queue() + ": " + (most == 0 ? "no limit of" : "at most " + most) + " deliveries"
-                + set.options()
-                        .deadLetters()
+    static String text(QueueOptions options) {
+        int most = options.maxDeliveries();
+        return (most == 0 ? "no limit of" : "at most " + most) + " deliveries"
+                + options.deadLetters()
                         .map(label -> ", then to '" + label + "'")
                         .orElse("");
     }

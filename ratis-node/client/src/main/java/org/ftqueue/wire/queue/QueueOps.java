@@ -2,6 +2,7 @@ package org.ftqueue.wire.queue;
 
 import static org.ftqueue.api.Level.FIRST;
 import static org.ftqueue.api.Level.SECOND;
+import static org.ftqueue.api.Level.THIRD;
 import static org.ftqueue.wire.QueueFields.items;
 import static org.ftqueue.wire.QueueFields.label;
 import static org.ftqueue.wire.QueueFields.lease;
@@ -17,29 +18,45 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
+import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
+import org.ftqueue.api.QueueCommand.DeleteItems;
 import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.Extend;
+import org.ftqueue.api.QueueCommand.ForgetKey;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Move;
+import org.ftqueue.api.QueueCommand.Pause;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Purge;
 import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.PushForIds;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Reject;
 import org.ftqueue.api.QueueCommand.Release;
+import org.ftqueue.api.QueueCommand.Resume;
+import org.ftqueue.api.QueueCommand.RetryItems;
 import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -77,7 +94,7 @@ public final class QueueOps {
             always(KEEPS, 0),
             (destroy, payload) -> destroy.queue().toString());
 
-    /** A push without options. {@link #of(QueueCommand)} chooses between this and {@link #PUSH_WITH}. */
+    /** A push without options. {@link #of(QueueCommand)} chooses this, {@link #PUSH_WITH} or {@link #PUSH_TAGGED}. */
     public static final Op<Push, Long> PUSH = command(
             new Op.Id(0x03, "push", FIRST),
             Push.class,
@@ -120,7 +137,7 @@ public final class QueueOps {
             (out, move) -> ref(ref(out, move.from()), move.to()).u16(move.count()),
             in -> new Move(ref(in), ref(in), in.u16("count")),
             NUMBER,
-            always(KEEPS, 0),
+            move -> new Growth(KEEPS, 0, move.count(), 0),
             (move, payload) -> move.from() + " to " + move.to() + ": " + move.count());
 
     public static final Op<Push, Long> PUSH_WITH = command(
@@ -129,7 +146,7 @@ public final class QueueOps {
             LongRows::write,
             LongRows::readPush,
             NUMBER,
-            LongRows::growth,
+            ItemRows::growth,
             LongRows::text);
 
     public static final Op<Take, List<LeasedItem>> TAKE = command(
@@ -182,7 +199,7 @@ public final class QueueOps {
             new Op.Id(0x0e, "transaction", SECOND),
             Transaction.class,
             LongRows::write,
-            LongRows::readTransaction,
+            in -> LongRows.readTransaction(in, Level.NEWEST),
             QueueReplies::decodeReplies,
             always(KEEPS, 0),
             LongRows::text);
@@ -194,7 +211,97 @@ public final class QueueOps {
             in -> new SetOptions(ref(in), options(in)),
             NOTHING,
             always(KEEPS, 0),
-            (set, payload) -> LongRows.text(set));
+            (set, payload) -> set.queue() + ": " + LongRows.text(set.options()));
+
+    public static final Op<Push, Long> PUSH_TAGGED = command(
+            new Op.Id(0x10, "push", " with attributes, a time of day or a time to live", THIRD),
+            Push.class,
+            ItemRows::write,
+            ItemRows::readPush,
+            NUMBER,
+            ItemRows::growth,
+            ItemRows::text);
+
+    public static final Op<PushForIds, Pushed> PUSH_FOR_IDS = command(
+            new Op.Id(0x11, "push", " that answers ids", THIRD),
+            PushForIds.class,
+            (out, push) -> ItemRows.write(out, push.push()),
+            in -> new PushForIds(ItemRows.readPush(in)),
+            ItemCodec::decodePushed,
+            push -> ItemRows.growth(push.push()),
+            (push, payload) -> ItemRows.text(push.push(), payload));
+
+    public static final Op<TakeItems, List<TakenItem>> TAKE_ITEMS = command(
+            new Op.Id(0x12, "take", " with the records of the items", THIRD),
+            TakeItems.class,
+            ItemRows::write,
+            ItemRows::readTake,
+            ItemCodec::decodeTaken,
+            ItemRows::growth,
+            (take, payload) -> LongRows.text(take.take()) + (take.worker().isEmpty() ? "" : " by " + take.worker()));
+
+    public static final Op<GiveBack, GivenBack> GIVE_BACK = command(
+            new Op.Id(0x13, "give-back", THIRD),
+            GiveBack.class,
+            ItemRows::write,
+            ItemRows::readGiveBack,
+            ItemCodec::decodeGivenBack,
+            ItemRows::growth,
+            ItemRows::text);
+
+    public static final Op<DeleteItems, List<Optional<ItemState>>> DELETE = command(
+            new Op.Id(0x14, "delete", THIRD),
+            DeleteItems.class,
+            (out, delete) -> ItemRows.write(out, delete.queue(), delete.ids()),
+            in -> new DeleteItems(ref(in), ItemRows.readIds(in)),
+            ItemCodec::decodeStates,
+            delete -> ItemRows.growth(delete.ids()),
+            (delete, payload) -> ItemRows.text(delete.queue(), delete.ids()));
+
+    public static final Op<RetryItems, List<Optional<ItemState>>> RETRY = command(
+            new Op.Id(0x15, "retry", THIRD),
+            RetryItems.class,
+            (out, retry) -> ItemRows.write(out, retry.queue(), retry.ids()),
+            in -> new RetryItems(ref(in), ItemRows.readIds(in)),
+            ItemCodec::decodeStates,
+            retry -> ItemRows.growth(retry.ids()),
+            (retry, payload) -> ItemRows.text(retry.queue(), retry.ids()));
+
+    public static final Op<Pause, Long> PAUSE = command(
+            new Op.Id(0x16, "pause", THIRD),
+            Pause.class,
+            (out, pause) -> ref(out, pause.queue()),
+            in -> new Pause(ref(in)),
+            NUMBER,
+            always(KEEPS, 0),
+            (pause, payload) -> pause.queue().toString());
+
+    public static final Op<Resume, Long> RESUME = command(
+            new Op.Id(0x17, "resume", THIRD),
+            Resume.class,
+            (out, resume) -> ref(out, resume.queue()),
+            in -> new Resume(ref(in)),
+            NUMBER,
+            always(KEEPS, 0),
+            (resume, payload) -> resume.queue().toString());
+
+    public static final Op<ForgetKey, Long> FORGET_KEY = command(
+            new Op.Id(0x18, "forget-key", THIRD),
+            ForgetKey.class,
+            (out, forget) -> ref(out, forget.queue()).bytes8(forget.key().utf8()),
+            in -> new ForgetKey(ref(in), label(in)),
+            NUMBER,
+            always(KEEPS, 0),
+            (forget, payload) -> forget.queue() + (payload ? ": '" + forget.key() + "'" : ""));
+
+    public static final Op<Configure, Void> CONFIGURE = command(
+            new Op.Id(0x19, "configure", THIRD),
+            Configure.class,
+            ItemRows::write,
+            ItemRows::readConfigure,
+            NOTHING,
+            always(KEEPS, 0),
+            (change, payload) -> ItemRows.text(change));
 
     // ---- queries
 
@@ -247,6 +354,27 @@ public final class QueueOps {
             in -> new Query.Details(ref(in)),
             QueueReplies::decodeDetails);
 
+    public static final Op<Query.DescribeAll, QueueDetails.Page> DESCRIBE_ALL = query(
+            new Op.Id(0x48, "list", " with settings", THIRD),
+            Query.DescribeAll.class,
+            (out, list) -> LongRows.write(out, list.queues()),
+            in -> new Query.DescribeAll(LongRows.readList(in)),
+            QueueReplies::decodeDescriptions);
+
+    public static final Op<Query.Describe, QueueDetails> DESCRIBE = query(
+            new Op.Id(0x49, "show", " with settings", THIRD),
+            Query.Describe.class,
+            (out, show) -> ref(out, show.queue()),
+            in -> new Query.Describe(ref(in)),
+            QueueReplies::decodeDescription);
+
+    public static final Op<Query.Items, ItemPage> ITEMS = query(
+            new Op.Id(0x4a, "items", THIRD),
+            Query.Items.class,
+            ItemRows::write,
+            ItemRows::readItems,
+            ItemCodec::decodePage);
+
     private QueueOps() {}
 
     private static @Nullable Void nothing(byte[] reply) {
@@ -297,12 +425,24 @@ public final class QueueOps {
 
     /** Returns the row whose opcode these bytes begin with; null if there is none. */
     public static @Nullable Op<?, ?> find(byte[] bytes) {
-        return bytes.length == 0 ? null : BY_OPCODE[bytes[0] & 0xFF];
+        return bytes.length == 0 ? null : find(bytes[0]);
+    }
+
+    static @Nullable Op<?, ?> find(byte opcode) {
+        return BY_OPCODE[opcode & 0xFF];
+    }
+
+    /** Returns the row that decides the level of these bytes: as {@link #find(byte[])}, or that of a later step of a transaction. */
+    public static @Nullable Op<?, ?> findNewest(byte[] bytes) {
+        return TRANSACTION.begins(bytes) ? LongRows.newestOf(bytes) : find(bytes);
     }
 
     /** Returns the row by which this command is sent. */
     public static Op<?, ?> of(QueueCommand command) {
-        return command instanceof Push push && !push.options().equals(PushOptions.NONE) ? PUSH_WITH : ofType(command);
+        if (command instanceof Push push && !PushOptions.NONE.equals(push.options())) {
+            return push.options().needsLevel3() ? PUSH_TAGGED : PUSH_WITH;
+        }
+        return ofType(command);
     }
 
     private static Op<?, ?> ofType(Object operation) {
@@ -335,6 +475,19 @@ public final class QueueOps {
     }
 
     /**
+     * Decodes a command as every replica of a cluster at this level does, whatever its version: a transaction with a step of a later
+     * level is malformed.
+     *
+     * @throws WireException if the bytes are no command
+     */
+    public static QueueCommand decodeCommand(byte[] bytes, Level level) {
+        return TRANSACTION.begins(bytes) && level.isAtLeast(SECOND)
+                ? new WireReader(bytes, 1, bytes.length - 1)
+                        .whole("queue command", in -> LongRows.readTransaction(in, level))
+                : decodeCommand(bytes);
+    }
+
+    /**
      * Decodes a query.
      *
      * @throws WireException if the bytes are none
@@ -347,9 +500,13 @@ public final class QueueOps {
         int opcode = in.u8("opcode");
         Op<?, ?> op = BY_OPCODE[opcode];
         if (op == null || op.isQuery() != query) {
-            throw new WireException("opcode " + opcode + " is no queue " + (query ? "query" : "command"));
+            throw unknown(opcode, query);
         }
         return op.read(in);
+    }
+
+    static WireException unknown(int opcode, boolean query) {
+        return new WireException("opcode " + opcode + " is no queue " + (query ? "query" : "command"));
     }
 
     /** Returns the name of the command or query in these bytes, or {@code malformed}. */

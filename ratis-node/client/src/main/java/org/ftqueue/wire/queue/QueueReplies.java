@@ -2,6 +2,8 @@ package org.ftqueue.wire.queue;
 
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Lease;
@@ -11,6 +13,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
@@ -39,6 +42,10 @@ public final class QueueReplies {
     private static final int RATE_SECONDS = 1_000;
 
     private static final long UNKNOWN_RATE = -1;
+
+    // The tags of a description.
+    private static final int MAX_ITEMS = 1;
+    private static final int MAX_BYTES = 2;
 
     private QueueReplies() {}
 
@@ -200,18 +207,75 @@ public final class QueueReplies {
     }
 
     public static byte[] page(QueueDetails.Page page) {
-        WireWriter out = new WireWriter(1024);
-        out.u32(page.lastId()).flag(page.more()).u16(page.queues().size());
-        page.queues().forEach(queue -> details(out, queue));
-        return out.toByteArray();
+        return page(page, QueueReplies::details);
     }
 
     public static QueueDetails.Page decodeDetailsPage(byte[] reply) {
+        return decodePage(reply, QueueReplies::details);
+    }
+
+    /** Returns the reply of {@link QueueOps#DESCRIBE}: the details, then the settings. */
+    public static byte[] description(QueueDetails details) {
+        return description(new WireWriter(128), details).toByteArray();
+    }
+
+    /** Decodes what {@link #description(QueueDetails)} returned. */
+    public static QueueDetails decodeDescription(byte[] reply) {
+        return new WireReader(reply).whole("queue", QueueReplies::description);
+    }
+
+    /** Returns the reply of {@link QueueOps#DESCRIBE_ALL}. */
+    public static byte[] descriptions(QueueDetails.Page page) {
+        return page(page, QueueReplies::description);
+    }
+
+    /** Decodes what {@link #descriptions} returned. */
+    public static QueueDetails.Page decodeDescriptions(byte[] reply) {
+        return decodePage(reply, QueueReplies::description);
+    }
+
+    private static byte[] page(QueueDetails.Page page, BiConsumer<WireWriter, QueueDetails> row) {
+        WireWriter out = new WireWriter(1024);
+        out.u32(page.lastId()).flag(page.more()).u16(page.queues().size());
+        page.queues().forEach(queue -> row.accept(out, queue));
+        return out.toByteArray();
+    }
+
+    private static QueueDetails.Page decodePage(byte[] reply, Function<WireReader, QueueDetails> row) {
         return new WireReader(reply).whole("page", in -> {
             int lastId = in.i32("last id");
             boolean more = in.flag("more");
-            return new QueueDetails.Page(in.list(in.u16("rows"), QueueReplies::details), lastId, more);
+            return new QueueDetails.Page(in.list(in.u16("rows"), row), lastId, more);
         });
+    }
+
+    private static WireWriter description(WireWriter out, QueueDetails queue) {
+        QueueSettings settings = queue.settings();
+        details(out, queue).flag(settings.paused()).flag(settings.dropExpired());
+        Tags.putNonZero(out, MAX_ITEMS, settings.maxItems());
+        Tags.putNonZero(out, MAX_BYTES, settings.maxBytes());
+        return Tags.end(out);
+    }
+
+    private static QueueDetails description(WireReader in) {
+        QueueDetails queue = details(in);
+        boolean paused = in.flag("paused");
+        boolean dropExpired = in.flag("drop expired");
+        Tags tags = Tags.ofReply(in, MAX_BYTES);
+        QueueSettings settings = new QueueSettings(
+                paused,
+                dropExpired,
+                tags.number(MAX_ITEMS, "max items").orElse(0),
+                tags.number(MAX_BYTES, "max bytes").orElse(0));
+        return new QueueDetails(
+                queue.summary(),
+                queue.leased(),
+                queue.delayed(),
+                queue.dead(),
+                queue.oldestReadyMillis(),
+                queue.options(),
+                queue.traffic(),
+                settings);
     }
 
     private static WireWriter details(WireWriter out, QueueDetails queue) {

@@ -12,6 +12,12 @@ public interface Body {
     /** Returns whether the bytes are the canonical decimal text of an int. */
     boolean isInt();
 
+    /** Returns a view without the first so many bytes; this body itself for 0. */
+    Body after(int bytes);
+
+    /** Returns a view of the first so many bytes. */
+    Body before(int bytes);
+
     /** Returns the same body in a form that a record may keep after this command, since it holds no memory of other items. */
     Body retained();
 

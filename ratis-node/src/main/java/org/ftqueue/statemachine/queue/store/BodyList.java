@@ -2,10 +2,11 @@ package org.ftqueue.statemachine.queue.store;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.function.IntConsumer;
 
 /**
- * Bodies in first-in, first-out order, without a record for each. No method but the last two takes longer in a longer list. One thread
+ * Bodies in first-in, first-out order, without a record for each. Only the last two methods take linear time. One thread
  * may change it while others read its copies.
  */
 public interface BodyList {
@@ -34,6 +35,9 @@ public interface BodyList {
 
     /** Removes and returns what {@link #first} returns. */
     Body removeFirst();
+
+    /** Returns the bodies from this index on, which must be below the size. Each is valid as that of {@link #first}. */
+    Iterator<Body> from(long index);
 
     /** Returns a list with the same bodies. Both may be removed from, but only one of them may be added to. */
     BodyList copy();

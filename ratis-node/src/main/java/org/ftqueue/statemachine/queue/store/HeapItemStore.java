@@ -4,7 +4,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.function.IntConsumer;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.ItemLog;
@@ -13,6 +15,7 @@ import org.ftqueue.statemachine.machine.SnapshotFormat;
 /** Keeps all bodies in the heap: those of a list packed in an {@link ItemLog}, the others in an array each. */
 public final class HeapItemStore implements ItemStore {
     private static final int LONGEST_INT_BYTES = "-2147483648".length();
+    private static final int MAX_STORED_BYTES = Item.MAX_BYTES + Attributes.MAX_STORED_BYTES;
     private static final int SLICE_OBJECT_BYTES = 24;
     private static final ItemLog.Slicer<Body> SLICES = Slice::new;
 
@@ -25,6 +28,16 @@ public final class HeapItemStore implements ItemStore {
         @Override
         public boolean isInt() {
             return length <= LONGEST_INT_BYTES && Item.asInt(bytes()).isPresent();
+        }
+
+        @Override
+        public Body after(int bytes) {
+            return bytes == 0 ? this : new Slice(array, offset + bytes, length - bytes);
+        }
+
+        @Override
+        public Body before(int bytes) {
+            return new Slice(array, offset, bytes);
         }
 
         @Override
@@ -79,6 +92,22 @@ public final class HeapItemStore implements ItemStore {
         }
 
         @Override
+        public Iterator<Body> from(long index) {
+            ItemLog.Cursor cursor = log.cursorAt(index);
+            return new Iterator<>() {
+                @Override
+                public boolean hasNext() {
+                    return cursor.hasNext();
+                }
+
+                @Override
+                public Body next() {
+                    return cursor.next(SLICES);
+                }
+            };
+        }
+
+        @Override
         public BodyList copy() {
             return new Packed(log.copy());
         }
@@ -129,11 +158,11 @@ public final class HeapItemStore implements ItemStore {
 
     @Override
     public Body read(DataInputStream in) throws IOException {
-        return new Slice(SnapshotFormat.readBytes(in, "item", Item.MAX_BYTES));
+        return new Slice(SnapshotFormat.readBytes(in, "item", MAX_STORED_BYTES));
     }
 
     @Override
     public BodyList readList(DataInputStream in) throws IOException {
-        return new Packed(ItemLog.read(in, Item.MAX_BYTES));
+        return new Packed(ItemLog.read(in, MAX_STORED_BYTES));
     }
 }

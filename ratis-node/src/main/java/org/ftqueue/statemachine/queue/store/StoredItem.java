@@ -3,32 +3,120 @@ package org.ftqueue.statemachine.queue.store;
 import java.util.Comparator;
 
 /**
- * The record of an item that was delayed or delivered, and is still in its queue. Other items are in a {@link BodyList}, and their
- * records follow from their places in it.
+ * An item with its record. A queue keeps one for each item that is delayed, has a time to live or was delivered. Other items are in a
+ * {@link BodyList}, and get one only for the time of a command.
  *
- * @param number       its place among the items of the queue
- * @param body         a {@linkplain Body#retained retained} one
- * @param deliveries   how many times it was delivered
- * @param leaseHolds   whether the worker that got it last may still settle it
- * @param readyAtNanos replicated time at which it is or was ready
+ * @param number         its place among the items of the queue
+ * @param body           its attributes, then its body
+ * @param deliveries     how many times it was delivered; tells its leases apart
+ * @param uncounted      how many of these were given back uncounted
+ * @param leaseHolds     whether the worker that got it last may still settle it
+ * @param readyAtNanos   replicated time at which it is or was ready
+ * @param byTimeOfDay    whether {@code readyAtNanos} is a time of day instead, since 1970; only while it is delayed
+ * @param pushedAtMillis time of day; 0 if it is not known
+ * @param holder         who got it last, as it is sent; empty if the lease does not hold, or began below level 3
  */
-public record StoredItem(long number, Body body, int deliveries, boolean leaseHolds, long readyAtNanos) {
+@SuppressWarnings("ArrayRecordComponent") // Items are compared by their numbers.
+public record StoredItem(
+        long number,
+        Body body,
+        int deliveries,
+        int uncounted,
+        boolean leaseHolds,
+        long readyAtNanos,
+        boolean byTimeOfDay,
+        long pushedAtMillis,
+        byte[] holder,
+        ItemExtras extras) {
+
+    /** Stands for no holder. */
+    public static final byte[] NOBODY = new byte[0];
+
     /** The order in which items become ready. */
     public static final Comparator<StoredItem> BY_TIME =
             Comparator.comparingLong(StoredItem::readyAtNanos).thenComparingLong(StoredItem::number);
 
-    /** Returns it as delivered once more, with a lease until this replicated time. */
-    public StoredItem leasedUntil(long nanos) {
-        return new StoredItem(number, body, deliveries + 1, true, nanos);
+    /** The order in which ready items expire. */
+    public static final Comparator<StoredItem> BY_EXPIRY =
+            Comparator.comparingLong(StoredItem::expiresAtNanos).thenComparingLong(StoredItem::number);
+
+    /** Returns an item that was never delivered from its queue. */
+    public static StoredItem of(long number, Body body, long readyAtNanos, long pushedAtMillis, ItemExtras extras) {
+        return new StoredItem(number, body, 0, 0, false, readyAtNanos, false, pushedAtMillis, NOBODY, extras);
+    }
+
+    /** Returns its body without the attributes. */
+    public Body content() {
+        return body.after(extras.attributeBytes());
+    }
+
+    /** Returns the deliveries that count towards the limit of its queue. */
+    public int counted() {
+        return deliveries - uncounted;
+    }
+
+    /** Returns the time at which it expires, on the clock of {@code readyAtNanos}; the largest number if it never does. */
+    public long expiresAtNanos() {
+        return extras.expires() ? readyAtNanos + extras.ttlNanos() : Long.MAX_VALUE;
+    }
+
+    /** Returns it as delivered once more, with a lease until this replicated time. It no longer expires. */
+    public StoredItem leasedUntil(long nanos, byte[] by) {
+        return new StoredItem(
+                number,
+                body.retained(),
+                deliveries + 1,
+                uncounted,
+                true,
+                nanos,
+                false,
+                pushedAtMillis,
+                by,
+                extras.withTtl(ItemExtras.NO_TTL));
     }
 
     /** Returns it with the same lease until this replicated time. */
     public StoredItem extendedUntil(long nanos) {
-        return new StoredItem(number, body, deliveries, true, nanos);
+        return new StoredItem(number, body, deliveries, uncounted, true, nanos, false, pushedAtMillis, holder, extras);
     }
 
     /** Returns it without a lease, and ready at this replicated time. */
     public StoredItem releasedUntil(long nanos) {
-        return new StoredItem(number, body, deliveries, false, nanos);
+        return new StoredItem(number, body, deliveries, uncounted, false, nanos, false, pushedAtMillis, NOBODY, extras);
+    }
+
+    /** Returns it without a lease, and ready at this time of day. */
+    public StoredItem delayedUntilTimeOfDay(long nanos) {
+        return new StoredItem(number, body, deliveries, uncounted, false, nanos, true, pushedAtMillis, NOBODY, extras);
+    }
+
+    /** Returns it with its last delivery not counted. */
+    public StoredItem withoutLastDelivery() {
+        return new StoredItem(
+                number,
+                body,
+                deliveries,
+                uncounted + 1,
+                leaseHolds,
+                readyAtNanos,
+                byTimeOfDay,
+                pushedAtMillis,
+                holder,
+                extras);
+    }
+
+    /** Returns it with other extras. */
+    public StoredItem with(ItemExtras other) {
+        return new StoredItem(
+                number,
+                body,
+                deliveries,
+                uncounted,
+                leaseHolds,
+                readyAtNanos,
+                byTimeOfDay,
+                pushedAtMillis,
+                holder,
+                other);
     }
 }

@@ -1,0 +1,42 @@
+package org.ftqueue.api;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** Where an item stands, as seen from one queue. */
+public enum ItemState {
+    /** A take or pop can get it, unless the queue is paused. */
+    READY(1),
+    /** A worker holds it. */
+    LEASED(2),
+    /** It becomes ready later: it was pushed with a delay or a time, or waits for a retry. */
+    DELAYED(3),
+    /** It is in the dead-letter queue of this queue. Seen from that queue, it has one of the other states. */
+    DEAD(4);
+
+    private final int code;
+
+    ItemState(int code) {
+        this.code = code;
+    }
+
+    /** Returns its number in the binary protocol, which never changes. */
+    public int code() {
+        return code;
+    }
+
+    /** Returns its name in commands and JSON, such as {@code ready}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the state with this {@link #code}, if there is one. */
+    public static Optional<ItemState> ofCode(int code) {
+        for (ItemState state : values()) {
+            if (state.code == code) {
+                return Optional.of(state);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,87 @@
+package org.ftqueue.wire.queue;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+
+/**
+ * Optional fields: each is a tag of one byte and a value after its length, in ascending order of the tags. Tag 0 ends them. A new
+ * field thus needs no new opcode.
+ */
+final class Tags {
+    private static final int END = 0;
+
+    /** By tag; null where a field is absent. */
+    private final byte[][] values;
+
+    private Tags(int lastKnown) {
+        values = new byte[lastKnown + 1][];
+    }
+
+    // ---- writing
+
+    /** Writes a field of eight bytes, unless the value is 0. */
+    static void putNonZero(WireWriter out, int tag, long value) {
+        if (value != 0) {
+            put(out, tag, value);
+        }
+    }
+
+    static void put(WireWriter out, int tag, long value) {
+        out.u8(tag).u16(Long.BYTES).u64(value);
+    }
+
+    /** Writes a field, unless the value is empty. */
+    static void putNonEmpty(WireWriter out, int tag, byte[] value) {
+        if (value.length > 0) {
+            out.u8(tag).bytes16(value);
+        }
+    }
+
+    static WireWriter end(WireWriter out) {
+        return out.u8(END);
+    }
+
+    // ---- reading
+
+    /** Reads the fields of a command, where an unknown one is an error: ignoring it would do something else than was asked. */
+    static Tags ofCommand(WireReader in, int lastKnown) {
+        return read(in, lastKnown, false);
+    }
+
+    /** Reads the fields of a reply, and skips those that a later version added. */
+    static Tags ofReply(WireReader in, int lastKnown) {
+        return read(in, lastKnown, true);
+    }
+
+    private static Tags read(WireReader in, int lastKnown, boolean skipsUnknown) {
+        Tags tags = new Tags(lastKnown);
+        int previous = END;
+        for (int tag = in.u8("tag"); tag != END; tag = in.u8("tag")) {
+            if (tag <= previous) {
+                throw new WireException("tag " + tag + " follows tag " + previous + "; tags must ascend");
+            }
+            if (tag > lastKnown && !skipsUnknown) {
+                throw new WireException("tag " + tag + " is unknown; 1 to " + lastKnown + " are allowed");
+            }
+            byte[] value = in.bytes16("tagged field");
+            if (tag <= lastKnown) {
+                tags.values[tag] = value;
+            }
+            previous = tag;
+        }
+        return tags;
+    }
+
+    /** Returns what {@code read} makes of the whole value of a field, if the field is there. */
+    <T> Optional<T> get(int tag, String field, Function<WireReader, T> read) {
+        return values[tag] == null ? Optional.empty() : Optional.of(new WireReader(values[tag]).whole(field, read));
+    }
+
+    OptionalLong number(int tag, String field) {
+        return get(tag, field, in -> OptionalLong.of(in.i64(field))).orElse(OptionalLong.empty());
+    }
+}

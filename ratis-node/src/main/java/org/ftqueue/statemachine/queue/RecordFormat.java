@@ -1,0 +1,158 @@
+package org.ftqueue.statemachine.queue;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.TreeMap;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.ItemCodec;
+
+/** Writes the records of items into one snapshot, or reads them from one. For one thread. */
+final class RecordFormat {
+    // The bits that say which extras follow.
+    private static final int ID = 1;
+    private static final int ATTRIBUTES = 2;
+    private static final int TIME_TO_LIVE = 4;
+    private static final int FAILURE = 8;
+
+    private final boolean hasRecords;
+    private final ItemStore store;
+
+    /** Labels that were read, so that failures share them as they did before the snapshot. */
+    private final TreeMap<Label, Label> labels = new TreeMap<>();
+
+    RecordFormat(Level level, ItemStore store) {
+        this.hasRecords = level.isAtLeast(Level.THIRD);
+        this.store = store;
+    }
+
+    /** Returns whether the snapshot has the fields that begin at level 3. */
+    boolean hasRecords() {
+        return hasRecords;
+    }
+
+    ItemStore store() {
+        return store;
+    }
+
+    void write(DataOutputStream out, StoredItem item) throws IOException {
+        out.writeLong(item.number());
+        out.writeInt(item.deliveries());
+        out.writeBoolean(item.leaseHolds());
+        out.writeLong(item.readyAtNanos());
+        store.write(out, item.body());
+        if (hasRecords) {
+            out.writeInt(item.uncounted());
+            out.writeBoolean(item.byTimeOfDay());
+            out.writeLong(item.pushedAtMillis());
+            SnapshotFormat.writeBytes(out, item.holder());
+            write(out, item.extras());
+        }
+    }
+
+    StoredItem readItem(DataInputStream in) throws IOException {
+        long number = in.readLong();
+        int deliveries = in.readInt();
+        boolean leaseHolds = in.readBoolean();
+        long readyAtNanos = in.readLong();
+        Body body = store.read(in);
+        if (!hasRecords) {
+            return new StoredItem(
+                    number,
+                    body,
+                    deliveries,
+                    0,
+                    leaseHolds,
+                    readyAtNanos,
+                    false,
+                    0,
+                    StoredItem.NOBODY,
+                    ItemExtras.NONE);
+        }
+        int uncounted = in.readInt();
+        return new StoredItem(
+                number,
+                body,
+                deliveries,
+                uncounted,
+                leaseHolds,
+                readyAtNanos,
+                in.readBoolean(),
+                in.readLong(),
+                readHolder(in),
+                readExtras(in));
+    }
+
+    private static byte[] readHolder(DataInputStream in) throws IOException {
+        byte[] holder = SnapshotFormat.readBytes(in, "holder", ItemCodec.MAX_HOLDER_BYTES);
+        return holder.length == 0 ? StoredItem.NOBODY : holder;
+    }
+
+    void write(DataOutputStream out, ItemExtras extras) throws IOException {
+        ItemId id = extras.id();
+        StoredFailure failure = extras.failure();
+        out.writeByte((id == null ? 0 : ID)
+                | (extras.attributeBytes() == 0 ? 0 : ATTRIBUTES)
+                | (extras.expires() ? TIME_TO_LIVE : 0)
+                | (failure == null ? 0 : FAILURE));
+        if (id != null) {
+            out.writeInt(id.queueId());
+            out.writeLong(id.number());
+            out.writeInt(id.era());
+        }
+        if (extras.attributeBytes() > 0) {
+            out.writeInt(extras.attributeBytes());
+        }
+        if (extras.expires()) {
+            out.writeLong(extras.ttlNanos());
+        }
+        if (failure != null) {
+            SnapshotFormat.writeBytes(out, failure.reason());
+            out.writeLong(failure.atMillis());
+            SnapshotFormat.writeBytes(out, failure.holder());
+            SnapshotFormat.writeBytes(out, failure.queue().utf8());
+            out.writeInt(failure.deliveries());
+            out.writeBoolean(failure.dead());
+        }
+    }
+
+    ItemExtras readExtras(DataInputStream in) throws IOException {
+        int parts = in.readUnsignedByte();
+        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE)) {
+            throw new IOException("snapshot is damaged: the parts of a record are " + parts);
+        }
+        return ItemExtras.of(
+                (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt()),
+                (parts & ATTRIBUTES) == 0
+                        ? 0
+                        : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
+                (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
+                (parts & FAILURE) == 0 ? null : readFailure(in));
+    }
+
+    private StoredFailure readFailure(DataInputStream in) throws IOException {
+        return new StoredFailure(
+                SnapshotFormat.readBytes(in, "reason", QueuedItem.Failure.MAX_REASON_BYTES),
+                in.readLong(),
+                readHolder(in),
+                readLabel(in),
+                in.readInt(),
+                in.readBoolean());
+    }
+
+    /** Returns the same object for equal labels. */
+    Label readLabel(DataInputStream in) throws IOException {
+        Label label = Label.ofUtf8(SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES));
+        return labels.computeIfAbsent(label, same -> same);
+    }
+}

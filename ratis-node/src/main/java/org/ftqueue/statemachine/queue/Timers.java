@@ -1,0 +1,55 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.List;
+
+/** Knows for each clock in which queue an item is due next. It is derived from the queues. */
+final class Timers {
+    private final Schedule unready;
+    private final Schedule byTimeOfDay;
+    private final Schedule expiring;
+    private final TimeOfDay timeOfDay;
+
+    Timers(QueueTable queues) {
+        unready = new Schedule(queues, queue -> queue.tracked().nextReadyNanos());
+        byTimeOfDay = new Schedule(queues, queue -> queue.tracked().nextTimeOfDayNanos());
+        expiring = new Schedule(queues, queue -> queue.tracked().nextExpiryNanos());
+        timeOfDay = queues.timeOfDay();
+    }
+
+    /** Leases and delays, in replicated time. */
+    Schedule unready() {
+        return unready;
+    }
+
+    /** Pushes for a time of day, in nanoseconds since 1970. */
+    Schedule byTimeOfDay() {
+        return byTimeOfDay;
+    }
+
+    /** Times to live, in replicated time. */
+    Schedule expiring() {
+        return expiring;
+    }
+
+    List<Schedule> all() {
+        return List.of(unready, byTimeOfDay, expiring);
+    }
+
+    /** Must be called after a queue got a tracked item, or one of its items changed its state. */
+    void note(Queue queue) {
+        unready.note(queue);
+        byTimeOfDay.note(queue);
+        expiring.note(queue);
+    }
+
+    /** Returns the replicated time at which an item is due next if both clocks go on alike, or {@link Schedule#NEVER}. */
+    long nextNanos(long nowNanos) {
+        long dayNanos = byTimeOfDay.nextNanos();
+        long next = Math.min(unready.nextNanos(), expiring.nextNanos());
+        return dayNanos == Schedule.NEVER ? next : Math.min(next, nowNanos + (dayNanos - timeOfDay.nanos()));
+    }
+
+    long heldBytes() {
+        return unready.heldBytes() + byTimeOfDay.heldBytes() + expiring.heldBytes();
+    }
+}

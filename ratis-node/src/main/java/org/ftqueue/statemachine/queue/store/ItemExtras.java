@@ -1,0 +1,76 @@
+package org.ftqueue.statemachine.queue.store;
+
+import org.ftqueue.api.ItemId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a record that most items lack. Immutable.
+ *
+ * @param id             null while the item has the place that it was pushed to, from which its id follows
+ * @param attributeBytes how many of the stored bytes are attributes
+ * @param ttlNanos       how long it may be ready without being delivered, or {@link #NO_TTL}
+ * @param failure        null if no attempt has failed
+ */
+public record ItemExtras(
+        @Nullable ItemId id,
+        int attributeBytes,
+        long ttlNanos,
+        @Nullable StoredFailure failure) {
+    /** The item never expires. */
+    public static final long NO_TTL = -1;
+
+    /** Shared by all items without extras. */
+    public static final ItemExtras NONE = new ItemExtras(null, 0, NO_TTL, null);
+
+    private static final int OBJECT_BYTES = 32;
+    private static final int ID_BYTES = 32;
+
+    /** Returns these extras; {@link #NONE} itself if there are none. */
+    public static ItemExtras of(
+            @Nullable ItemId id, int attributeBytes, long ttlNanos, @Nullable StoredFailure failure) {
+        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null
+                ? NONE
+                : new ItemExtras(id, attributeBytes, ttlNanos, failure);
+    }
+
+    /** Returns whether there are none. */
+    public boolean isEmpty() {
+        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null;
+    }
+
+    /** Returns whether the item has a time to live. */
+    public boolean expires() {
+        return ttlNanos != NO_TTL;
+    }
+
+    /** Returns whether the item came to its queue as a dead letter. */
+    public boolean isDead() {
+        return failure != null && failure.dead();
+    }
+
+    /** Returns them with another time to live, or {@link #NO_TTL}. */
+    public ItemExtras withTtl(long nanos) {
+        return nanos == ttlNanos ? this : of(id, attributeBytes, nanos, failure);
+    }
+
+    /** Returns them with another last failure. */
+    public ItemExtras withFailure(StoredFailure last) {
+        return new ItemExtras(id, attributeBytes, ttlNanos, last);
+    }
+
+    /** Returns them for an item that leaves its queue, keeps this id, and is a dead letter where it arrives or not. */
+    public ItemExtras moved(ItemId lasting, boolean dead) {
+        return new ItemExtras(
+                lasting, attributeBytes, dead ? NO_TTL : ttlNanos, failure == null ? null : failure.asDead(dead));
+    }
+
+    /** Returns those of the item so many places later in a run of equal items with consecutive ids. */
+    public ItemExtras plus(long places) {
+        return id == null || places == 0 ? this : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure);
+    }
+
+    /** Returns the bytes of heap that they take if no other item shares them. */
+    public long heldBytes() {
+        return isEmpty() ? 0 : OBJECT_BYTES + (id == null ? 0 : ID_BYTES) + (failure == null ? 0 : failure.heldBytes());
+    }
+}

@@ -1,0 +1,53 @@
+package org.ftqueue.statemachine.queue.store;
+
+import java.util.Arrays;
+import java.util.Objects;
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last failure of an item. Immutable, and compared by content.
+ *
+ * @param reason   UTF-8
+ * @param atMillis time of day; 0 if it is not known
+ * @param holder   as in {@link StoredItem}
+ * @param queue    in which it failed; the label object is shared, and not counted here
+ * @param deliveries that counted there until then
+ * @param dead     whether the item came to its present queue as a dead letter of that one
+ */
+@SuppressWarnings("ArrayRecordComponent") // See equals.
+public record StoredFailure(byte[] reason, long atMillis, byte[] holder, Label queue, int deliveries, boolean dead) {
+    private static final int OBJECT_BYTES = 40;
+
+    /** Returns it for an item that is a dead letter now, or no longer. */
+    public StoredFailure asDead(boolean now) {
+        return now == dead ? this : new StoredFailure(reason, atMillis, holder, queue, deliveries, now);
+    }
+
+    /** Returns it as a failure in another queue. */
+    public StoredFailure in(Label other, int itsDeliveries) {
+        return new StoredFailure(reason, atMillis, holder, other, itsDeliveries, dead);
+    }
+
+    /** Returns the bytes of heap that it takes. */
+    public long heldBytes() {
+        return OBJECT_BYTES + HeapSize.bytes(reason.length) + (holder.length == 0 ? 0 : HeapSize.bytes(holder.length));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StoredFailure failure
+                && atMillis == failure.atMillis
+                && deliveries == failure.deliveries
+                && dead == failure.dead
+                && queue.equals(failure.queue)
+                && Arrays.equals(reason, failure.reason)
+                && Arrays.equals(holder, failure.holder);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(Arrays.hashCode(reason), atMillis, queue);
+    }
+}
