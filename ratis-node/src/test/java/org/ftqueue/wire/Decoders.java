@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ftqueue.wire.datagram.PacketCodec;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -38,6 +39,13 @@ enum Decoders {
     REPLIES_OF_TRANSACTION("QueueReplies.decodeReplies", QueueReplies::decodeReplies, Stream.of("reply-transaction")),
     DETAILS("QueueReplies.decodeDetails", QueueReplies::decodeDetails, Stream.of("reply-details")),
     DETAILS_PAGE("QueueReplies.decodeDetailsPage", QueueReplies::decodeDetailsPage, Stream.of("reply-details-page")),
+    DESCRIPTION("QueueReplies.decodeDescription", QueueReplies::decodeDescription, Stream.of("reply-description")),
+    DESCRIPTIONS("QueueReplies.decodeDescriptions", QueueReplies::decodeDescriptions, Stream.of("reply-descriptions")),
+    TAKEN("ItemCodec.decodeTaken", ItemCodec::decodeTaken, Stream.of("reply-taken")),
+    ITEM_PAGE("ItemCodec.decodePage", ItemCodec::decodePage, Stream.of("reply-item-page")),
+    PUSHED("ItemCodec.decodePushed", ItemCodec::decodePushed, Stream.of("reply-pushed")),
+    GIVEN_BACK("ItemCodec.decodeGivenBack", ItemCodec::decodeGivenBack, Stream.of("reply-given-back")),
+    STATES("ItemCodec.decodeStates", ItemCodec::decodeStates, Stream.of("reply-states")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),
     ACCESS_COMMAND("AccessCodec.decodeCommand", AccessCodec::decodeCommand, GoldenAccessTest.commandNames()),

@@ -29,6 +29,7 @@ class EveryDecoderTest {
     private static final Set<String> TELL_APART = Set.of(
             "QueueOps.operationName",
             "QueueOps.find",
+            "QueueOps.findNewest",
             "ChatCodec.isKnown",
             "AccessCodec.operationName",
             "ChatCodec.operationName",
@@ -40,6 +41,8 @@ class EveryDecoderTest {
     /** Parts of what is listed, public for another package. */
     private static final Set<String> PARTS = Set.of(
             "EnvelopeCodec.decodeWithoutFingerprint",
+            "ItemCodec.attributes",
+            "ItemCodec.holder",
             "QueueFields.items",
             "QueueFields.label",
             "QueueFields.lease",
@@ -60,8 +63,8 @@ class EveryDecoderTest {
             "WorkCodec.decodePage");
 
     /** Read by the state machine and by restores, whose tests damage them. */
-    private static final List<String> SNAPSHOTS =
-            List.of("snapshot", "snapshot-3", "snapshot-3-level-3", "chat-snapshot", "backup");
+    private static final List<String> SNAPSHOTS = List.of(
+            "snapshot", "snapshot-3", "snapshot-3-level-3", "queues-snapshot-level-3", "chat-snapshot", "backup");
 
     /** Public methods of the package that take bytes and nothing else. */
     private static Set<String> methodsThatTakeBytes() {

@@ -26,7 +26,11 @@ class GoldenEntriesTest {
     private static final long SECOND = 1_000_000_000L;
     private static final SessionId SESSION = new SessionId(new Position(300, 0));
 
-    private record Entry(long stampNanos, List<Envelope> envelopes) {}
+    private record Entry(long stampNanos, long dayMillis, List<Envelope> envelopes) {
+        Entry(long stampNanos, List<Envelope> envelopes) {
+            this(stampNanos, 0, envelopes);
+        }
+    }
 
     private static Map<String, Entry> entries() {
         Map<String, Entry> entries = new TreeMap<>();
@@ -55,6 +59,7 @@ class GoldenEntriesTest {
                                 Envelope.open().by(Optional.of(Identity.client("billing"))),
                                 Envelope.open().by(Optional.of(Identity.UNKNOWN)))));
         entries.put("entry-tick", new Entry(63 * SECOND, List.of()));
+        entries.put("entry-time-of-day", new Entry(63 * SECOND, 1_800_000_000_000L, List.of()));
         return entries;
     }
 
@@ -68,12 +73,13 @@ class GoldenEntriesTest {
         Entry entry = entries().get(name);
         byte[] golden = Golden.bytes(name);
 
-        LogEntryCodec.Builder builder = new LogEntryCodec.Builder().start(entry.stampNanos());
+        LogEntryCodec.Builder builder = new LogEntryCodec.Builder().start(entry.stampNanos(), entry.dayMillis());
         entry.envelopes().forEach(builder::add);
         assertThat(builder.finish().bytes()).containsExactly(golden);
 
         LogEntryCodec.LogEntry read = LogEntryCodec.decode(golden);
         assertThat(read.stampNanos()).isEqualTo(entry.stampNanos());
+        assertThat(read.dayMillis()).isEqualTo(entry.dayMillis());
         assertThat(read.envelopes()).usingRecursiveComparison().isEqualTo(entry.envelopes());
         assertThat(read.crc()).isEqualTo(new WireReader(golden, golden.length - 4, 4).i32("crc"));
     }

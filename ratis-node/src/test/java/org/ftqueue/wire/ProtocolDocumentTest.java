@@ -21,6 +21,7 @@ class ProtocolDocumentTest {
             "api.",
             "api.QueueCommand$",
             "api.QueueCommand$Query$",
+            "api.QueuedItem$",
             "api.ChatCommand$",
             "wire.",
             "statemachine.",
@@ -105,7 +106,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(60);
+        assertThat(limits).isEqualTo(69);
     }
 
     /** Lengths that stand in the text, not only in the table. */

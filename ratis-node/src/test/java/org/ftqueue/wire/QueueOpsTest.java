@@ -83,6 +83,12 @@ class QueueOpsTest {
                         .filter(command -> QueueOps.steps(command).stream()
                                 .anyMatch(step -> QueueOps.growth(step).kind() == Growth.Kind.ADDS))
                         .map(command -> QueueOps.of(command).title()))
-                .containsOnly("'create'", "'push'", "'push' with a delay or a key", "'transaction'");
+                .containsOnly(
+                        "'create'",
+                        "'push'",
+                        "'push' with a delay or a key",
+                        "'push' with attributes, a time of day or a time to live",
+                        "'push' that answers ids",
+                        "'transaction'");
     }
 }

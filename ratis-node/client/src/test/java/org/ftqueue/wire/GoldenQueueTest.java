@@ -1,18 +1,28 @@
 package org.ftqueue.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.wire.Golden.assertGolden;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Endpoints;
+import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
@@ -24,6 +34,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
@@ -31,7 +42,11 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
@@ -43,6 +58,11 @@ class GoldenQueueTest {
     private static final QueueRef BY_ID = QueueRef.of(1);
     private static final QueueRef BY_LABEL = QueueRef.of(JOBS);
     private static final Lease LEASE = new Lease(3, 1042, 1);
+    private static final Instant TIME = Instant.parse("2027-01-15T08:00:00Z");
+    private static final Attributes ATTRIBUTES = Attributes.NONE.with("to", "").with("from", "é");
+    private static final ItemId ID = ItemId.parse("3-1042");
+    private static final ItemId RESTORED_ID = ItemId.parse("1-7.9f3a1c2e");
+    private static final ItemPage.Cursor CURSOR = new ItemPage.Cursor(2, 100, 250);
     private static final Member N1 = new Member(
             new NodeId("n1"),
             1,
@@ -79,7 +99,37 @@ class GoldenQueueTest {
         commands.put(
                 "command-set-options",
                 new QueueCommand.SetOptions(BY_ID, new QueueOptions(5, Optional.of(Label.of("failed")))));
+        commands.putAll(commandsOfLevelThree());
         return commands;
+    }
+
+    private static Map<String, QueueCommand> commandsOfLevelThree() {
+        List<byte[]> items = List.of(Item.of(42));
+        PushOptions all = PushOptions.NONE
+                .onceFor(Label.of("k"), 3_600_000)
+                .withAttributes(ATTRIBUTES)
+                .at(TIME)
+                .expiringAfter(60_000);
+        return Map.of(
+                "command-push-tagged", new QueueCommand.Push(BY_LABEL, items, all),
+                "command-push-for-ids",
+                        new QueueCommand.PushForIds(
+                                new QueueCommand.Push(BY_ID, items, PushOptions.NONE.delayedBy(600_000))),
+                "command-take-items",
+                        new QueueCommand.TakeItems(new QueueCommand.Take(List.of(BY_ID), 10, 30_000), "h:7"),
+                "command-give-back", new QueueCommand.GiveBack(LEASE, QueueCommand.GiveBack.How.RELEASE, 5_000, "boom"),
+                "command-delete", new QueueCommand.DeleteItems(BY_LABEL, List.of(ID, RESTORED_ID)),
+                "command-retry", new QueueCommand.RetryItems(BY_LABEL, List.of(ID, RESTORED_ID)),
+                "command-pause", new QueueCommand.Pause(BY_ID),
+                "command-resume", new QueueCommand.Resume(BY_ID),
+                "command-forget-key", new QueueCommand.ForgetKey(BY_ID, Label.of("k")),
+                "command-configure",
+                        new QueueCommand.Configure(
+                                BY_ID,
+                                Optional.of(new QueueOptions(5, Optional.empty())),
+                                Optional.of(true),
+                                OptionalLong.of(100),
+                                OptionalLong.of(0)));
     }
 
     static Map<String, Query> queries() {
@@ -91,6 +141,10 @@ class GoldenQueueTest {
         queries.put("query-limits", new Query.Limits());
         queries.put("query-list-details", new Query.ListDetails(new Query.ListQueues("j*", 0, 100)));
         queries.put("query-details", new Query.Details(BY_LABEL));
+        queries.put("query-describe-all", new Query.DescribeAll(new Query.ListQueues("j*", 0, 100)));
+        queries.put("query-describe", new Query.Describe(BY_LABEL));
+        ItemFilter filter = ItemFilter.ALL.in(ItemState.DEAD).matching("boom").withId(ID);
+        queries.put("query-items", new Query.Items(BY_LABEL, filter, Optional.of(CURSOR), 100, 200));
         return queries;
     }
 
@@ -131,6 +185,116 @@ class GoldenQueueTest {
         assertGolden("reply-details", details, QueueReplies::details, WorkCodec::decodeDetails);
         QueueDetails.Page page = new QueueDetails.Page(List.of(details), 1, true);
         assertGolden("reply-details-page", page, QueueReplies::page, WorkCodec::decodePage);
+    }
+
+    @Test
+    void smallRepliesOfLevelThreeAreTheirGoldenBytes() {
+        assertGolden(
+                "reply-pushed",
+                new Pushed(5, List.of(ID, ItemId.parse("3-1043"))),
+                pushed -> ItemCodec.pushed(
+                        pushed.ready(),
+                        pushed.ids().stream().findFirst(),
+                        pushed.ids().size()),
+                ItemCodec::decodePushed);
+        assertGolden(
+                "reply-given-back",
+                new GivenBack(Optional.of(Label.of("jobs.dead")), 0),
+                ItemCodec::givenBack,
+                ItemCodec::decodeGivenBack);
+        assertGolden(
+                "reply-states",
+                List.of(Optional.of(ItemState.DEAD), Optional.<ItemState>empty()),
+                ItemCodec::states,
+                ItemCodec::decodeStates);
+
+        QueueDetails details = new QueueDetails(
+                new QueuePage.QueueSummary(1, JOBS, 2, 9, 9, 3),
+                3,
+                1,
+                4,
+                5_000,
+                QueueOptions.DEFAULT,
+                new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty()),
+                new QueueSettings(true, false, 100, 0));
+        assertGolden("reply-description", details, QueueReplies::description, QueueReplies::decodeDescription);
+        assertGolden(
+                "reply-descriptions",
+                new QueueDetails.Page(List.of(details), 1, true),
+                QueueReplies::descriptions,
+                QueueReplies::decodeDescriptions);
+    }
+
+    @Test
+    void itemsWithRecordsAreTheirGoldenBytes() {
+        Optional<Instant> never = Optional.empty();
+        Optional<QueuedItem.Holder> ann =
+                Optional.of(new QueuedItem.Holder("ann", "h:7", Optional.of(TIME.plusSeconds(1))));
+        QueuedItem leased = new QueuedItem(
+                ID,
+                JOBS,
+                ItemState.LEASED,
+                1,
+                Optional.of(TIME),
+                Optional.of(TIME.plusSeconds(31)),
+                never,
+                ann,
+                Optional.empty(),
+                ATTRIBUTES,
+                2,
+                Item.of(42));
+        assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased)), ItemReplies::taken, ItemCodec::decodeTaken);
+
+        QueuedItem.Failure failure = new QueuedItem.Failure("boom", Optional.of(TIME.plusSeconds(2)), ann, JOBS, 20);
+        QueuedItem dead = new QueuedItem(
+                RESTORED_ID,
+                Label.of("jobs.dead"),
+                ItemState.DEAD,
+                20,
+                never,
+                never,
+                never,
+                Optional.empty(),
+                Optional.of(failure),
+                Attributes.NONE,
+                500,
+                Item.of(42));
+        QueuedItem ready = new QueuedItem(
+                ItemId.parse("1-8"),
+                JOBS,
+                ItemState.READY,
+                0,
+                never,
+                never,
+                Optional.of(TIME),
+                Optional.empty(),
+                Optional.empty(),
+                Attributes.NONE,
+                0,
+                new byte[0]);
+        assertGolden(
+                "reply-item-page",
+                new ItemPage(List.of(dead, ready), Optional.of(CURSOR)),
+                ItemReplies::page,
+                ItemCodec::decodePage);
+    }
+
+    @Test
+    void aClientSkipsATagOfALaterVersionAndANodeRejectsIt() {
+        byte[] laterTag = {9, 0, 1, 7, 0};
+        byte[] reply = Golden.bytes("reply-description");
+        byte[] later =
+                new WireWriter().raw(reply, 0, reply.length - 1).raw(laterTag).toByteArray();
+        assertThat(QueueReplies.decodeDescription(later)).isEqualTo(QueueReplies.decodeDescription(reply));
+
+        byte[] command = Golden.bytes("command-configure");
+        byte[] unknown = new WireWriter()
+                .raw(command, 0, command.length - 1)
+                .raw(laterTag)
+                .toByteArray();
+        assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
+                .isInstanceOf(WireException.class)
+                .hasMessage("tag 9 is unknown; 1 to 4 are allowed");
     }
 
     @Test

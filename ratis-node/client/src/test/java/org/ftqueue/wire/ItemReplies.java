@@ -1,7 +1,14 @@
 package org.ftqueue.wire;
 
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** Makes replies of items that a test has as arrays. */
@@ -22,6 +29,65 @@ public final class ItemReplies {
 
     public static byte[] items(List<byte[]> items) {
         return QueueReplies.items(items, ARRAYS);
+    }
+
+    public static byte[] taken(List<TakenItem> taken) {
+        return ItemCodec.items(
+                new byte[0],
+                taken.stream()
+                        .map(each -> head(QueueFields.lease(new WireWriter(), each.lease()), each.item()))
+                        .toList(),
+                taken.stream().map(each -> stored(each.item())).toList(),
+                ARRAYS);
+    }
+
+    public static byte[] page(ItemPage page) {
+        return ItemCodec.items(
+                ItemCodec.cursor(new WireWriter(), page.next()).toByteArray(),
+                page.items().stream().map(item -> head(new WireWriter(), item)).toList(),
+                page.items().stream().map(ItemReplies::stored).toList(),
+                ARRAYS);
+    }
+
+    private static byte[] head(WireWriter out, QueuedItem item) {
+        byte[] failure = item.failure()
+                .map(last -> ItemCodec.failure(
+                        millis(last.at()),
+                        last.queue(),
+                        last.deliveries(),
+                        last.reason().getBytes(StandardCharsets.UTF_8),
+                        holder(last.worker())))
+                .orElse(new byte[0]);
+        return new ItemCodec.Head(
+                        item.id(),
+                        item.queue(),
+                        item.state(),
+                        item.deliveries(),
+                        millis(item.pushedAt()),
+                        millis(item.dueAt()),
+                        millis(item.expiresAt()),
+                        holder(item.holder()),
+                        failure,
+                        item.attributes().storedBytes(),
+                        item.length())
+                .writeTo(out, item.body().length)
+                .toByteArray();
+    }
+
+    private static byte[] holder(Optional<QueuedItem.Holder> holder) {
+        return holder.map(who -> ItemCodec.holder(millis(who.since()), who.identity(), who.worker()))
+                .orElse(new byte[0]);
+    }
+
+    private static long millis(Optional<Instant> time) {
+        return time.map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    private static byte[] stored(QueuedItem item) {
+        return new WireWriter()
+                .raw(ItemCodec.attributes(item.attributes()))
+                .raw(item.body())
+                .toByteArray();
     }
 
     public static byte[] leasedItems(List<LeasedItem> items) {
