@@ -2,6 +2,7 @@ package org.ftqueue.it;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
@@ -14,6 +15,8 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LoginId;
@@ -77,6 +80,20 @@ final class BinaryMessages {
                 new QueueCommand.Transaction(
                         List.of(new QueueCommand.Acknowledge(NO_LEASE), new QueueCommand.Pop(NO_QUEUE, 3, true))),
                 new QueueCommand.SetOptions(NO_QUEUE, QueueOptions.DEFAULT),
+                new QueueCommand.Push(
+                        NO_QUEUE,
+                        List.of(Item.of(4)),
+                        PushOptions.NONE.withAttribute("a", "b").expiringAfter(9)),
+                new QueueCommand.PushForIds(new QueueCommand.Push(NO_QUEUE, List.of(Item.of(5)))),
+                new QueueCommand.TakeItems(new QueueCommand.Take(List.of(NO_QUEUE), 3, 30_000), "nobody"),
+                new QueueCommand.GiveBack(NO_LEASE, QueueCommand.GiveBack.How.RELEASE, 5, "why"),
+                new QueueCommand.DeleteItems(NO_QUEUE, List.of(ItemId.parse("9-3"))),
+                new QueueCommand.RetryItems(NO_QUEUE, List.of(ItemId.parse("9-3"))),
+                new QueueCommand.Pause(NO_QUEUE),
+                new QueueCommand.Resume(NO_QUEUE),
+                new QueueCommand.ForgetKey(NO_QUEUE, Label.of("k")),
+                new QueueCommand.Configure(
+                        NO_QUEUE, Optional.empty(), Optional.of(true), OptionalLong.of(7), OptionalLong.empty()),
                 new QueueCommand.SetLimits(new QueueLimits(10, 100, 1_000)));
     }
 
@@ -88,6 +105,9 @@ final class BinaryMessages {
                 new QueueCommand.Query.ListQueues("no*", 0, 7),
                 new QueueCommand.Query.ListDetails(new QueueCommand.Query.ListQueues("no*", 0, 7)),
                 new QueueCommand.Query.Details(NO_QUEUE),
+                new QueueCommand.Query.DescribeAll(new QueueCommand.Query.ListQueues("no*", 0, 7)),
+                new QueueCommand.Query.Describe(NO_QUEUE),
+                new QueueCommand.Query.Items(NO_QUEUE, ItemFilter.ALL.matching("x"), Optional.empty(), 7, 100),
                 new QueueCommand.Query.Limits());
     }
 

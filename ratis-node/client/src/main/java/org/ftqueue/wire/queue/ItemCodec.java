@@ -3,7 +3,6 @@ package org.ftqueue.wire.queue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ftqueue.api.Attributes;
@@ -64,11 +63,13 @@ public final class ItemCodec {
         if (in.remaining() == 0) {
             return Attributes.NONE;
         }
-        Map<String, String> values = new TreeMap<>();
+        TreeMap<String, String> values = new TreeMap<>();
         while (in.remaining() > 0) {
-            if (values.put(in.text16("attribute name"), in.text16("attribute value")) != null) {
-                throw new WireException("two attributes have the same name");
+            String name = in.text16("attribute name");
+            if (values.ceilingKey(name) != null) {
+                throw new WireException("the names of attributes must ascend, and each may occur once");
             }
+            values.put(name, in.text16("attribute value"));
         }
         return new Attributes(values);
     }
@@ -165,9 +166,9 @@ public final class ItemCodec {
                 queue,
                 state,
                 deliveries,
-                time(tags.number(PUSHED_AT, "pushed at").orElse(0)),
-                time(tags.number(DUE_AT, "due at").orElse(0)),
-                time(tags.number(EXPIRES_AT, "expires at").orElse(0)),
+                time(tags.nonZero(PUSHED_AT, "pushed at")),
+                time(tags.nonZero(DUE_AT, "due at")),
+                time(tags.nonZero(EXPIRES_AT, "expires at")),
                 tags.get(HOLDER, "holder", ItemCodec::holder),
                 tags.get(FAILURE, "failure", ItemCodec::failure),
                 attributes(new WireReader(in.raw(attributeBytes, "attributes"))),

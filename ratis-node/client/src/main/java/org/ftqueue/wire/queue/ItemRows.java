@@ -23,6 +23,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -68,13 +69,23 @@ final class ItemRows {
         QueueRef queue = QueueFields.ref(in);
         Tags tags = Tags.ofCommand(in, TIME_TO_LIVE);
         PushOptions options = new PushOptions(
-                tags.number(DELAY, "delay").orElse(0),
+                tags.nonZero(DELAY, "delay"),
                 tags.get(KEY, "key", key -> Label.ofUtf8(key.rest())),
-                tags.number(KEY_TIME, "key time").orElse(0),
+                tags.nonZero(KEY_TIME, "key time"),
                 tags.get(ATTRIBUTES, "attributes", ItemCodec::attributes).orElse(Attributes.NONE),
                 tags.get(DUE_AT, "due at", time -> Instant.ofEpochMilli(time.i64("due at"))),
-                tags.number(TIME_TO_LIVE, "time to live").orElse(0));
+                tags.nonZero(TIME_TO_LIVE, "time to live"));
         return new Push(queue, QueueFields.items(in), options);
+    }
+
+    /** Each push has one spelling, so that a retry has the same bytes. */
+    static Push readTaggedPush(WireReader in) {
+        Push push = readPush(in);
+        if (!push.options().needsLevel3()) {
+            throw new WireException("a push without attributes, a time of day or a time to live has opcode "
+                    + QueueOps.of(push).opcode());
+        }
+        return push;
     }
 
     static Growth growth(Push push) {
@@ -108,7 +119,15 @@ final class ItemRows {
     }
 
     static TakeItems readTake(WireReader in) {
-        return new TakeItems(LongRows.readTake(in), in.text8("worker"));
+        return new TakeItems(LongRows.readTake(in), atMost(TakeItems.MAX_WORKER_BYTES, "worker", in.text8("worker")));
+    }
+
+    private static String atMost(int maxBytes, String field, String text) {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > maxBytes) {
+            throw new WireException(field + " has " + bytes + " bytes, at most " + maxBytes + " are allowed");
+        }
+        return text;
     }
 
     static Growth growth(TakeItems items) {
@@ -136,7 +155,11 @@ final class ItemRows {
             default ->
                 throw new WireException("how is " + code + ", 1 (release), 2 (uncounted) or 3 (reject) is allowed");
         };
-        return new GiveBack(lease, how, in.i64("delay"), in.text16("reason"));
+        return new GiveBack(
+                lease,
+                how,
+                in.i64("delay"),
+                atMost(QueuedItem.Failure.MAX_REASON_BYTES, "reason", in.text16("reason")));
     }
 
     static Growth growth(GiveBack back) {

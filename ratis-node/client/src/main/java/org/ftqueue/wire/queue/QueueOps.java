@@ -217,7 +217,7 @@ public final class QueueOps {
             new Op.Id(0x10, "push", " with attributes, a time of day or a time to live", THIRD),
             Push.class,
             ItemRows::write,
-            ItemRows::readPush,
+            ItemRows::readTaggedPush,
             NUMBER,
             ItemRows::growth,
             ItemRows::text);

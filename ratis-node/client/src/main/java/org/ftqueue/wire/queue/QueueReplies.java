@@ -263,10 +263,7 @@ public final class QueueReplies {
         boolean dropExpired = in.flag("drop expired");
         Tags tags = Tags.ofReply(in, MAX_BYTES);
         QueueSettings settings = new QueueSettings(
-                paused,
-                dropExpired,
-                tags.number(MAX_ITEMS, "max items").orElse(0),
-                tags.number(MAX_BYTES, "max bytes").orElse(0));
+                paused, dropExpired, tags.nonZero(MAX_ITEMS, "max items"), tags.nonZero(MAX_BYTES, "max bytes"));
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),

@@ -68,6 +68,9 @@ final class Tags {
                 throw new WireException("tag " + tag + " is unknown; 1 to " + lastKnown + " are allowed");
             }
             byte[] value = in.bytes16("tagged field");
+            if (value.length == 0) {
+                throw new WireException("the field with tag " + tag + " is empty; leave it out");
+            }
             if (tag <= lastKnown) {
                 tags.values[tag] = value;
             }
@@ -79,6 +82,15 @@ final class Tags {
     /** Returns what {@code read} makes of the whole value of a field, if the field is there. */
     <T> Optional<T> get(int tag, String field, Function<WireReader, T> read) {
         return values[tag] == null ? Optional.empty() : Optional.of(new WireReader(values[tag]).whole(field, read));
+    }
+
+    /** Reads what {@link #putNonZero} wrote. */
+    long nonZero(int tag, String field) {
+        OptionalLong value = number(tag, field);
+        if (value.orElse(1) == 0) {
+            throw new WireException(field + " is 0; leave it out");
+        }
+        return value.orElse(0);
     }
 
     OptionalLong number(int tag, String field) {
