@@ -147,7 +147,18 @@ tests:
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '3000+60x20 0x20'}
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n2:7301", queue="jobs"}', values: '3000+60x20 0x20'}
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="jobs.dead"}', values: '900000x40'}
+      - {series: 'ftqueue_queue_paused{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '0x40'}
+      - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="mail"}', values: '3000+60x20 0x20'}
+      - {series: 'ftqueue_queue_paused{job="ftqueue", instance="n1:7301", queue="mail"}', values: '1x20 0x20'}
     alert_rule_test:
+      - eval_time: 15m
+        alertname: FtqueuePausedQueueWaits
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'mail', severity: 'warning'}
+            exp_annotations:
+              summary: 'Queue ''mail'' is paused, and an item has been ready for 1h 5m 0s'
+              description: 'If the pause is no longer needed, end it with ''ftq queue resume LABEL''.'
+      - {eval_time: 25m, alertname: FtqueuePausedQueueWaits, exp_alerts: []}
       - eval_time: 15m
         alertname: FtqueueItemsWaitLong
         exp_alerts:
@@ -168,7 +179,7 @@ tests:
           - exp_labels: {job: 'ftqueue', queue: 'jobs', severity: 'warning'}
             exp_annotations:
               summary: 'Items of queue ''jobs'' were given up'
-              description: 'Read why the workers fail, mend that, and bring the items back with ''ftq queue move LABEL.dead LABEL''.'
+              description: 'Read why they failed with ''ftq queue items LABEL --state dead'', fix that, and return them with ''ftq queue retry LABEL --all''.'
       - {eval_time: 30m, alertname: FtqueueDeadLetters, exp_alerts: []}
   - interval: 1m
     input_series:

@@ -1,5 +1,5 @@
 # Alert rules for FTQueue. Each tells in one sentence what to do. Limits that depend on what your queues are for: the age in
-# FtqueueItemsWaitLong, the rest of the disk in FtqueueDiskFills.
+# FtqueueItemsWaitLong and FtqueuePausedQueueWaits, the rest of the disk in FtqueueDiskFills.
 # Each cluster is one job, and the names of these jobs begin with "ftqueue".
 groups:
   - name: ftqueue-nodes
@@ -106,14 +106,26 @@ groups:
 
   - name: ftqueue-queues
     rules:
-      # Items in dead-letter queues wait for a person.
+      # Items in dead-letter queues wait for a person. A paused queue has the next alert.
       - alert: FtqueueItemsWaitLong
-        expr: max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600
+        expr: >-
+          max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600
+          unless on (job, queue) ftqueue_queue_paused == 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: An item of queue '{{ $labels.queue }}' has been ready for {{ $value | humanizeDuration }}
           description: Look whether its workers run, and start more if they do; 'ftq queue show' tells what they have and how fast they are.
+
+      - alert: FtqueuePausedQueueWaits
+        expr: >-
+          max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600
+          and on (job, queue) ftqueue_queue_paused == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Queue '{{ $labels.queue }}' is paused, and an item has been ready for {{ $value | humanizeDuration }}
+          description: If the pause is no longer needed, end it with 'ftq queue resume LABEL'.
 
       # Beyond 100 queues not all have their names in the metrics; the second part counts the dead letters of all.
       - alert: FtqueueDeadLetters
@@ -124,4 +136,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Items of queue '{{ $labels.queue }}' were given up
-          description: Read why the workers fail, mend that, and bring the items back with 'ftq queue move LABEL.dead LABEL'.
+          description: Read why they failed with 'ftq queue items LABEL --state dead', fix that, and return them with 'ftq queue retry LABEL --all'.

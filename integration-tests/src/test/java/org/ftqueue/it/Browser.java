@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,7 @@ final class Browser implements AutoCloseable {
     private final Path profile;
     private final Process process;
     private final WebSocket page;
-    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
+    private volatile CompletableFuture<Void> loaded = new CompletableFuture<>();
 
     /** To the last command; there is one at a time. */
     private volatile CompletableFuture<String> answer;
@@ -45,8 +46,8 @@ final class Browser implements AutoCloseable {
         return false;
     }
 
-    /** Opens the page; returns when it is there, with what it loads. */
-    Browser(String address) throws Exception {
+    /** Starts a browser that runs the script in each page, before the page's own. */
+    Browser(String script) throws Exception {
         profile = Files.createTempDirectory("ftq-browser-");
         List<String> command = new ArrayList<>(List.of(
                 PROGRAM,
@@ -72,8 +73,41 @@ final class Browser implements AutoCloseable {
                 .buildAsync(URI.create((String) opened.get("webSocketDebuggerUrl")), new Listener())
                 .join();
         command("Page.enable", "");
-        command("Page.navigate", "\"url\":\"" + address + "\"");
+        command("Page.addScriptToEvaluateOnNewDocument", "\"source\":\"" + escaped(script) + "\"");
+    }
+
+    /** Opens the address as a new page; returns when it is there, with what it loads. */
+    void open(String address) throws Exception {
+        // An address that differs only in its fragment would load nothing.
+        load("Page.navigate", "\"url\":\"about:blank\"");
+        load("Page.navigate", "\"url\":\"" + address + "\"");
+    }
+
+    void reload() throws Exception {
+        load("Page.reload", "");
+    }
+
+    private void load(String method, String parameters) throws Exception {
+        loaded = new CompletableFuture<>();
+        command(method, parameters);
         loaded.get(LONGEST_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Sets the width of the window in CSS pixels, and the colour scheme: {@code light} or {@code dark}. */
+    void display(int width, String scheme) throws Exception {
+        command(
+                "Emulation.setDeviceMetricsOverride",
+                "\"width\":" + width + ",\"height\":900,\"deviceScaleFactor\":1,\"mobile\":false");
+        command(
+                "Emulation.setEmulatedMedia",
+                "\"features\":[{\"name\":\"prefers-color-scheme\",\"value\":\"" + scheme + "\"}]");
+    }
+
+    /** Writes a picture of the window as a PNG file. */
+    void screenshot(Path file) throws Exception {
+        Map<?, ?> result =
+                (Map<?, ?>) json(command("Page.captureScreenshot", "")).get("result");
+        Files.write(file, Base64.getDecoder().decode((String) result.get("data")));
     }
 
     private String awaitAddress() throws IOException {
@@ -137,7 +171,8 @@ final class Browser implements AutoCloseable {
         return answer.get(LONGEST_SECONDS, TimeUnit.SECONDS);
     }
 
-    private static String escaped(String text) {
+    /** Returns the text as the inside of a JSON or JavaScript string. */
+    static String escaped(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 

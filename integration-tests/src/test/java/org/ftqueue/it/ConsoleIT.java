@@ -3,78 +3,378 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ConsoleToken;
-import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The console in a browser: what somebody does with it happens, and what users wrote stays text. */
+/** The console in one browser: what a user does with it happens, and what users wrote stays text. */
 class ConsoleIT {
-    private static final String LABEL = "<img src=x onerror=hacked()>";
-    private static final QueueRef QUEUE = QueueRef.of(Label.of(LABEL));
-    private static final QueueRef DEAD = QueueRef.of(Label.of(LABEL + ".dead"));
-
-    /** Presses a button as the keyboard does, and returns the item that is shown when the news begin so. */
-    private static final String HELP = """
-            const until = async look => {
-              while (!look()) await new Promise(again => setTimeout(again, 20));
-              return look();
-            };
-            const press = async (part, button, news) => {
-              const pressed = document.getElementById(`${part}-${button}`);
-              pressed.focus();
-              pressed.click();
-              await until(() => document.getElementById(`${part}-news`).textContent.trim().startsWith(news));
-              return document.getElementById(`${part}-text`).textContent;
-            };
-            """;
+    private static final String MARKUP = "<img src=x onerror=hacked()>";
+    private static final String IDS = "#items tbody th";
+    private static final String LIST_NEWS = "#items-news";
+    private static final String OUTCOME = "#outcome-text";
+    private static final PushOptions TOMORROW =
+            PushOptions.NONE.delayedBy(Duration.ofDays(1).plusMinutes(30).toMillis());
 
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onSharedNodes();
 
-    @Test
-    void deadLettersAreSeenMovedBackAndDeleted() throws Exception {
+    private static ConsolePage page;
+
+    private FtqClient client;
+    private String address;
+    private String token;
+
+    @BeforeAll
+    static void startBrowser() throws Exception {
         assumeTrue(Browser.isThere(), "there is no chromium");
-        TestCluster cluster = SCENARIO.cluster();
-        FtqClient client = SCENARIO.client();
-        client.create(Label.of(LABEL)).join();
-        client.push(QUEUE, List.of(Item.of("<script>hacked()</script>"), Item.of("second")))
+        page = new ConsolePage();
+    }
+
+    @BeforeEach
+    void findConsole() throws IOException {
+        client = SCENARIO.client();
+        NodeId leader = SCENARIO.cluster().awaitLeader();
+        address = "http://" + SCENARIO.cluster().httpAddress(leader) + "/";
+        token = ConsoleToken.read(SCENARIO.cluster().dataOf(leader)).fragment();
+    }
+
+    @AfterEach
+    void noScriptHasFailed() throws Exception {
+        page.assertNoFault();
+    }
+
+    @AfterAll
+    static void stopBrowser() throws IOException {
+        if (page != null) {
+            page.close();
+        }
+    }
+
+    private QueueRef create(String label) {
+        return QueueRef.of(client.create(Label.of(label)).join());
+    }
+
+    private List<ItemId> push(QueueRef queue, PushOptions options, List<byte[]> bodies) {
+        return client.pushForIds(queue, bodies, options).join().ids();
+    }
+
+    private static List<byte[]> mails(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> Item.of("{\"to\": \"user" + i + "@example.com\"}"))
+                .toList();
+    }
+
+    private List<TakenItem> take(QueueRef queue, int count, String worker) {
+        return client.takeItems(List.of(queue), count, Duration.ofMinutes(10), Duration.ZERO, worker)
                 .join();
-        for (LeasedItem item : client.take(List.of(QUEUE), 2, Duration.ofMinutes(1), Duration.ZERO)
-                .join()) {
-            client.settle(new QueueCommand.Reject(item.lease())).join();
-        }
+    }
 
-        NodeId leader = cluster.awaitLeader();
-        String fragment = ConsoleToken.read(cluster.dataOf(leader)).fragment();
-        try (Browser browser = new Browser("http://" + cluster.httpAddress(leader) + "/")) {
-            assertThat(browser.run(HELP + """
-                    window.hacked = () => { window.wasHacked = true; };
-                    window.confirm = () => true;
-                    const name = '<img src=x onerror=hacked()>';
-                    (await until(() => [...document.querySelectorAll('#queues button')].find(each => each.textContent === name))).click();
-                    const seen = [await press('dead', 'look', 'Items need')];
-                    location.hash = 'FRAGMENT';
-                    await until(() => !location.hash);
-                    seen.push(await press('dead', 'look', 'This is'));
-                    seen.push(await press('dead', 'move', 'Moved back. This is'));
-                    await press('dead', 'delete', 'Deleted. queue');
-                    seen.push(document.activeElement.id, Boolean(window.wasHacked));
-                    return seen;
-                    """.replace("FRAGMENT", fragment)))
-                    .isEqualTo(List.of("", "<script>hacked()</script>", "second", "dead-look", false));
-        }
+    private void fail(QueueRef queue, int count, String worker, String reason) {
+        take(queue, count, worker).stream()
+                .map(item -> client.giveBack(new GiveBack(item.lease(), GiveBack.How.REJECT, 0, reason)))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
 
-        assertThat(client.pop(QUEUE, 2).join()).extracting(Item::text).containsExactly("<script>hacked()</script>");
-        assertThat(client.size(DEAD).join()).isZero();
+    private Optional<ItemState> stateOf(QueueRef queue, ItemId id) {
+        return client.item(queue, id).join().map(QueuedItem::state);
+    }
+
+    private static List<String> texts(List<ItemId> ids) {
+        return ids.stream().map(ItemId::toString).toList();
+    }
+
+    @Test
+    void theEightQuestionsAreAnsweredByClicking() throws Exception {
+        QueueRef emails = create("emails");
+        List<ItemId> ids = push(emails, PushOptions.NONE, mails(56));
+        List<ItemId> scheduled = push(emails, TOMORROW, List.of(Item.of("reminder-900"), Item.of("reminder-901")));
+        fail(emails, 50, "web-1:4711", "exit code 1\nTraceback (most recent call last):\nValueError: not an address");
+        take(emails, 2, "web-1:4711");
+        take(emails, 1, "web-2:815");
+        page.open(address + token);
+
+        // What is stuck?
+        page.await("#queues td.bad", "50");
+        page.await("#all-charts path.blue[d^=M]", "");
+        page.assertFitsEveryWindow("queues");
+        page.click("emails");
+        page.click("Ready");
+        page.await(LIST_NEWS, "3 ready items");
+        assertThat(page.texts(IDS)).isEqualTo(texts(ids.subList(53, 56)));
+
+        // Show the 50 dead ones.
+        page.click("Queues");
+        page.click("#queues td.bad a[href*=emails]", "50");
+        page.await(LIST_NEWS, "50 dead letters,");
+        assertThat(page.texts(IDS)).isEqualTo(texts(ids.subList(0, 50)));
+        page.assertFitsEveryWindow("dead");
+
+        // Why did it fail?
+        page.click(ids.get(7).toString());
+        page.await("#failure-reason", "exit code 1\nTraceback (most recent call last):\nValueError: not an address");
+        page.await("#failure-record", "web-1:4711");
+        assertThat(page.texts("#body")).containsExactly("{\n  \"to\": \"user7@example.com\"\n}");
+
+        // Retry this one.
+        page.click("Retry");
+        page.await(OUTCOME, "Retried 1 item.");
+        page.await("#item-record", "ready");
+        assertThat(stateOf(emails, ids.get(7))).contains(ItemState.READY);
+
+        // Delete that one.
+        page.back();
+        page.click(ids.get(8).toString());
+        page.click("#item-delete", "Delete");
+        page.await(OUTCOME, "Deleted 1 item.");
+        page.await("#item-news", "not in the queue");
+        assertThat(stateOf(emails, ids.get(8))).isEmpty();
+
+        // Cancel a scheduled one.
+        page.click("emails");
+        page.click("Delayed");
+        page.await("#items td", "due in 24 h");
+        page.select(scheduled.get(0));
+        page.click("Delete 1");
+        page.await(LIST_NEWS, "1 delayed item,");
+        assertThat(stateOf(emails, scheduled.get(0))).isEmpty();
+        page.select(scheduled.get(1));
+        page.click("Run 1 now");
+        page.await(OUTCOME, "Made 1 item ready.");
+        assertThat(stateOf(emails, scheduled.get(1))).contains(ItemState.READY);
+
+        // Pause the queue.
+        page.click("Pause queue");
+        page.await("#queue-news", "This queue is paused");
+        assertThat(client.details(emails).join().settings().paused()).isTrue();
+        page.click("Queues");
+        page.await("#queues .badge", "paused");
+        page.click("emails");
+        page.click("Resume queue");
+        page.await(OUTCOME, "Resumed");
+        assertThat(client.details(emails).join().settings().paused()).isFalse();
+
+        // Who holds what?
+        page.click("Workers");
+        page.await("#workers", "web-2:815");
+        assertThat(page.texts("#workers tbody th"))
+                .containsSequence(
+                        "web-1:4711 holds 2 items",
+                        ids.get(50).toString(),
+                        ids.get(51).toString())
+                .containsSequence("web-2:815 holds 1 item", ids.get(52).toString());
+        page.assertFitsEveryWindow("workers");
+    }
+
+    @Test
+    void pagesAndSearchesHaveAddressesAndManyItemsAreChangedAtOnce() throws Exception {
+        QueueRef bulk = create("bulk");
+        List<ItemId> ids = push(bulk, PushOptions.NONE, mails(260));
+        fail(bulk, 260, "w", "timeout");
+        page.open(address + token + "&queue=bulk&state=dead");
+
+        page.click("Next page");
+        page.await(LIST_NEWS, "50 dead letters on this page");
+        page.reload();
+        page.await(LIST_NEWS, "50 dead letters on this page");
+        assertThat(page.texts(IDS)).isEqualTo(texts(ids.subList(50, 100)));
+        assertThat((String) page.run("return location.href;")).doesNotContain("token");
+        page.back();
+        page.await(LIST_NEWS, "50 dead letters on this page");
+        assertThat(page.texts(IDS)).isEqualTo(texts(ids.subList(0, 50)));
+
+        page.enter("#search", ids.get(200).toString());
+        page.await(LIST_NEWS, "1 dead letter,");
+        page.enter("#search", "user25");
+        page.await(LIST_NEWS, "11 dead letters,");
+        page.click("#choose-all", "");
+        page.click("Delete 11");
+        page.await(LIST_NEWS, "No dead letter contains this text");
+        page.enter("#search", "user24");
+        page.await(LIST_NEWS, "11 dead letters,");
+        page.click("Retry all that match");
+        page.await(OUTCOME, "Retried 11 items.");
+        page.enter("#search", "");
+        page.select(ids.get(0));
+        page.select(ids.get(1));
+        client.delete(bulk, List.of(ids.get(1))).join();
+        page.click("Retry 2");
+        page.await(OUTCOME, "Retried 1 item. Not there any more: 1 item.");
+        page.click("Retry all");
+        page.await(OUTCOME, "Retried 236 items.");
+
+        assertThat(client.size(bulk).join()).isEqualTo(248);
+        assertThat(client.details(bulk).join().dead()).isZero();
+    }
+
+    @Test
+    void aRefusedOrUnconfirmedClickChangesNothing() throws Exception {
+        QueueRef full = create("full");
+        List<ItemId> ids = push(full, PushOptions.NONE, mails(2));
+        fail(full, 2, "w", "timeout");
+        client.configure(new QueueCommand.Configure(
+                        full, Optional.empty(), Optional.empty(), OptionalLong.of(1), OptionalLong.empty()))
+                .join();
+        page.open(address + "#token=ftqtoken_00&queue=full&state=dead");
+
+        page.await(LIST_NEWS, "This is not the token of this node");
+        page.click("Pause queue");
+        page.await(OUTCOME, "Refused, and nothing was changed");
+        page.enter("#secret", address + token);
+        page.await(LIST_NEWS, "2 dead letters");
+        page.click("#choose-all", "");
+        page.run("consent = false;");
+        page.click("Delete 2");
+        page.click("Retry 2");
+        page.await(OUTCOME, "Refused, and nothing was changed");
+        page.assertFitsEveryWindow("refused");
+
+        assertThat(client.items(full, ItemFilter.ALL.in(ItemState.DEAD), Optional.empty(), 10)
+                        .join()
+                        .items())
+                .extracting(QueuedItem::id)
+                .isEqualTo(ids);
+        assertThat(client.details(full).join().settings().paused()).isFalse();
+    }
+
+    @Test
+    void whatUsersWroteStaysText() throws Exception {
+        String wrote = MARKUP + "\u202e\u001b[31m&#=";
+        String shown = MARKUP + "\\u202e\\u001b[31m&#=";
+        String wide = "W".repeat(70);
+        QueueRef queue = create(wrote + wide);
+        List<ItemId> ids = push(
+                queue,
+                PushOptions.NONE.withAttribute("__proto__", wrote + wide),
+                List.of(
+                        Item.of(wrote + wide),
+                        Item.of("{\"id\":12345678901234567890,\"2\":1.10,\"2\":[1e400,{ },\"a\\\",{:\"]}"),
+                        new byte[] {(byte) 0xff, 0, '<'},
+                        Item.of("[\"" + "é".repeat(40_000) + "\"]")));
+        fail(queue, 1, wrote, wrote + wide);
+        take(queue, 1, wrote + wide);
+        page.open(address + token);
+
+        page.await("#queues th", shown + wide + ".dead");
+        page.assertFitsEveryWindow("text-queues");
+        page.click(shown + wide);
+        page.await(LIST_NEWS, "4 items");
+        assertThat(page.texts("#queue-title, #items code, #items .reason"))
+                .containsSubsequence(shown + wide, "ff 00 3c", shown + wide, shown + wide);
+        page.await("#items bdi", shown + wide);
+        page.assertFitsEveryWindow("text-items");
+        page.click(ids.get(0).toString());
+        page.await("#body", shown);
+        assertThat(page.texts("#failure-reason, #failure-record bdi, #attributes th, #attributes td"))
+                .containsExactly(shown + wide, shown, shown + wide, "__proto__", shown + wide);
+        page.assertFitsEveryWindow("text-item");
+
+        assertThat(bodyOf(ids.get(1))).isEqualTo("""
+                {
+                  "id": 12345678901234567890,
+                  "2": 1.10,
+                  "2": [
+                    1e400,
+                    {},
+                    "a\\",{:"
+                  ]
+                }""");
+        assertThat(bodyOf(ids.get(2))).matches("0000 +ff 00 3c +\\.\\.<");
+        assertThat(bodyOf(ids.get(3))).isEqualTo("[\n  \"" + "é".repeat(32_767));
+        page.await("#body-size", "80,004 bytes, of which the first 65,536 are shown");
+
+        page.click("Workers");
+        page.await("#workers .holder", shown + wide);
+        page.assertFitsEveryWindow("text-workers");
+        assertThat(page.run("return document.querySelectorAll('img').length;")).isEqualTo(0);
+    }
+
+    private static String bodyOf(ItemId id) throws Exception {
+        page.back();
+        page.click(id.toString());
+        return page.await("#body", "");
+    }
+
+    @Test
+    void theFilterAndAnAddressFindAQueueBeyondTheHundredOfTheTable() throws Exception {
+        List<Integer> queues =
+                IntStream.range(0, 120).mapToObj(i -> client.create(Label.of("tenant-" + i))).toList().stream()
+                        .map(CompletableFuture::join)
+                        .toList();
+        page.open(address + token);
+
+        page.await("#queues th", "others");
+        assertThat(page.texts("#queues th a")).doesNotContain("tenant-119");
+        page.enter("#filter", "nt-11");
+        page.await("#queues th", "tenant-119");
+        assertThat(page.texts("#queues th a")).hasSize(11);
+        page.click("tenant-119");
+        page.await("#figures", "Id" + queues.get(119));
+        page.back();
+        page.await("#queues th", "tenant-119");
+
+        queues.stream()
+                .map(id -> client.destroy(QueueRef.of(id), true))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    /** The page is told that the level is 2. {@code ItemPagesTest} has the node's side at that level. */
+    @Test
+    void belowLevel3TheFirstDeadLetterIsMovedOrDeletedAndTheRestNamesTheUpgrade() throws Exception {
+        QueueRef old = create("old");
+        push(old, PushOptions.NONE, List.of(Item.of(MARKUP), Item.of("second")));
+        fail(old, 2, "w", "");
+        page.open(address + token + "&view=workers");
+        page.run("""
+                window.realFetch = fetch;
+                window.fetch = async (target, options) => {
+                  const answer = await realFetch(target, options);
+                  return target.startsWith('console.json') ? Response.json({ ...await answer.json(), level: 2 }) : answer;
+                };
+                """);
+
+        page.await("#workers-news", "ftq cluster upgrade");
+        page.click("Queues");
+        page.click("old");
+        page.await(".upgrade", "ftq cluster upgrade");
+        page.click("Show the first dead letter");
+        page.await("#dead-text", MARKUP);
+        assertThat(page.texts("#pause, #states")).isEmpty();
+        page.assertFitsEveryWindow("level-2");
+        page.click("Move it back");
+        page.await("#dead-text", "second");
+        page.click("Delete it");
+        page.await("#dead-news", "Deleted. queue");
+        assertThat(page.run("return document.activeElement.id;")).isEqualTo("dead-look");
+
+        page.run("window.fetch = realFetch;");
+        page.await(LIST_NEWS, "1 item,");
+        assertThat(client.pop(old, 2).join()).extracting(Item::text).containsExactly(MARKUP);
     }
 }

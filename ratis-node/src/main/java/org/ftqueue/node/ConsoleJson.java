@@ -1,22 +1,20 @@
 package org.ftqueue.node;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.edge.http.JsonText;
+import org.ftqueue.edge.http.QueueJson;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.text.ShellWord;
@@ -36,8 +34,6 @@ final class ConsoleJson {
             .reversed()
             .thenComparingInt(queue -> queue.summary().id());
 
-    private static final JsonFactory JSON = new JsonFactory();
-
     private final JsonGenerator json;
     private final NodeStatus node;
     private final long patienceMillis;
@@ -50,17 +46,11 @@ final class ConsoleJson {
 
     /** @param patience as for {@link Health#of} */
     static String of(NodeState state, Duration patience, QueueOverview queues) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            json.writeStartObject();
+        return JsonText.object(json -> {
             ConsoleJson console = new ConsoleJson(json, state.status(), patience.toMillis());
             console.node(Health.of(state, patience));
             console.queues(queues);
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text.toString();
+        });
     }
 
     private static long held(QueueDetails queue) {
@@ -74,7 +64,7 @@ final class ConsoleJson {
         json.writeStringField("state", node.state());
         json.writeStringField("role", node.role());
         json.writeNumberField("term", node.term());
-        optional("leader", node.leader().map(Object::toString));
+        JsonText.optional(json, "leader", node.leader());
         json.writeNumberField("level", node.levels().cluster().number());
         json.writeNumberField("newestLevel", node.levels().node().number());
         json.writeNumberField("uptimeMillis", node.uptimeMillis());
@@ -92,7 +82,7 @@ final class ConsoleJson {
             json.writeNumberField("lastHeardMillis", peer.lastHeardMillis());
             json.writeBooleanField("silent", peer.lastHeardMillis() > patienceMillis);
             json.writeStringField("binary", peer.endpoints().binary());
-            optional("http", peer.endpoints().http());
+            JsonText.optional(json, "http", peer.endpoints().http());
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -110,7 +100,7 @@ final class ConsoleJson {
     private void queues(QueueOverview all) throws IOException {
         json.writeNumberField("queueCount", node.queues());
         json.writeNumberField("items", node.items());
-        traffic(all.traffic());
+        QueueJson.traffic(json, all.traffic());
         json.writeArrayFieldStart("queues");
         for (QueueDetails queue : all.queues().stream().sorted(ORDER).toList()) {
             queue(queue);
@@ -119,7 +109,8 @@ final class ConsoleJson {
         Others others = all.others();
         json.writeObjectFieldStart("others");
         json.writeNumberField("count", others.count());
-        numbers(others.ready(), others.leased(), others.delayed(), others.dead(), others.oldestReadyMillis());
+        QueueJson.counts(json, others.ready(), others.leased(), others.delayed(), others.dead());
+        json.writeNumberField("oldestReadyMillis", others.oldestReadyMillis());
         json.writeNumberField("waiting", others.waiting());
         json.writeEndObject();
     }
@@ -127,27 +118,22 @@ final class ConsoleJson {
     private void queue(QueueDetails details) throws IOException {
         QueueSummary queue = details.summary();
         json.writeStartObject();
-        json.writeNumberField("id", queue.id());
-        json.writeStringField("label", queue.label().toString());
-        numbers(queue.size(), details.leased(), details.delayed(), details.dead(), details.oldestReadyMillis());
-        json.writeNumberField("bytes", queue.bytes());
-        traffic(details.traffic());
+        QueueJson.fields(json, details);
         json.writeStringField("topCommand", command("top", "--id " + queue.id()));
-        Optional<Label> deadLetters =
-                details.dead() == 0 ? Optional.empty() : details.options().deadLettersOf(queue.label());
+        json.writeStringField("itemsCommand", command("items", words(queue.label())));
+        Optional<Label> deadLetters = QueueJson.deadLetters(details);
         if (deadLetters.isPresent()) {
-            json.writeStringField("deadLetters", deadLetters.get().toString());
-            json.writeNumberField("maxDeliveries", details.options().maxDeliveries());
-            json.writeStringField("moveCommand", moveCommand(deadLetters.get(), queue.label()));
+            json.writeStringField("moveCommand", command("move", words(deadLetters.get(), queue.label())));
+            json.writeStringField("retryCommand", command("retry", "--all " + words(queue.label())));
         }
         json.writeEndObject();
     }
 
-    private String moveCommand(Label from, Label to) {
-        boolean dashed =
-                List.of(from, to).stream().anyMatch(label -> label.toString().startsWith("-"));
-        return command(
-                "move", (dashed ? "-- " : "") + ShellWord.of(from.toString()) + " " + ShellWord.of(to.toString()));
+    private static String words(Label... labels) {
+        boolean dashed = Stream.of(labels).anyMatch(label -> label.toString().startsWith("-"));
+        return Stream.of(labels)
+                .map(label -> ShellWord.of(label.toString()))
+                .collect(Collectors.joining(" ", dashed ? "-- " : "", ""));
     }
 
     /** A command that reaches this cluster from wherever its nodes can be reached. */
@@ -158,35 +144,5 @@ final class ConsoleJson {
                 .findFirst()
                 .orElse("");
         return "ftq queue " + name + address + " " + words;
-    }
-
-    private void numbers(long ready, long leased, long delayed, long dead, long oldestReadyMillis) throws IOException {
-        json.writeNumberField("size", ready);
-        json.writeNumberField("leased", leased);
-        json.writeNumberField("delayed", delayed);
-        json.writeNumberField("dead", dead);
-        json.writeNumberField("oldestReadyMillis", oldestReadyMillis);
-    }
-
-    private void traffic(QueueTraffic traffic) throws IOException {
-        json.writeNumberField("waiting", traffic.waiting());
-        rate("pushesPerSecond", traffic.pushesPerSecond());
-        rate("popsPerSecond", traffic.popsPerSecond());
-    }
-
-    private void rate(String name, OptionalDouble value) throws IOException {
-        if (value.isPresent()) {
-            json.writeNumberField(name, Math.round(value.getAsDouble() * 10) / 10.0);
-        } else {
-            json.writeNullField(name);
-        }
-    }
-
-    private void optional(String name, Optional<String> value) throws IOException {
-        if (value.isPresent()) {
-            json.writeStringField(name, value.get());
-        } else {
-            json.writeNullField(name);
-        }
     }
 }

@@ -234,6 +234,7 @@ public final class FtqNode implements AutoCloseable {
                 () -> Health.of(view.state(), patience),
                 metrics::text,
                 () -> queues.console(view.state()),
+                queues::history,
                 new ConsoleAccess(view, router, keys, consoleToken));
         this.listeners = new Listeners(sockets, self.bind(), metrics);
         listeners.add(http, self.httpPort(), Stage.FIRST);
@@ -242,6 +243,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.add(new LineServer(view, chats, keys), self.linePort(), Stage.WITH_ENGINE);
         metrics.show(view::state, patience);
         metrics.showQueues(queues::counted);
+        metrics.showHistory(queues::historyBytes);
         sockets.tls()
                 .ifPresent(tls -> metrics.showCertificate(() -> tls.identity().end(), tls::isRenewalRefused));
         engine.onLeadershipChange(this::leadershipChanged);

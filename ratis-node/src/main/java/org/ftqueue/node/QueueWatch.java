@@ -32,6 +32,7 @@ final class QueueWatch {
     private final Clock clock;
     private final EventThread timer;
     private final Executor background;
+    private final QueueHistory history = new QueueHistory();
     private volatile boolean closed;
 
     /** Whether this node has caught up once since it was started. */
@@ -39,6 +40,9 @@ final class QueueWatch {
 
     /** What has to be applied for that, -1 while nobody has said. Confined to {@link #background}. */
     private long committed = -1;
+
+    /** When the history may get its next sample. Confined to {@link #background}. */
+    private long sampleNanos;
 
     private QueueOverview latest;
     private long renewNanos;
@@ -54,6 +58,7 @@ final class QueueWatch {
         this.clock = clock;
         this.timer = timer;
         this.background = background;
+        this.sampleNanos = clock.monotonicNanos();
     }
 
     /** Any thread; once. */
@@ -75,11 +80,22 @@ final class QueueWatch {
             }
         }
         if (ready && counting) {
+            sample();
             replica.markTraffic();
         } else {
+            history.interrupt(clock.monotonicNanos());
             replica.forgetTraffic();
         }
         timer.schedule(ready && counting ? MARK_MILLIS : UNREADY_MILLIS, this::begin);
+    }
+
+    /** Leaves samples out while there are so many queues that a look takes long. */
+    private void sample() {
+        long now = clock.monotonicNanos();
+        if (now - sampleNanos >= 0) {
+            history.add(now, replica.queueOverview(MOST_QUEUES));
+            sampleNanos = now + SHARE * (clock.monotonicNanos() - now);
+        }
     }
 
     /** All queues, as they were at most a second ago; with hundreds of thousands of them, a little longer. */
@@ -101,6 +117,16 @@ final class QueueWatch {
     /** What {@code /console.json} says. */
     String console(NodeState node) {
         return ConsoleJson.of(node, patience, overview());
+    }
+
+    /** Returns what {@code /history.json} says of a queue, or of {@link QueueHistory#ALL_QUEUES}. */
+    String history(int queueId) {
+        return history.json(clock.monotonicNanos(), queueId);
+    }
+
+    /** Returns the heap that the history takes, in bytes. */
+    long historyBytes() {
+        return history.heldBytes();
     }
 
     /** Looks no more by itself. */

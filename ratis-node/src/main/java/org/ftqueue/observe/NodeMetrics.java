@@ -52,6 +52,13 @@ public final class NodeMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(new QueueMetrics(queues));
     }
 
+    /** Adds the heap that the charts of the console take; {@code bytes} is called by any thread. */
+    public void showHistory(Supplier<Number> bytes) {
+        Gauge.builder("ftqueue_console_history_bytes", bytes)
+                .description("Heap that the last hour of figures takes, which the node keeps for its console")
+                .register(registry);
+    }
+
     /** Adds how many connections a protocol has; {@code connections} is called by any thread. */
     public void showConnections(String protocol, Supplier<Number> connections) {
         Gauge.builder("ftqueue_connections", connections)

@@ -39,6 +39,8 @@ final class QueueMetrics implements MultiCollector {
                 gauge("ftqueue_queue_oldest_ready_seconds", "For how long the oldest ready item has been ready");
         private final GaugeSnapshot.Builder waiting =
                 gauge("ftqueue_queue_waiting_consumers", "Consumers that wait at this node for an item of the queue");
+        private final GaugeSnapshot.Builder paused =
+                gauge("ftqueue_queue_paused", "1 while the queue is paused and delivers nothing");
         private final CounterSnapshot.Builder pushed =
                 counter("ftqueue_queue_pushed_items", "Items pushed since the queue was created");
         private final CounterSnapshot.Builder popped = counter(
@@ -58,6 +60,7 @@ final class QueueMetrics implements MultiCollector {
             add(dead, queue.dead(), QUEUE, label);
             add(oldest, queue.oldestReadyMillis() / MILLIS_PER_SECOND, QUEUE, label);
             add(waiting, queue.traffic().waiting(), QUEUE, label);
+            add(paused, queue.settings().paused() ? 1 : 0, QUEUE, label);
             add(pushed, queue.summary().pushed(), QUEUE, label);
             add(popped, queue.summary().popped(), QUEUE, label);
         }
@@ -102,6 +105,7 @@ final class QueueMetrics implements MultiCollector {
                     dead.build(),
                     oldest.build(),
                     waiting.build(),
+                    paused.build(),
                     pushed.build(),
                     popped.build(),
                     allPushed.build(),

@@ -75,10 +75,13 @@ class ConsoleJsonTest {
                 .contains(
                         "\"queues\":[{\"id\":3,\"label\":\"<img src=x onerror=alert(1)>\",\"size\":4,\"leased\":1,\"delayed\":2,"
                                 + "\"dead\":5,\"oldestReadyMillis\":6,\"bytes\":40,\"waiting\":2,\"pushesPerSecond\":1.3,"
-                                + "\"popsPerSecond\":null,\"topCommand\":\"ftq queue top --connect h:7201 --id 3\","
+                                + "\"popsPerSecond\":null,\"paused\":false,\"forDeadLetters\":false,"
                                 + "\"deadLetters\":\"<img src=x onerror=alert(1)>.dead\",\"maxDeliveries\":20,"
+                                + "\"topCommand\":\"ftq queue top --connect h:7201 --id 3\","
+                                + "\"itemsCommand\":\"ftq queue items --connect h:7201 '<img src=x onerror=alert(1)>'\","
                                 + "\"moveCommand\":\"ftq queue move --connect h:7201 '<img src=x onerror=alert(1)>.dead'"
-                                + " '<img src=x onerror=alert(1)>'\"}]")
+                                + " '<img src=x onerror=alert(1)>'\","
+                                + "\"retryCommand\":\"ftq queue retry --connect h:7201 --all '<img src=x onerror=alert(1)>'\"}]")
                 .contains("{\"check\":\"room\",\"text\":\"3 MiB left\"}")
                 .contains("{\"id\":\"n3\",\"lastHeardMillis\":41000,\"silent\":true,");
         assertThat(json(queue(3, "-x", 4, 1, 6))).contains("ftq queue move --connect h:7201 -- -x.dead -x");

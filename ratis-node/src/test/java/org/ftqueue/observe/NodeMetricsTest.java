@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +42,14 @@ class NodeMetricsTest {
         QueueTraffic traffic = new QueueTraffic(2, OptionalDouble.empty(), OptionalDouble.empty());
         Label label = Label.of("a \"b\\c\"\nftqueue_live 0 <é>");
         QueueDetails queue = new QueueDetails(
-                new QueueSummary(1, label, 3, 9, 10, 5), 1, 1, 4, 1_500, QueueOptions.DEFAULT, traffic);
+                new QueueSummary(1, label, 3, 9, 10, 5),
+                1,
+                1,
+                4,
+                1_500,
+                QueueOptions.DEFAULT,
+                traffic,
+                QueueSettings.DEFAULT.withPaused(true));
         Others others = new Others(900, 5, 6, 7, 8, 90_000, 9);
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {
@@ -59,6 +67,7 @@ class NodeMetricsTest {
                             "ftqueue_queue_dead_items{" + name + "} 4.0",
                             "ftqueue_queue_oldest_ready_seconds{" + name + "} 1.5",
                             "ftqueue_queue_waiting_consumers{" + name + "} 2.0",
+                            "ftqueue_queue_paused{" + name + "} 1.0",
                             "ftqueue_queue_pushed_items_total{" + name + "} 10.0",
                             "ftqueue_queue_popped_items_total{" + name + "} 5.0",
                             "ftqueue_queue_items{queue=\"\",state=\"ready\"} 5.0",

@@ -116,7 +116,7 @@ class ArchitectureTest {
                             "com.google.common.util.concurrent.",
                             "io.netty.",
                             GENERATED)),
-            Map.entry("edge.http", List.of("io.netty.")),
+            Map.entry("edge.http", List.of("io.netty.", "com.fasterxml.jackson.core.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
             Map.entry("config", List.of("org.snakeyaml.")),
             Map.entry("observe", List.of("org.slf4j.", "io.micrometer.", "io.prometheus.metrics.model.")),

@@ -30,13 +30,13 @@ public final class ConsoleAccess {
     private final NodeDirectory node;
     private final KeyCheck keys;
     private final ConsoleToken token;
-    private final ItemPages items;
+    private final RequestRouter router;
 
     public ConsoleAccess(NodeDirectory node, RequestRouter router, KeyCheck keys, ConsoleToken token) {
         this.node = node;
         this.keys = keys;
         this.token = token;
-        this.items = new ItemPages(router);
+        this.router = router;
     }
 
     /**
@@ -119,7 +119,8 @@ public final class ConsoleAccess {
 
     private void ask(HttpRequest request, Origin origin, Connection connection, Consumer<Page> answer) {
         try {
-            items.answer(request, origin, connection.thread(), answer);
+            ItemPages.answer(
+                    new ConsoleCall(request, node.levels().cluster(), router, origin, connection.thread(), answer));
         } catch (IllegalArgumentException e) {
             answer.accept(Page.plain(Page.BAD_REQUEST, e.getMessage()));
         }

@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.ftqueue.edge.Listener;
 import org.ftqueue.env.Connection;
@@ -39,11 +40,16 @@ public final class HttpServer implements Listener {
      * @param health  looks how the node is
      * @param metrics in the text format of Prometheus
      * @param console what the console shows, as JSON
+     * @param history the last hour of the queue with an id, or of all queues for 0, as JSON
      * @param items   what it does for those who may
      */
     public HttpServer(
-            Supplier<Health> health, Supplier<String> metrics, Supplier<String> console, ConsoleAccess items) {
-        this.pages = new Pages(health, metrics, console);
+            Supplier<Health> health,
+            Supplier<String> metrics,
+            Supplier<String> console,
+            IntFunction<String> history,
+            ConsoleAccess items) {
+        this.pages = new Pages(health, metrics, console, history);
         this.items = items;
     }
 

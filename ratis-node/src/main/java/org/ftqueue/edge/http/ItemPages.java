@@ -1,201 +1,164 @@
 package org.ftqueue.edge.http;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
-import org.ftqueue.api.Envelope;
+import java.util.function.Function;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.LeasedItem;
-import org.ftqueue.api.Machine;
-import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.Reason;
-import org.ftqueue.edge.NodeSession;
-import org.ftqueue.edge.Origin;
-import org.ftqueue.edge.RequestRouter;
-import org.ftqueue.env.EventThread;
+import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
- * Shows the first item of a queue, moves it to another queue, or deletes it, with the rights of the caller. An item is moved or deleted
- * only if it is still the one that the caller has seen: it is leased, compared, and given back if it is another.
+ * The paths that need a token or an access key. Apart from those of {@link FirstItem}, each is one query or one command, so a refused
+ * request changes nothing.
  */
 final class ItemPages {
-    private static final String LOOK = "/item";
-    private static final String MOVE = "/move-item";
-    private static final String DELETE = "/delete-item";
-    private static final String MOVE_ALL = "/move-items";
-    private static final Set<String> PATHS = Set.of(LOOK, MOVE, DELETE, MOVE_ALL);
-
-    /** Shown of a long item. */
+    /** Most bytes that are shown of one item. */
     static final int MOST_BYTES = 65_536;
 
-    /** If this node dies in between, the item is ready again after this. */
-    private static final long LEASE_MILLIS = 30_000;
+    /** Most items of one page. Their ids fit the request line of a command. */
+    private static final int MOST_ITEMS = 200;
 
-    private static final HexFormat HEX = HexFormat.of();
+    /** Bytes of each body in a list. */
+    private static final int PREVIEW_BYTES = 256;
 
-    private final RequestRouter router;
+    private static final int QUEUES_PER_PAGE = 500;
 
-    ItemPages(RequestRouter router) {
-        this.router = router;
+    /** A path takes one method: GET if it only reads. */
+    private record Route(String method, Consumer<ConsoleCall> handler) {}
+
+    private static final Map<String, Route> ROUTES = Map.ofEntries(
+            get("/queue", ItemPages::queue),
+            get("/queues", ItemPages::queues),
+            get("/items", ItemPages::items),
+            post("/delete-items", ItemPages::delete),
+            post("/retry-items", ItemPages::retry),
+            post("/pause", call -> change(call, new QueueCommand.Pause(call.queue("queue")))),
+            post("/resume", call -> change(call, new QueueCommand.Resume(call.queue("queue")))),
+            get("/item", FirstItem::show),
+            post("/delete-item", FirstItem::delete),
+            post("/move-item", FirstItem::move),
+            post("/move-items", FirstItem::moveMany));
+
+    private ItemPages() {}
+
+    private static Map.Entry<String, Route> get(String path, Consumer<ConsoleCall> handler) {
+        return Map.entry(path, new Route("GET", handler));
+    }
+
+    private static Map.Entry<String, Route> post(String path, Consumer<ConsoleCall> handler) {
+        return Map.entry(path, new Route("POST", handler));
     }
 
     static boolean has(String path) {
-        return PATHS.contains(path);
+        return ROUTES.containsKey(path);
     }
 
-    /** The only method that a path takes: looking changes nothing, and all else does. */
+    /** Returns the only method of a path that it {@link #has}. */
     static String methodOf(String path) {
-        return path.equals(LOOK) ? "GET" : "POST";
+        return route(path).method();
     }
 
     /**
-     * @param thread for what takes several steps
-     * @param answer called once, on any thread
-     * @throws IllegalArgumentException if something that is needed is missing or wrong
+     * Begins a call, on its thread.
+     *
+     * @throws IllegalArgumentException if a parameter is missing or wrong; nothing was sent then
      */
-    void answer(HttpRequest request, Origin origin, EventThread thread, Consumer<Page> answer) {
-        QueueRef queue = queue(request, "queue");
-        switch (request.path()) {
-            case LOOK ->
-                router.route(
-                        Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Top(queue, false))),
-                        origin,
-                        outcome -> answer.accept(page(outcome, ItemPages::shown)));
-            case MOVE_ALL -> {
-                QueueCommand move = new QueueCommand.Move(queue, queue(request, "to"), QueueCommand.MAX_BATCH);
-                NodeSession session = new NodeSession(router, origin, thread);
-                session.submit(move, outcome -> {
-                    session.close();
-                    answer.accept(page(outcome, reply -> Long.toString(QueueReplies.decodeNumber(reply))));
-                });
-            }
-            default -> {
-                boolean deleted = request.path().equals(DELETE);
-                Settling settling = new Settling(
-                        queue,
-                        request.parameter("item"),
-                        deleted ? null : queue(request, "to"),
-                        new NodeSession(router, origin, thread),
-                        answer);
-                settling.begin();
-            }
+    static void answer(ConsoleCall call) {
+        route(call.request().path()).handler().accept(call);
+    }
+
+    private static Route route(String path) {
+        return Objects.requireNonNull(ROUTES.get(path));
+    }
+
+    // ---- queues, also those beyond the hundred of /console.json
+
+    private static void queue(ConsoleCall call) {
+        QueueRef queue = call.queue("queue");
+        if (call.hasItemRecords()) {
+            read(call, QueueOps.DESCRIBE, new Query.Describe(queue), QueueJson::of);
+        } else {
+            read(call, QueueOps.DETAILS, new Query.Details(queue), QueueJson::of);
         }
     }
 
-    private static QueueRef queue(HttpRequest request, String name) {
-        return QueueRef.of(Label.of(request.parameter(name)));
-    }
-
-    /** The first item of a queue on its way out of it. */
-    private static final class Settling {
-        private final QueueRef queue;
-        private final String seen;
-        private final QueueRef to;
-        private final NodeSession session;
-        private final Consumer<Page> answer;
-
-        /**
-         * @param seen digest of the item
-         * @param to   null to delete it
-         */
-        Settling(QueueRef queue, String seen, QueueRef to, NodeSession session, Consumer<Page> answer) {
-            this.queue = queue;
-            this.seen = seen;
-            this.to = to;
-            this.session = session;
-            this.answer = answer;
+    private static void queues(ConsoleCall call) {
+        String match = call.request().optional("match").orElse("");
+        if (match.getBytes(StandardCharsets.UTF_8).length > Label.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "a filter has at most " + Label.MAX_BYTES + " bytes of UTF-8, as a label");
         }
-
-        void begin() {
-            QueueCommand take = new QueueCommand.Take(List.of(queue), 1, LEASE_MILLIS);
-            session.submit(take, this::taken);
-        }
-
-        private void taken(Outcome outcome) {
-            if (!(outcome instanceof Outcome.Applied applied)) {
-                end(outcome);
-                return;
-            }
-            LeasedItem first = QueueReplies.decodeLeasedItems(applied.reply()).get(0);
-            if (!digest(first.item()).equals(seen)) {
-                giveBack(first, Outcome.rejected(Reason.LEASE_LOST, "another item is the first one now"));
-                return;
-            }
-            QueueCommand done = new QueueCommand.Acknowledge(first.lease());
-            QueueCommand step = to == null
-                    ? done
-                    : new QueueCommand.Transaction(List.of(new QueueCommand.Push(to, List.of(first.item())), done));
-            session.submit(step, settled -> {
-                if (settled instanceof Outcome.Rejected) {
-                    giveBack(first, settled);
-                } else {
-                    end(settled);
-                }
-            });
-        }
-
-        private void giveBack(LeasedItem item, Outcome why) {
-            session.submit(new QueueCommand.Release(item.lease(), 0), outcome -> end(why));
-        }
-
-        private void end(Outcome outcome) {
-            session.close();
-            answer.accept(page(outcome, reply -> "1"));
+        String quoted = match.replaceAll("[*?\\\\]", "\\\\$0");
+        int afterId = call.request().number("from", 0, Integer.MAX_VALUE).orElse(0);
+        Query.ListQueues list = new Query.ListQueues("*" + quoted + "*", afterId, QUEUES_PER_PAGE);
+        if (call.hasItemRecords()) {
+            read(call, QueueOps.DESCRIBE_ALL, new Query.DescribeAll(list), QueueJson::of);
+        } else {
+            read(call, QueueOps.LIST_DETAILS, new Query.ListDetails(list), QueueJson::of);
         }
     }
 
-    // ---- what the page reads
-
-    private interface Text {
-        String of(byte[] reply);
+    private static void change(ConsoleCall call, QueueCommand command) {
+        call.submit(command, outcome -> call.end(outcome, reply -> Page.json("{}")));
     }
 
-    private static Page page(Outcome outcome, Text text) {
-        if (outcome instanceof Outcome.Applied applied) {
-            return Page.plain(Page.OK, text.of(applied.reply()));
-        } else if (outcome instanceof Outcome.Rejected refusal) {
-            int status = refusal.reason() == Reason.ACCESS_DENIED
-                    ? Page.FORBIDDEN
-                    : refusal.reason().passing() ? Page.UNAVAILABLE : Page.CONFLICT;
-            return Page.plain(status, refusal.hint());
-        }
-        return Page.plain(Page.UNAVAILABLE, "It may have happened or not: " + ((Outcome.Unknown) outcome).cause());
+    // ---- items
+
+    /** Lists items with the beginning of each body, or shows the one with a given id. */
+    private static void items(ConsoleCall call) {
+        HttpRequest request = call.request();
+        Optional<ItemId> id = request.optional("id").map(ItemId::parse);
+        Query.Items items = new Query.Items(
+                call.queue("queue"),
+                new ItemFilter(
+                        request.optional("state").map(ItemPages::state),
+                        request.optional("match").orElse(""),
+                        id),
+                request.optional("from").map(ItemPage.Cursor::parse),
+                request.number("count", 1, MOST_ITEMS).orElse(1),
+                id.isPresent() ? MOST_BYTES : PREVIEW_BYTES);
+        read(call, QueueOps.ITEMS, items, page -> ItemJson.of(page, id.isPresent()));
     }
 
-    /** A line with digest, size, and {@code text} or {@code hex}; then the item, or its beginning. */
-    private static String shown(byte[] reply) {
-        byte[] item = QueueReplies.decodeItems(reply).get(0);
-        byte[] beginning = Arrays.copyOf(item, Math.min(item.length, MOST_BYTES));
-        boolean text = isText(item);
-        return digest(item) + " " + item.length + (text ? " text\n" : " hex\n")
-                + (text ? new String(beginning, StandardCharsets.UTF_8) : HEX.formatHex(beginning));
+    private static ItemState state(String word) {
+        return Arrays.stream(ItemState.values())
+                .filter(state -> state.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("a state is ready, leased, delayed or dead"));
     }
 
-    private static boolean isText(byte[] item) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(item));
-            return true;
-        } catch (CharacterCodingException e) {
-            return false;
-        }
+    private static void delete(ConsoleCall call) {
+        change(call, QueueOps.DELETE, new QueueCommand.DeleteItems(call.queue("queue"), ids(call)));
     }
 
-    private static String digest(byte[] item) {
-        try {
-            return HEX.formatHex(MessageDigest.getInstance("SHA-256").digest(item));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+    private static void retry(ConsoleCall call) {
+        change(call, QueueOps.RETRY, new QueueCommand.RetryItems(call.queue("queue"), ids(call)));
+    }
+
+    private static List<ItemId> ids(ConsoleCall call) {
+        return Arrays.stream(call.request().parameter("ids").split(",", -1))
+                .map(ItemId::parse)
+                .toList();
+    }
+
+    private static <C extends QueueCommand> void change(
+            ConsoleCall call, Op<C, List<Optional<ItemState>>> op, C command) {
+        call.submit(command, outcome -> call.end(outcome, reply -> Page.json(ItemJson.of(op.decodeReply(reply)))));
+    }
+
+    private static <Q extends Query, R> void read(ConsoleCall call, Op<Q, R> op, Q query, Function<R, String> json) {
+        call.read(query, outcome -> call.end(outcome, reply -> Page.json(json.apply(op.decodeReply(reply)))));
     }
 }

@@ -33,6 +33,14 @@ record Page(int status, String contentType, String text, Map<String, String> fie
         return new Page(status, PLAIN, text);
     }
 
+    static Page plain(int status, String text, Map<String, String> fields) {
+        return new Page(status, PLAIN, text, fields);
+    }
+
+    static Page json(String text) {
+        return new Page(OK, "application/json", text);
+    }
+
     /** Returns a 401 with the challenge that RFC 9110, 15.5.2 demands. */
     static Page unauthorized(String text) {
         return new Page(UNAUTHORIZED, PLAIN, text, Map.of("WWW-Authenticate", "Bearer realm=\"ftqueue\""));

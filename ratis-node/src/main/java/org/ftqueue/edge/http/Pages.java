@@ -6,9 +6,12 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ftqueue.observe.Health;
@@ -20,24 +23,57 @@ import org.ftqueue.observe.Health.Check;
  */
 final class Pages {
     private static final String METRICS_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-    private static final String JSON_TYPE = "application/json";
+
+    /** The modules that the console's page loads. */
+    private static final List<String> SCRIPTS = List.of(
+            "actions",
+            "address",
+            "body",
+            "chart",
+            "console",
+            "first-item",
+            "item",
+            "items",
+            "nodes",
+            "queue",
+            "queues",
+            "requests",
+            "secret",
+            "text",
+            "workers");
 
     /** The console: a page, and what it loads. */
-    private static final Map<String, Page> FILES = Map.of(
-            "/", file("console.html", "text/html; charset=utf-8"),
-            "/console.css", file("console.css", "text/css; charset=utf-8"),
-            "/console.js", file("console.js", "text/javascript; charset=utf-8"),
-            "/secret.js", file("secret.js", "text/javascript; charset=utf-8"),
-            "/items.js", file("items.js", "text/javascript; charset=utf-8"));
+    private static final Map<String, Page> FILES = files();
+
+    /** The figures that only the console reads. */
+    private static final Set<String> FIGURES = Set.of("/console.json", "/history.json");
 
     private final Map<String, Function<URI, Page>> pages;
 
-    Pages(Supplier<Health> health, Supplier<String> metrics, Supplier<String> console) {
+    Pages(Supplier<Health> health, Supplier<String> metrics, Supplier<String> console, IntFunction<String> history) {
         this.pages = Map.of(
                 "/livez", target -> health("livez", health.get().live(), "", verbose(target)),
                 "/readyz", target -> ready(health.get(), verbose(target)),
                 "/metrics", target -> new Page(Page.OK, METRICS_TYPE, metrics.get()),
-                "/console.json", target -> new Page(Page.OK, JSON_TYPE, console.get()));
+                "/console.json", target -> Page.json(console.get()),
+                "/history.json", target -> history(target, history));
+    }
+
+    private static Page history(URI target, IntFunction<String> history) {
+        try {
+            return Page.json(history.apply(
+                    HttpRequest.number(target, "id", 1, Integer.MAX_VALUE).orElse(0)));
+        } catch (IllegalArgumentException e) {
+            return Page.plain(Page.BAD_REQUEST, e.getMessage() + "\n");
+        }
+    }
+
+    private static Map<String, Page> files() {
+        Map<String, Page> files = new HashMap<>();
+        files.put("/", file("console.html", "text/html; charset=utf-8"));
+        files.put("/console.css", file("console.css", "text/css; charset=utf-8"));
+        SCRIPTS.forEach(name -> files.put("/" + name + ".js", file(name + ".js", "text/javascript; charset=utf-8")));
+        return Map.copyOf(files);
     }
 
     private static Page file(String name, String type) {
@@ -66,13 +102,13 @@ final class Pages {
      * they are told from browsers by Accept-Language: every browser sends that field, and a page cannot remove it.
      */
     static boolean dependsOnHost(HttpRequest request) {
-        return request.path().equals("/console.json")
+        return FIGURES.contains(request.path())
                 || (!FILES.containsKey(request.path()) && request.fields().containsKey("accept-language"));
     }
 
     /** Answers without a word about the cluster. Health keeps its status, for probes that look like browsers. */
     Page answerUnderForeignHost(String method, URI target) {
-        if (target.getPath() == null || !target.getPath().matches("/metrics|/console\\.json")) {
+        if (target.getPath() == null || !(target.getPath().equals("/metrics") || FIGURES.contains(target.getPath()))) {
             int status = answer(method, target).status();
             return Page.plain(status, status == Page.OK ? "ok\n" : "not ok\n");
         }

@@ -1,124 +1,137 @@
-'use strict';
-// The part of the console that shows items, and moves or deletes them for those who may.
-const items = (() => {
-  /** The node gives up before that. */
-  const PATIENCE_MILLIS = 30000;
+// The list of a queue's items: by state, in pages, with search and selection. It changes only when the user asks.
+import { canBeRetried, deleteItems, retryAll, retryItems } from './actions.js';
+import { href } from './address.js';
+import { preview } from './body.js';
+import { get, listItems, reportIn } from './requests.js';
+import { $, counted, holderName, make, relative, say, timeOfDay, visibleLine, whole } from './text.js';
 
-  const $ = id => document.getElementById(id);
-  const whole = new Intl.NumberFormat('en');
+const PAGE_ITEMS = 50;
+const ID = /^[1-9][0-9]{0,8}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/;
+const STATES = [['', 'All'], ['ready', 'Ready'], ['leased', 'Leased'], ['delayed', 'Delayed'], ['dead', 'Dead']];
 
-  /** Asks again for what was refused for want of a token or key, from where the reader was. */
-  let again = () => {};
+/** The page before each page that this tab has reached, both by their addresses. A cursor only leads forward. */
+const pageBefore = new Map();
 
-  const ask = async (method, path, values) => {
-    const headers = { 'FTQueue-Console': 'yes', ...secret.headers() };
-    const tooLong = new AbortController();
-    const patience = setTimeout(() => tooLong.abort(), PATIENCE_MILLIS);
-    try {
-      const answer = await fetch(`${path}?${new URLSearchParams(values)}`, { method, headers, signal: tooLong.signal });
-      return { status: answer.status, text: await answer.text() };
-    } catch (failure) {
-      return { status: 0, text: `The node does not answer.${method === 'GET' ? '' : ' It may have happened or not.'}` };
-    } finally {
-      clearTimeout(patience);
-    }
+/** The items on the page, by their checkboxes. */
+const listed = new Map();
+let place = {};
+
+const tabs = STATES.map(([, title]) => make('a', {}, title));
+$('states').append(...tabs);
+
+const chosen = () => [...listed].filter(([box]) => box.checked).map(([, item]) => item);
+
+const showChoice = () => {
+  const items = chosen();
+  const retryable = items.filter(canBeRetried);
+  const count = some => some.length ? ` ${whole(some.length)}` : '';
+  say($('retry-chosen'), place.state === 'delayed' ? `Run${count(retryable)} now` : `Retry${count(retryable)}`);
+  say($('delete-chosen'), `Delete${count(items)}`);
+  say($('retry-all'), place.match ? 'Retry all that match' : 'Retry all');
+  $('retry-chosen').hidden = ![...listed.values()].some(canBeRetried);
+  $('retry-chosen').disabled = !retryable.length;
+  $('delete-chosen').hidden = !listed.size;
+  $('delete-chosen').disabled = !items.length;
+  $('retry-all').hidden = place.state !== 'dead' || !listed.size;
+  $('choose-all').checked = items.length > 0 && items.length === listed.size;
+  $('choose-all').indeterminate = items.length > 0 && items.length < listed.size;
+  $('items').hidden = !listed.size;
+};
+
+/** Returns a cell. A narrow window has no column titles, and shows the caption before the value instead. */
+export const cell = (className, caption, ...content) => {
+  const element = make('td', { className }, ...content);
+  element.dataset.caption = caption;
+  return element;
+};
+
+export const timeCell = (caption, instant) =>
+  cell('time', caption, make('span', { title: instant ? timeOfDay(instant) : '' }, relative(instant)));
+
+export const bodyCell = item => cell('text', '', make('code', { className: 'clamped' }, preview(item)));
+
+/** The first line of a reason has the exit code or the exception. The last line of a stack trace often has the message. */
+const shortReason = reason => {
+  const lines = reason.trim().split(/\s*\n\s*/);
+  return visibleLine(lines.length > 1 ? `${lines[0].slice(0, 40)} … ${lines.at(-1)}` : lines[0]);
+};
+
+const row = item => {
+  const box = make('input', { type: 'checkbox' });
+  box.setAttribute('aria-label', `Select ${item.id}`);
+  listed.set(box, item);
+  const notes = [
+    item.state === 'leased' && make('div', { className: 'clamped' }, ...holderName(item.holder), `, taken ${relative(item.holder?.since)}`),
+    item.state === 'delayed' && item.dueAt && make('div', { title: timeOfDay(item.dueAt) }, `due ${relative(item.dueAt)}`),
+    item.failure && make('div', { className: 'clamped reason' }, shortReason(item.failure.reason)),
+  ];
+  return make('tr', {},
+    cell('choice', '', make('label', {}, box)),
+    make('th', { scope: 'row' }, make('a', { href: href({ ...place, item: item.id }) }, item.id)),
+    cell(item.state === 'dead' ? 'bad' : '', '', item.state),
+    timeCell('pushed ', item.pushedAt),
+    cell(`number ${item.deliveries ? '' : 'zero'}`, 'deliveries ', whole(item.deliveries)),
+    bodyCell(item),
+    cell('text', '', ...notes.filter(Boolean)));
+};
+
+const link = (id, address) => {
+  $(id).hidden = !address;
+  $(id).href = address || '#';
+};
+
+const load = async signal => {
+  const { queue, state, match, from } = place;
+  const add = items => {
+    $('items').tBodies[0].append(...items.filter(item => ![...listed.values()].some(({ id }) => id === item.id)).map(row));
+    showChoice();
   };
+  say($('items-news'), match ? 'Searching …' : 'Asking the node …');
+  // An id is no text of its item, so the search would miss it.
+  if (!from && ID.test(match?.trim())) add((await get('items', { queue, state, id: match }, signal)).items);
+  let next = await listItems({ queue, state, match, from }, PAGE_ITEMS, signal, add);
+  if (next) {
+    const after = await get('items', { queue, state, match, from: next, count: 1 }, signal);
+    next = after.items.length || after.next ? next : null;
+  }
+  const nextAddress = next && href({ queue, state, match, from: next });
+  if (next) pageBefore.set(nextAddress, href({ queue, state, match, from }));
+  link('next-page', nextAddress);
+  const kind = state === 'dead' ? 'dead letter' : `${state ?? ''} item`.trim();
+  say($('items-news'), listed.size ? `${counted(listed.size, kind)}${next || from ? ' on this page' : ''}, in the order of arrival.`
+    : `No ${from ? 'further ' : ''}${kind}${match ? ' contains this text in its body, attributes, holder or failure. Case matters' : 's'}.`);
+};
 
-  /** An answer is a line with digest, size and kind of the item, and behind it the item or its beginning. */
-  const read = (answer, visible) => {
-    const end = answer.indexOf('\n');
-    const [digest, size, kind] = answer.slice(0, end).split(' ');
-    const text = answer.slice(end + 1);
-    const shownBytes = kind === 'hex' ? text.length / 2 : new Blob([text]).size;
-    return {
-      digest,
-      text: kind === 'hex' ? text.replace(/..(?=.)/g, '$& ')
-        : text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, c => c === '\n' || c === '\t' ? c : visible(c)),
-      note: `${whole.format(size)} ${size === '1' ? 'byte' : 'bytes'}${kind === 'hex' ? ' that are no text' : ''}`
-        + (shownBytes < size ? ', of which this is the beginning' : ''),
-    };
-  };
+export const openItems = (newPlace, signal) => {
+  const part = $('items-part');
+  if (newPlace.from !== place.from && part.getBoundingClientRect().top < 0) part.scrollIntoView();
+  // The window would jump if the page were shorter while the list is empty.
+  part.style.minHeight = `${part.offsetHeight}px`;
+  place = newPlace;
+  const { queue, state, match, from } = place;
+  STATES.forEach(([each], i) => {
+    tabs[i].href = href({ queue, state: each, match });
+    tabs[i].setAttribute('aria-current', String(each === (state ?? '')));
+  });
+  $('search').value = match ?? '';
+  listed.clear();
+  $('items').tBodies[0].replaceChildren();
+  showChoice();
+  link('first-page', from && href({ queue, state, match }));
+  link('previous-page', pageBefore.get(href({ queue, state, match, from })));
+  link('next-page', null);
+  load(signal).catch(reportIn($('items-news'))).finally(() => { if (!signal.aborted) part.style.minHeight = ''; });
+};
 
-  /**
-   * Gives life to one part of the dialog: a button that looks at the first item of a queue, and others for that item.
-   *
-   * @param name   with which the ids of its elements begin
-   * @param queues says which queue that is, and where its items are moved to
-   * @return makes the part as it was, for another queue
-   */
-  const part = (name, queues, visible) => {
-    const element = suffix => $(`${name}-${suffix}`);
-    let seen = null;
-    let busy = false;
-    /** Answers to earlier questions are for a queue that is not shown any more. */
-    let turn = 0;
-
-    const say = text => { element('news').textContent = text; };
-    const show = item => {
-      seen = item;
-      // Who moves by keyboard stays in this part when a button goes.
-      if (!item && element('item').contains(document.activeElement)) element('look').focus();
-      element('item').hidden = !item;
-      element('text').textContent = item ? item.text : '';
-      element('size').textContent = item ? item.note : '';
-    };
-
-    /** @param before what was done already, and is said with the answer */
-    const run = async (method, path, values, done, before = '') => {
-      if (busy) return;
-      busy = true;
-      const now = turn;
-      say(`${before} Asking …`);
-      const answer = await ask(method, path, values);
-      if (now !== turn) return;
-      busy = false;
-      if (answer.status === 200) {
-        done(answer.text);
-        return;
-      }
-      say(`${before} ${answer.text}`);
-      if (answer.status === 401) {
-        secret.forget();
-        const place = document.activeElement;
-        again = () => {
-          place.focus();
-          run(method, path, values, done);
-        };
-        $('key-form').hidden = false;
-        $('key').focus();
-      }
-    };
-
-    const look = (before = '') => {
-      show(null);
-      run('GET', 'item', { queue: queues().queue }, answer => {
-        show(read(answer, visible));
-        say(`${before} This is the first one.`);
-      }, before);
-    };
-
-    /** Of the item that is shown; the node refuses if another one is the first by now. */
-    const settle = (path, done) => run('POST', path, { ...queues(), item: seen.digest }, () => look(done));
-
-    element('look').addEventListener('click', () => look());
-    element('delete').addEventListener('click', () => {
-      if (confirm('Delete this item for good?')) settle('delete-item', 'Deleted.');
-    });
-    if (element('move')) {
-      element('move').addEventListener('click', () => settle('move-item', 'Moved back.'));
-      element('move-all').addEventListener('click', () => {
-        show(null);
-        run('POST', 'move-items', queues(), count => say(`Moved back: ${whole.format(count)}.`));
-      });
-    }
-    return () => {
-      turn++;
-      busy = false;
-      show(null);
-      say('');
-    };
-  };
-
-  secret.form('key', () => again());
-  return { part };
-})();
+$('search-form').addEventListener('submit', event => {
+  event.preventDefault();
+  const address = href({ queue: place.queue, state: place.state, match: $('search').value });
+  if (address === location.hash) $('items-refresh').click(); else location.hash = address;
+});
+$('items').addEventListener('change', event => {
+  if (event.target === $('choose-all')) listed.forEach((item, box) => { box.checked = event.target.checked; });
+  showChoice();
+});
+$('retry-chosen').addEventListener('click', () => retryItems(place.queue, chosen().filter(canBeRetried)));
+$('delete-chosen').addEventListener('click', () => deleteItems(place.queue, chosen()));
+$('retry-all').addEventListener('click', () => retryAll(place.queue, place.match));

@@ -1,42 +1,45 @@
-'use strict';
 // The node's token, or an access key, which the page sends with its requests. The token comes in the fragment of the address, which
 // browsers send to nobody. It is removed from the address bar, and kept for this tab so that it survives a reload.
-const secret = (() => {
-  const STORED = 'ftqueue-token';
-  const $ = id => document.getElementById(id);
+import { currentPlace, href } from './address.js';
+import { $ } from './text.js';
 
-  /** Browsers that block cookies also refuse this storage. */
-  const storage = use => { try { return use(sessionStorage); } catch (refused) { return null; } };
+const STORED = 'ftqueue-token';
 
-  let text = storage(kept => kept.getItem(STORED)) || '';
+/** Browsers that block cookies also refuse this storage. */
+const storage = use => { try { return use(sessionStorage); } catch (refused) { return null; } };
 
-  /** Takes a token, a whole address with one, or an access key. A key is never stored. */
-  const use = given => {
-    const token = (given.match(/ftqtoken_[0-9a-f]*/) || [])[0];
-    // Other characters cannot be sent in a header field.
-    text = token || given.replace(/[^!-~]/g, '');
-    storage(kept => token ? kept.setItem(STORED, token) : kept.removeItem(STORED));
-  };
+let text = storage(kept => kept.getItem(STORED)) || '';
 
-  const takeFromAddress = () => {
-    if (!location.hash.startsWith('#token=')) return;
-    use(location.hash);
-    history.replaceState(null, '', location.pathname + location.search);
-  };
-  takeFromAddress();
-  addEventListener('hashchange', takeFromAddress);
+/** Takes a token, a whole address with one, or an access key. A key is never stored. */
+const use = given => {
+  const token = (given.match(/ftqtoken_[0-9a-f]*/) || [])[0];
+  // Other characters cannot be sent in a header field.
+  text = token || given.replace(/[^!-~]/g, '');
+  storage(kept => token ? kept.setItem(STORED, token) : kept.removeItem(STORED));
+};
 
-  return {
-    headers: () => text ? { Authorization: `Bearer ${text}` } : {},
-    forget: () => use(''),
+/** Moves a token out of the address, and leaves the rest of the place. */
+export const takeSecretFromAddress = () => {
+  const { token, ...place } = currentPlace();
+  if (token === undefined) return;
+  use(token);
+  history.replaceState(null, '', location.pathname + location.search + href(place).replace(/^#$/, ''));
+};
 
-    /** Makes the form NAME-form take a secret from its field NAME, and then calls entered. */
-    form: (name, entered) => $(`${name}-form`).addEventListener('submit', event => {
-      event.preventDefault();
-      use($(name).value);
-      $(name).value = '';
-      $(`${name}-form`).hidden = true;
-      entered();
-    }),
-  };
-})();
+export const secretHeaders = () => text ? { Authorization: `Bearer ${text}` } : {};
+
+/** Shows the form for a secret after the element that says why it is needed. */
+export const askForSecret = element => {
+  // Moving the form would take the focus from a user who is typing.
+  if (element.nextElementSibling !== $('secret-form')) element.after($('secret-form'));
+  $('secret-form').hidden = false;
+};
+
+export const hideSecretForm = () => { $('secret-form').hidden = true; };
+
+export const onSecretEntered = entered => $('secret-form').addEventListener('submit', event => {
+  event.preventDefault();
+  use($('secret').value);
+  $('secret').value = '';
+  entered();
+});

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
@@ -91,7 +92,13 @@ class ConsoleAccessTest {
         "GET,  /item?queue=jobs,                     READ, READ",
         "POST, /delete-item?queue=jobs&item=DIGEST,  TAKE, TAKE",
         "POST, /move-item?queue=jobs&to=q2&item=DIGEST, TAKE, PUSH",
-        "POST, /move-items?queue=jobs&to=q2,         TAKE, PUSH"
+        "POST, /move-items?queue=jobs&to=q2,         TAKE, PUSH",
+        "GET,  /queue?queue=jobs,                    READ, READ",
+        "GET,  /items?queue=jobs,                    READ, READ",
+        "POST, /delete-items?queue=jobs&ids=1-0,     MANAGE, MANAGE",
+        "POST, /retry-items?queue=jobs&ids=1-0,      MANAGE, MANAGE",
+        "POST, /pause?queue=jobs,                    MANAGE, MANAGE",
+        "POST, /resume?queue=jobs,                   MANAGE, MANAGE"
     })
     void eachNeedsTheRightsOfItsCommandAndNoOthers(String method, String target, Right one, Right other)
             throws IOException {
@@ -109,9 +116,25 @@ class ConsoleAccessTest {
         }
     }
 
+    @Test
+    void aSearchForQueuesFindsOnlyThoseThatTheCallerMayRead() {
+        assertThat(askWith(Rights.ALL, "GET", "/queues?match=job").text()).contains("\"jobs\"");
+        assertThat(askWith(new Rights(0), "GET", "/queues?match=job").text()).doesNotContain("jobs");
+    }
+
+    @Test
+    void aBusyNodeTellsThePageToAskAgain() {
+        node.beforeTheLog = envelope -> Optional.of(Outcome.rejected(Reason.BUSY, "too many listings"));
+
+        assertThat(askWith(Rights.ALL, "GET", "/items?queue=jobs"))
+                .isEqualTo(Page.plain(503, "too many listings", Map.of("Retry-After", "1")));
+    }
+
+    /** Whether it is the push and the acknowledgement that move an item, and not the trial before the take. */
     private static boolean isTransaction(Envelope envelope) {
         return envelope.kind() == Envelope.Kind.COMMAND
-                && QueueOps.decodeCommand(envelope.command()) instanceof QueueCommand.Transaction;
+                && QueueOps.decodeCommand(envelope.command()) instanceof QueueCommand.Transaction transaction
+                && transaction.operations().get(0) instanceof QueueCommand.Push;
     }
 
     @Test
@@ -181,7 +204,15 @@ class ConsoleAccessTest {
 
     /** A browser sends the field for pages of this port only, and a form of another page cannot have it. */
     @ParameterizedTest
-    @ValueSource(strings = {"/delete-item?queue=jobs&item=" + DIGEST, "/move-items?queue=jobs&to=q2"})
+    @ValueSource(
+            strings = {
+                "/delete-item?queue=jobs&item=" + DIGEST,
+                "/move-items?queue=jobs&to=q2",
+                "/delete-items?queue=jobs&ids=1-0",
+                "/retry-items?queue=jobs&ids=1-0",
+                "/pause?queue=jobs",
+                "/resume?queue=jobs"
+            })
     void otherPagesChangeNothing(String target) {
         String key = key(Rights.ALL);
         assertThat(ask("POST", target, key.replace(OWN, "Origin: https://elsewhere.example\r\n"))
@@ -201,7 +232,14 @@ class ConsoleAccessTest {
         "GET,  /item?queue=jobs",
         "POST, /delete-item?queue=jobs&item=" + DIGEST,
         "POST, /move-item?queue=jobs&to=q2&item=" + DIGEST,
-        "POST, /move-items?queue=jobs&to=q2"
+        "POST, /move-items?queue=jobs&to=q2",
+        "GET,  /queue?queue=jobs",
+        "GET,  /queues",
+        "GET,  /items?queue=jobs",
+        "POST, /delete-items?queue=jobs&ids=1-0",
+        "POST, /retry-items?queue=jobs&ids=1-0",
+        "POST, /pause?queue=jobs",
+        "POST, /resume?queue=jobs"
     })
     void withoutAccessControlItemsNeedTheTokenAlsoOnLoopback(String method, String target) {
         node.change(new AccessCommand.Disable());

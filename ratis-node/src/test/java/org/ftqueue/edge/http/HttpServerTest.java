@@ -55,6 +55,7 @@ class HttpServerTest {
                 () -> new Health(List.of(new Health.Check("raft", Optional.empty())), List.of(), ROOM),
                 this::metrics,
                 () -> "{}",
+                id -> "{}",
                 NO_ITEMS);
         server.listen(sockets, HOST, port);
     }
@@ -176,6 +177,8 @@ class HttpServerTest {
         "/metrics,       stranger.example, browser, 401, This is not",
         "/metrics,       127.0.0.1:7301,   browser, 200, xxx",
         "/livez?verbose, stranger.example, program, 200, [+]raft",
+        "/history.json,  stranger.example, program, 401, This is not",
+        "/history.json,  stranger.example, token,   200, {}",
         "/livez?verbose, stranger.example, browser, 200, ok",
         "/,              stranger.example, browser, 200, <!doctype"
     })
@@ -216,7 +219,7 @@ class HttpServerTest {
     @Test
     void aTakenPortIsNamed() throws IOException {
         try (HttpServer second =
-                new HttpServer(() -> new Health(List.of(), List.of(), ROOM), () -> "", () -> "", NO_ITEMS)) {
+                new HttpServer(() -> new Health(List.of(), List.of(), ROOM), () -> "", () -> "", id -> "", NO_ITEMS)) {
             assertThatThrownBy(() -> second.listen(sockets, HOST, port))
                     .isInstanceOf(IOException.class)
                     .hasMessage("cannot listen on 127.0.0.1:" + port + ": Address already in use");

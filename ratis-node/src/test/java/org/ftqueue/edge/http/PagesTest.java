@@ -3,9 +3,11 @@ package org.ftqueue.edge.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.Health.Check;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,8 @@ class PagesTest {
     private final Pages pages = new Pages(
             () -> new Health(List.of(GOOD), List.of(GOOD, BAD, WORSE), LITTLE_ROOM),
             () -> "ftqueue_live 1.0\n",
-            () -> "{}");
+            () -> "{}",
+            id -> "[" + id + "]");
 
     private Page get(String target) {
         return pages.answer("GET", URI.create(target));
@@ -76,9 +79,18 @@ class PagesTest {
                 .matcher(page)
                 .results()
                 .map(match -> match.group(1))
-                .filter(target -> !target.equals("data:,"))
-                .toList();
-        assertThat(loaded).containsExactlyInAnyOrder("console.css", "console.js", "items.js", "secret.js");
+                .filter(target -> !target.equals("data:,") && !target.startsWith("#"))
+                .collect(Collectors.toCollection(ArrayList::new));
+        assertThat(loaded).containsExactlyInAnyOrder("console.css", "console.js");
+        for (int i = 0; i < loaded.size(); i++) {
+            Pattern.compile("from '(?:\\./)?([^']*)';")
+                    .matcher(get("/" + loaded.get(i)).text())
+                    .results()
+                    .map(match -> match.group(1))
+                    .filter(module -> !loaded.contains(module))
+                    .forEach(loaded::add);
+        }
+        assertThat(loaded).contains("items.js", "secret.js");
         assertThat(page).doesNotContain("<style", "<script>", "style=\"").doesNotContainPattern(" on[a-z]+=");
         for (String file : loaded) {
             assertThat(get("/" + file).status()).isEqualTo(200);
@@ -87,6 +99,14 @@ class PagesTest {
                     .doesNotContain("innerHTML", "outerHTML", "insertAdjacentHTML", "document.write", "eval(");
         }
         assertThat(get("/console.json")).isEqualTo(new Page(200, "application/json", "{}"));
+    }
+
+    @Test
+    void theHistoryIsThatOfOneQueueOrOfAll() {
+        assertThat(get("/history.json?id=7")).isEqualTo(Page.json("[7]"));
+        assertThat(get("/history.json")).isEqualTo(Page.json("[0]"));
+        assertThat(get("/history.json?id=jobs"))
+                .isEqualTo(Page.plain(400, "id is a whole number from 1 to 2147483647\n"));
     }
 
     @ParameterizedTest

@@ -1,0 +1,82 @@
+package org.ftqueue.edge.http;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueTraffic;
+
+/** Writes the figures of queues for the console, under the names of {@code ftq queue show -o json}. Thread-safe. */
+public final class QueueJson {
+    private QueueJson() {}
+
+    /** Returns one queue as an object. */
+    static String of(QueueDetails queue) {
+        return JsonText.object(json -> fields(json, queue));
+    }
+
+    /** Returns a page of queues, with the id after which the next page begins; that is null at the end. */
+    static String of(QueueDetails.Page page) {
+        return JsonText.object(json -> {
+            json.writeArrayFieldStart("queues");
+            for (QueueDetails queue : page.queues()) {
+                json.writeStartObject();
+                fields(json, queue);
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            JsonText.optional(json, "next", page.more() ? Optional.of(page.lastId()) : Optional.empty());
+        });
+    }
+
+    /** Writes the fields of one queue into an open object. */
+    public static void fields(JsonGenerator json, QueueDetails details) throws IOException {
+        QueueSummary queue = details.summary();
+        json.writeNumberField("id", queue.id());
+        json.writeStringField("label", queue.label().toString());
+        counts(json, queue.size(), details.leased(), details.delayed(), details.dead());
+        json.writeNumberField("oldestReadyMillis", details.oldestReadyMillis());
+        json.writeNumberField("bytes", queue.bytes());
+        traffic(json, details.traffic());
+        json.writeBooleanField("paused", details.settings().paused());
+        json.writeBooleanField("forDeadLetters", details.isForDeadLetters());
+        Optional<Label> deadLetters = deadLetters(details);
+        if (deadLetters.isPresent()) {
+            json.writeStringField("deadLetters", deadLetters.get().toString());
+            json.writeNumberField("maxDeliveries", details.options().maxDeliveries());
+        }
+    }
+
+    /** Returns the label of the dead-letter queue, while that has items. */
+    public static Optional<Label> deadLetters(QueueDetails details) {
+        return details.dead() == 0
+                ? Optional.empty()
+                : details.options().deadLettersOf(details.summary().label());
+    }
+
+    /** Writes the number of items in each state into an open object. */
+    public static void counts(JsonGenerator json, long ready, long leased, long delayed, long dead) throws IOException {
+        json.writeNumberField("size", ready);
+        json.writeNumberField("leased", leased);
+        json.writeNumberField("delayed", delayed);
+        json.writeNumberField("dead", dead);
+    }
+
+    /** Writes waiting consumers and rates into an open object. An unknown rate is null. */
+    public static void traffic(JsonGenerator json, QueueTraffic traffic) throws IOException {
+        json.writeNumberField("waiting", traffic.waiting());
+        rate(json, "pushesPerSecond", traffic.pushesPerSecond());
+        rate(json, "popsPerSecond", traffic.popsPerSecond());
+    }
+
+    private static void rate(JsonGenerator json, String name, OptionalDouble value) throws IOException {
+        if (value.isPresent()) {
+            json.writeNumberField(name, Math.round(value.getAsDouble() * 10) / 10.0);
+        } else {
+            json.writeNullField(name);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+// The changes that a user can make, one at a time. The bar at the bottom of the window says how each has ended.
+import { Failure, get, post } from './requests.js';
+import { askForSecret } from './secret.js';
+import { $, counted, say, visible } from './text.js';
+
+/** The most that the node lists at once. */
+const RETRIED_AT_ONCE = 200;
+
+/** Of the change that runs; null if none does. */
+let running = null;
+
+/** Dispatches 'changed' after each change that may have happened. */
+export const changes = new EventTarget();
+
+const tell = (text, button, className = '') => {
+  say($('outcome-text'), text);
+  say($('outcome-close'), button);
+  $('outcome-close').hidden = !button;
+  $('outcome').className = text ? `shown ${className}` : '';
+};
+
+export const closeOutcome = () => { if (!running) tell('', ''); };
+
+$('outcome-close').addEventListener('click', () => running ? running.abort() : closeOutcome());
+
+/**
+ * Runs a change, and tells the sentence that it returns.
+ *
+ * @param doneSoFar returns a sentence about the steps that succeeded before a failure; empty if there were none
+ */
+const run = async (change, doneSoFar = () => '') => {
+  if (running) return;
+  running = new AbortController();
+  document.body.classList.add('busy');
+  tell('Asking the node …', '');
+  let mayHaveChanged = true;
+  try {
+    tell(await change(running.signal), 'Close');
+  } catch (failure) {
+    const stopped = failure.name === 'AbortError';
+    const refused = failure.status >= 400 && failure.status < 500;
+    mayHaveChanged = !refused || doneSoFar() !== '';
+    const cause = stopped ? 'Stopped.' : mayHaveChanged ? failure.message : `Refused, and nothing was changed: ${failure.message}`;
+    tell(`${doneSoFar()} ${cause}`.trim(), 'Close', stopped ? '' : 'failed');
+    if (failure.status === 401) {
+      askForSecret($('problems'));
+      $('secret').focus();
+    }
+    if (!stopped && !(failure instanceof Failure)) throw failure;
+  } finally {
+    running = null;
+    document.body.classList.remove('busy');
+    if (mayHaveChanged) changes.dispatchEvent(new Event('changed'));
+    // A keyboard user goes on from here if the button has disappeared with its item.
+    if (document.activeElement.disabled || !document.activeElement.offsetParent) $('outcome-close').focus();
+  }
+};
+
+const countOf = (states, ...wanted) => states.filter(state => wanted.includes(state)).length;
+const sentence = (count, text) => count ? `${text(counted(count, 'item'))} ` : '';
+const gone = states => sentence(countOf(states, null), items => `Not there any more: ${items}.`);
+const ids = items => items.map(item => item.id).join();
+
+/** Seen through the dead-letter queue itself, a dead letter has one of the other states. */
+export const canBeRetried = item => item.state === 'dead' || item.state === 'delayed'
+  || item.state === 'ready' && Boolean(item.failure) && item.failure.queue !== item.queue;
+
+export const retryItems = (queue, items) => run(async () => {
+  const { states } = await post('retry-items', { queue, ids: ids(items) });
+  return sentence(countOf(states, 'dead'), count => `Retried ${count}.`)
+    + sentence(countOf(states, 'delayed'), count => `Made ${count} ready.`)
+    + sentence(countOf(states, 'ready', 'leased'), count => `Unchanged, because ready or leased: ${count}.`) + gone(states);
+});
+
+export const deleteItems = (queue, items) => {
+  const what = items.length === 1 ? `item ${items[0].id}` : counted(items.length, 'item');
+  const warning = items.some(item => item.state === 'leased') ? ' A worker that holds one loses its lease.' : '';
+  if (running || !confirm(`Delete ${what} permanently?${warning}`)) return;
+  run(async () => {
+    const { states } = await post('delete-items', { queue, ids: ids(items) });
+    return sentence(states.length - countOf(states, null), count => `Deleted ${count}.`) + gone(states);
+  });
+};
+
+/** Retries the dead letters that contain `match`. The listing leaves out those that fail again meanwhile, so this ends. */
+export const retryAll = (queue, match) => {
+  const which = match ? ` that contain '${visible(match)}'` : '';
+  if (running || !confirm(`Retry all dead letters of '${visible(queue)}'${which}?`)) return;
+  let retried = 0;
+  const total = () => `Retried ${counted(retried, 'item')}.`;
+  run(async signal => {
+    let from = null;
+    do {
+      const page = await get('items', { queue, state: 'dead', match, from, count: RETRIED_AT_ONCE }, signal);
+      if (page.items.length) retried += countOf((await post('retry-items', { queue, ids: ids(page.items) })).states, 'dead');
+      tell(`Retrying: ${counted(retried, 'item')} so far …`, 'Stop');
+      from = page.next;
+    } while (from);
+    return total();
+  }, () => retried ? total() : '');
+};
+
+export const setPaused = (queue, paused) => run(async () => {
+  await post(paused ? 'pause' : 'resume', { queue });
+  return `${paused ? 'Paused' : 'Resumed'} the queue.`;
+});

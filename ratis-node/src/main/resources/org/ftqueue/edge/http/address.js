@@ -1,0 +1,9 @@
+// What the page shows is in the fragment of its address, so that links, the back button and a reload work. A place has some of:
+// view, filter, queue, state, match, from, item.
+
+export const currentPlace = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
+
+/** Returns the fields that have a value, as the text of a query or fragment. */
+export const encoded = fields => String(new URLSearchParams(Object.entries(fields).filter(([, value]) => value)));
+
+export const href = place => `#${encoded(place)}`;

@@ -1,0 +1,75 @@
+// Turns the bytes of an item into text for a reader: indented JSON, plain text or a hex dump.
+import { counted, visibleLine, visibleLines, whole } from './text.js';
+
+/** Deeper levels are not indented further, or a body of brackets would become gigabytes of blanks. */
+const DEEPEST = 32;
+
+const TOKEN = /"(?:[^"\\]|\\.)*"?|[{[]\s*[}\]]|[{}[\],:]|[^\s{}[\],:"]+/gs;
+const BEGINS_AS_JSON = /^\s*(\[\s*)*(\{\s*"|\[\s*["\d-])/;
+
+/** Returns null for bytes that are not UTF-8 or contain a zero. The beginning of a body may end inside a character. */
+const decoded = (bytes, isCut) => {
+  try {
+    return bytes.includes(0) ? null : new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: isCut });
+  } catch (notText) {
+    return null;
+  }
+};
+
+const isJson = (text, isCut) => {
+  if (isCut) return BEGINS_AS_JSON.test(text);
+  try {
+    return /^\s*[{[]/.test(text) && Boolean(JSON.parse(text));
+  } catch (notJson) {
+    return false;
+  }
+};
+
+/** Changes only the blanks between tokens. Parsing and printing would round numbers, and drop or reorder names. */
+const indented = text => {
+  let depth = 0;
+  const newLine = () => `\n${'  '.repeat(Math.max(0, Math.min(depth, DEEPEST)))}`;
+  return text.match(TOKEN).map(token => {
+    if (token === '{' || token === '[') {
+      depth++;
+      return token + newLine();
+    }
+    if (token === '}' || token === ']') {
+      depth--;
+      return newLine() + token;
+    }
+    return token === ',' ? token + newLine() : token === ':' ? ': ' : /^[{[]/.test(token) ? token.replace(/\s/g, '') : token;
+  }).join('');
+};
+
+const hex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join(' ');
+
+const hexDump = (bytes, perLine) => Array.from({ length: Math.ceil(bytes.length / perLine) }, (_, line) => {
+  const part = bytes.subarray(line * perLine, (line + 1) * perLine);
+  const letters = String.fromCharCode(...part).replace(/[^ -~]/g, '.');
+  return `${(line * perLine).toString(16).padStart(4, '0')}  ${hex(part).padEnd(3 * perLine)} ${letters}`;
+}).join('\n');
+
+export const bytesOf = item => Uint8Array.from(atob(item.base64), character => character.charCodeAt(0));
+
+/** Returns the forms in which these bytes of a body of `length` bytes can be shown, the best first, as pairs of name and text. */
+export const forms = (bytes, length) => {
+  const isCut = bytes.length < length;
+  const text = decoded(bytes, isCut);
+  return [
+    text !== null && isJson(text, isCut) && ['JSON', visibleLines(indented(text))],
+    text !== null && ['Text', visibleLines(text)],
+    ['Hex', hexDump(bytes, innerWidth < 720 ? 8 : 16)],
+  ].filter(Boolean);
+};
+
+export const sizeNote = (bytes, length) =>
+  counted(length, 'byte') + (bytes.length < length ? `, of which the first ${whole(bytes.length)} are shown` : '');
+
+/** Returns the beginning of an item's body as one line. */
+export const preview = item => {
+  const bytes = bytesOf(item);
+  const isCut = bytes.length < item.length;
+  const text = decoded(bytes, isCut);
+  return (text === null ? hex(bytes) : visibleLine(text.replace(/\s*\n\s*/g, ' '))) + (isCut ? '…' : '');
+};

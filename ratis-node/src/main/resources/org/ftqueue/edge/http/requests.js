@@ -1,0 +1,100 @@
+// The requests to the node. A signal ends the reads of a view that is no longer shown; a change is never aborted or repeated.
+import { encoded } from './address.js';
+import { askForSecret, secretHeaders } from './secret.js';
+import { say, visibleLine } from './text.js';
+
+/** The node gives up before that. */
+const ITEMS_TIMEOUT_MILLIS = 30000;
+const FIGURES_TIMEOUT_MILLIS = 5000;
+
+/** The node paces listings, and says that it is busy. */
+const BUSY_MILLIS = 250;
+const BUSY_ATTEMPTS = 40;
+
+/** An answer other than 200. The status is 0 if none came. */
+export class Failure extends Error {
+  constructor(status, text, busy = false) {
+    super(visibleLine(text.trim()));
+    this.status = status;
+    this.busy = busy;
+  }
+}
+
+const send = async (method, path, values, timeoutMillis) => {
+  const tooLong = new AbortController();
+  const timeout = setTimeout(() => tooLong.abort(), timeoutMillis);
+  const headers = { 'FTQueue-Console': 'yes', ...secretHeaders() };
+  let answer;
+  let text;
+  try {
+    answer = await fetch(`${path}?${encoded(values)}`, { method, headers, signal: tooLong.signal });
+    text = await answer.text();
+  } catch (noAnswer) {
+    throw new Failure(0, `The node does not answer.${method === 'GET' ? '' : ' It may have happened or not.'}`);
+  } finally {
+    clearTimeout(timeout);
+  }
+  if (!answer.ok) throw new Failure(answer.status, text, answer.headers.has('Retry-After'));
+  return text;
+};
+
+/** Returns figures that need no secret. */
+export const figuresAt = async (path, values = {}) => JSON.parse(await send('GET', path, values, FIGURES_TIMEOUT_MILLIS));
+
+/** Returns the text of the answer. */
+export const ask = (method, path, values) => send(method, path, values, ITEMS_TIMEOUT_MILLIS);
+
+export const post = async (path, values) => JSON.parse(await ask('POST', path, values));
+
+/** Throws once the signal is aborted, so that a late answer is never shown. */
+export const get = async (path, values, signal) => {
+  for (let attempt = 1; ; attempt++) {
+    signal.throwIfAborted();
+    try {
+      return JSON.parse(await ask('GET', path, values).finally(() => signal.throwIfAborted()));
+    } catch (failure) {
+      if (!failure.busy || attempt === BUSY_ATTEMPTS) throw failure;
+      await new Promise(resume => setTimeout(resume, BUSY_MILLIS));
+    }
+  }
+};
+
+/**
+ * Lists items until there are `wanted` or the listing ends; one answer of the node can be short or empty although more follow.
+ * Calls `found` with the items of each answer, and returns the cursor of the rest, or null.
+ */
+export const listItems = async (values, wanted, signal, found) => {
+  let { from } = values;
+  let missing = wanted;
+  do {
+    const page = await get('items', { ...values, from, count: missing }, signal);
+    found(page.items);
+    missing -= page.items.length;
+    from = page.next;
+  } while (from && missing > 0);
+  return from;
+};
+
+/** Returns the first `wanted` queues that contain `match` and pass the test, and whether there may be more. */
+export const listQueues = async (match, test, wanted, signal) => {
+  const queues = [];
+  let from = null;
+  do {
+    const page = await get('queues', { match, from }, signal);
+    queues.push(...page.queues.filter(test));
+    from = page.next;
+  } while (from && queues.length < wanted);
+  return { queues: queues.slice(0, wanted), more: Boolean(from) || queues.length > wanted };
+};
+
+/** Returns a handler for a failed request. It writes the cause into the element, and asks for a secret if that is the cause. */
+export const reportIn = element => failure => {
+  if (failure.name === 'AbortError') return;
+  say(element, failure.message);
+  if (failure.status === 401) askForSecret(element);
+  if (!(failure instanceof Failure)) throw failure;
+};
+
+/** Returns what a cluster below level 3 cannot do, and the remedy; an empty text from level 3 on. */
+export const upgradeNote = (figures, what) => figures.level >= 3 ? ''
+  : `${what} level 3, and this cluster is at level ${figures.level}. Once every node runs 0.3.0 or later, run 'ftq cluster upgrade'.`;

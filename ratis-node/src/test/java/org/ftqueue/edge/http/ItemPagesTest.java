@@ -1,0 +1,208 @@
+package org.ftqueue.edge.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.edge.FakeConnection;
+import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.NodeSession;
+import org.ftqueue.edge.ObservedNode;
+import org.ftqueue.edge.Origin;
+import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.env.EventThread;
+import org.ftqueue.env.Randomness;
+import org.ftqueue.env.VirtualClock;
+import org.ftqueue.env.VirtualThread;
+import org.ftqueue.statemachine.Rig;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The queue {@code jobs} has the items {@code 1} and {@code 2}, and allows one delivery of each. */
+class ItemPagesTest {
+    private static final String DIGEST_OF_1 = "6b86b273ff34fce19d6b804eff5a3f5747ada4eaa22f1d49c01e52ddb7875b4b";
+    private static final ConsoleToken TOKEN = ConsoleToken.random(Randomness.seeded(1));
+    private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
+    private static final Lease FIRST_LEASE = new Lease(1, 0, 1);
+
+    private final VirtualClock clock = new VirtualClock();
+    private final VirtualThread thread = new VirtualThread(clock);
+    private final FakeConnection connection = new FakeConnection(thread);
+
+    private ObservedNode node;
+    private ConsoleAccess console;
+    private NodeSession client;
+
+    private void start(Level level) {
+        node = new ObservedNode(level);
+        RequestRouter router = node.router(clock, thread);
+        console = new ConsoleAccess(node, router, new KeyCheck(node, router), TOKEN);
+        client = new NodeSession(router, Origin.of(connection), thread);
+        apply(Rig.create("jobs"));
+        apply(new QueueCommand.SetOptions(JOBS, new QueueOptions(1, Optional.empty())));
+        apply(new QueueCommand.Push(JOBS, List.of(Item.of(1), Item.of(2))));
+    }
+
+    private <T> T await(Consumer<Consumer<T>> request) {
+        List<T> answers = new ArrayList<>();
+        request.accept(answers::add);
+        thread.pass(Duration.ofSeconds(20));
+        assertThat(answers).hasSize(1);
+        return answers.get(0);
+    }
+
+    private void apply(QueueCommand command) {
+        Outcome outcome = await(answer -> client.submit(command, answer));
+        assertThat(outcome).isInstanceOf(Outcome.Applied.class);
+    }
+
+    private static HttpRequest request(String target) {
+        URI uri = URI.create(target);
+        Map<String, String> fields = Map.of(
+                ConsoleAccess.FIELD, "yes", "authorization", TOKEN.fragment().replace("#token=", "Bearer "));
+        return new HttpRequest(ItemPages.methodOf(uri.getPath()), uri, false, fields, ByteBuffer.allocate(0));
+    }
+
+    private Page ask(String target) {
+        return await(answer -> console.answer(request(target), connection, answer));
+    }
+
+    private void assertRefusedWithoutChange(String target, int status, String text) {
+        String before = node.state.digest();
+        Page answer = ask(target);
+        assertThat(answer.text()).as(target).contains(text);
+        assertThat(answer.status()).as(target).isEqualTo(status);
+        assertThat(node.state.digest()).as(target).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aRefusedChangeOfTheFirstItemUsesUpNoDelivery(int level) {
+        start(level == 2 ? Level.SECOND : Level.THIRD);
+        apply(Rig.create("other"));
+
+        assertRefusedWithoutChange("/move-item?queue=jobs&to=gone&item=" + DIGEST_OF_1, 409, "gone");
+        apply(new QueueCommand.Pop(JOBS, 1, false));
+        assertRefusedWithoutChange("/delete-item?queue=jobs&item=" + DIGEST_OF_1, 409, "another item");
+        assertRefusedWithoutChange("/move-item?queue=jobs&to=other&item=" + DIGEST_OF_1, 409, "another item");
+    }
+
+    @Test
+    void anItemThatBecomesTheFirstAfterTheCheckIsGivenBackUncounted() {
+        start(Level.THIRD);
+
+        EventThread slow = new EventThread() {
+            @Override
+            public boolean isCurrent() {
+                return true;
+            }
+
+            @Override
+            public Timer schedule(long delayMillis, Runnable task) {
+                return thread.schedule(delayMillis, task);
+            }
+
+            @Override
+            public void execute(Runnable task) {
+                thread.schedule(1, task);
+            }
+        };
+
+        Page answer = await(done -> {
+            // The check is ordered at once. The pop comes before the console's thread has read its answer.
+            console.answer(request("/delete-item?queue=jobs&item=" + DIGEST_OF_1), new FakeConnection(slow), done);
+            client.submit(new QueueCommand.Pop(JOBS, 1, false), popped -> {});
+        });
+
+        assertThat(answer).isEqualTo(Page.plain(409, "another item is the first one now"));
+        assertThat(ask("/items?queue=jobs").text())
+                .contains("\"id\":\"1-1\",\"queue\":\"jobs\",\"state\":\"ready\",\"deliveries\":0");
+    }
+
+    @Test
+    void atLevel2QueuesAreFoundAndTheFirstItemIsMovedAndTheRestNamesTheUpgrade() {
+        start(Level.SECOND);
+        apply(Rig.create("other"));
+
+        assertThat(ask("/move-item?queue=jobs&to=other&item=" + DIGEST_OF_1)).isEqualTo(Page.plain(200, "1"));
+        assertThat(ask("/queue?queue=other").text()).contains("\"size\":1,", "\"paused\":false");
+        assertThat(ask("/queues?match=the").text()).contains("\"other\"").doesNotContain("\"jobs\"");
+        for (String path : List.of("/items", "/delete-items", "/retry-items", "/pause", "/resume")) {
+            assertRefusedWithoutChange(path + "?queue=jobs&ids=1-1", 409, "ftq cluster upgrade");
+        }
+    }
+
+    @Test
+    void aFilterIsTextAndNoPattern() {
+        start(Level.THIRD);
+        apply(Rig.create("j*b?\\"));
+
+        assertThat(ask("/queues?match=*b%3F%5C").text()).contains("\"id\":2,").doesNotContain("\"id\":1,");
+        assertThat(ask("/queues?match=j*s").text()).isEqualTo("{\"queues\":[],\"next\":null}");
+        assertRefusedWithoutChange("/queues?match=" + "x".repeat(256), 400, "at most 255 bytes");
+    }
+
+    @Test
+    void aListHasTheBeginningOfEachBodyAndOneItemHasMoreAndItsAttributes() {
+        start(Level.THIRD);
+        apply(new QueueCommand.Push(JOBS, List.of(new byte[100_000]), PushOptions.NONE.withAttribute("a", "b")));
+
+        assertThat(ask("/items?queue=jobs&count=200").text())
+                .contains("\"length\":100000,\"base64\":\"" + "A".repeat(342) + "==\"}")
+                .doesNotContain("attributes");
+        assertThat(ask("/items?queue=jobs&id=1-2").text())
+                .contains("\"base64\":\"" + "A".repeat(87_382) + "==\",\"attributes\":{\"a\":\"b\"}");
+    }
+
+    @Test
+    void aChangeAnswersTheStateThatEachItemHad() {
+        start(Level.THIRD);
+        apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(JOBS), 1, 60_000), "w1"));
+        apply(new GiveBack(FIRST_LEASE, GiveBack.How.REJECT, 0, "no such address"));
+
+        assertThat(ask("/items?queue=jobs&state=dead").text())
+                .contains("\"queue\":\"jobs.dead\",\"state\":\"dead\"", "\"reason\":\"no such address\"", "\"w1\"");
+        assertThat(ask("/retry-items?queue=jobs&ids=1-0,1-1,1-9").text())
+                .isEqualTo("{\"states\":[\"dead\",\"ready\",null]}");
+        assertThat(ask("/delete-items?queue=jobs&ids=1-9,1-0").text()).isEqualTo("{\"states\":[null,\"ready\"]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/items?queue=jobs&state=gone      | 400 | a state is ready, leased, delayed or dead",
+                "/items?queue=jobs&count=201       | 400 | count is a whole number from 1 to 200",
+                "/items?queue=jobs&count=-1        | 400 | count is a whole number from 1 to 200",
+                "/items?queue=jobs&from=7          | 400 | not a cursor",
+                "/items?queue=jobs&id=seven        | 400 | not an item id",
+                "/queues?from=99999999999999999999 | 400 | from is a whole number",
+                "/delete-items?queue=jobs          | 400 | the request names no ids",
+                "/delete-items?queue=jobs&ids=1-0, | 400 | not an item id",
+                "/delete-items?queue=gone&ids=1-0  | 409 | gone",
+                "/pause?queue=gone                 | 409 | gone"
+            })
+    void aWrongRequestIsToldWhatIsWrong(String target, int status, String text) {
+        start(Level.THIRD);
+
+        assertRefusedWithoutChange(target, status, text);
+    }
+}
