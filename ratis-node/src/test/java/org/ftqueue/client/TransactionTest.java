@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.OutcomeUnknownException;
 import org.ftqueue.api.QueueCommand.Acknowledge;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.UnreliableCluster.Lost;
-import org.ftqueue.statemachine.Rig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class TransactionTest {
 
     @BeforeEach
     void pushTwoItems() {
-        cluster.order(Rig.raiseLevel());
+        cluster.raiseLevel(Level.NEWEST);
         cluster.answered(client.push(QUEUE, List.of(Item.of("a"), Item.of("b"))));
     }
 

@@ -1,12 +1,15 @@
 package org.ftqueue.client;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.EventQueue;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -20,6 +23,7 @@ import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.level.CommandLevels;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
@@ -41,6 +45,8 @@ final class UnreliableCluster implements EventThread {
     private Lost lost = Lost.NOTHING;
     private long connections;
     private long silentConnections;
+    private Level level = Level.FIRST;
+    private Optional<Identity> caller = Optional.empty();
 
     /** What never arrives. Sessions are opened all the same. */
     enum Lost {
@@ -88,6 +94,16 @@ final class UnreliableCluster implements EventThread {
         return answer.join();
     }
 
+    void raiseLevel(Level next) {
+        order(Rig.raiseLevel(next));
+        level = next;
+    }
+
+    /** From now on all clients have this name. */
+    void identify(String name) {
+        caller = Optional.of(Identity.client(name));
+    }
+
     void lose(Lost what) {
         lost = what;
     }
@@ -110,7 +126,8 @@ final class UnreliableCluster implements EventThread {
 
     /** Orders it now, and answers. */
     Outcome order(Envelope envelope) {
-        OrderedEntry entry = new OrderedEntry(++index, events.nowNanos(), List.of(fingerprinted(envelope)), 0);
+        OrderedEntry entry = new OrderedEntry(
+                ++index, events.nowNanos(), List.of(fingerprinted(envelope).by(envelope.caller())), 0);
         return Rig.deliver(replica, entry).get(0);
     }
 
@@ -205,7 +222,9 @@ final class UnreliableCluster implements EventThread {
         }
 
         private void order(long connection, ClientFrame.Submit submit) {
-            Outcome outcome = UnreliableCluster.this.order(submit.envelope());
+            Outcome outcome = CommandLevels.of(submit.envelope()) > level.number()
+                    ? CommandLevels.notYet(submit.envelope(), "this cluster is at level " + level.number())
+                    : UnreliableCluster.this.order(submit.envelope().by(caller));
             Outcome told = happens(0.05) ? new Outcome.Unknown("the leader does not lead any more") : outcome;
             events.after(nanos(ROUND_TRIP_MILLIS), () -> answer(connection, submit, told));
         }

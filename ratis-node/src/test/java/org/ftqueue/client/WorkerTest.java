@@ -4,120 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Machine;
-import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Push;
-import org.ftqueue.api.QueueOptions;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.api.RequestId;
-import org.ftqueue.api.SessionId;
 import org.ftqueue.client.UnreliableCluster.Lost;
-import org.ftqueue.statemachine.Rig;
-import org.ftqueue.wire.queue.QueueOps;
-import org.junit.jupiter.api.BeforeEach;
+import org.ftqueue.env.Randomness;
 import org.junit.jupiter.api.Test;
 
-/** What workers do with items, in virtual time. A handler does its work at the end of the time that it takes. */
-class WorkerTest {
+/** What workers do with items. */
+class WorkerTest extends WorkerFixture {
     private static final int SEEDS = Integer.getInteger("ftq.client.seeds", 300) / 10;
-    private static final QueueRef RESULTS = QueueRef.of(Label.of("results"));
-    private static final ClientOptions OPTIONS = ClientOptions.of(NodeAddress.parseList("127.0.0.1:1"))
-            .withDeadline(Duration.ofSeconds(1))
-            .withAttemptTimeout(Duration.ofMillis(300));
-    private static final WorkOptions JOBS = WorkOptions.of("jobs");
-    private static final long SECOND = 1_000;
-    private static final long MINUTE = 60 * SECOND;
-    private static final long HOUR = 60 * MINUTE;
-
-    private final List<String> heard = new ArrayList<>();
-    private final List<String> handled = new ArrayList<>();
-    private UnreliableCluster cluster = new UnreliableCluster();
-    private FtqClient client = cluster.client(OPTIONS);
-    private long number = 1;
-
-    @BeforeEach
-    void prepare() {
-        cluster.order(Rig.raiseLevel());
-        order(new QueueCommand.Create(Label.of("results")));
-    }
-
-    /** Beside all clients, and without fail. */
-    private Outcome order(QueueCommand command) {
-        RequestId id = new RequestId(new SessionId(new Position(1, 0)), ++number);
-        return cluster.order(Envelope.command(Machine.QUEUE, id, number - 1, QueueOps.encode(command)));
-    }
-
-    private void push(String... items) {
-        order(new Push(QUEUE, Stream.of(items).map(Item::of).toList()));
-    }
-
-    private List<String> popAll(QueueRef queue) {
-        return order(new Pop(queue, 1_000, false)) instanceof Outcome.Applied applied
-                ? Replies.items(applied).stream().map(Item::text).toList()
-                : List.of();
-    }
-
-    private WorkLoop work(WorkOptions options, long handlerMillis, WorkHandler handler) {
-        return work(client, options, handlerMillis, handler);
-    }
-
-    private WorkLoop work(FtqClient worker, WorkOptions options, long handlerMillis, WorkHandler handler) {
-        WorkLoop loop = new WorkLoop(
-                worker, options, handler, new Heard(), task -> cluster.schedule(handlerMillis, task), Runnable::run);
-        cluster.execute(loop::start);
-        return loop;
-    }
-
-    private void note(WorkItem item) {
-        handled.add(item.text());
-    }
-
-    private final class Heard implements WorkListener {
-        @Override
-        public void done(WorkItem item) {
-            heard.add("done " + item.text());
-        }
-
-        @Override
-        public void failed(WorkItem item, Throwable why, Duration delay) {
-            heard.add("failed " + item.text() + " " + delay.toMillis());
-        }
-
-        @Override
-        public void lost(WorkItem item) {
-            heard.add("lost " + item.text());
-        }
-
-        @Override
-        public void overdue(WorkItem item) {
-            heard.add("overdue " + item.text());
-        }
-
-        @Override
-        public void disconnected(String why) {
-            heard.add("disconnected");
-        }
-
-        @Override
-        public void connected() {
-            heard.add("connected");
-        }
-    }
 
     @Test
     void aHandlerThatReturnsAcknowledges() {
@@ -136,8 +39,52 @@ class WorkerTest {
         work(JOBS.withDelays(Duration.ofSeconds(1), Duration.ofSeconds(5)), 0, item -> {
             throw new IllegalStateException("delivery " + item.lease().delivery());
         });
-        cluster.pass(10 * SECOND);
-        assertThat(heard).containsExactly("failed a 1000", "failed a 2000", "failed a 4000", "failed a 5000");
+        cluster.pass(20 * SECOND);
+        List<Long> delays = heard.stream()
+                .map(line -> Long.parseLong(line.replace("failed a ", "")))
+                .toList();
+        assertThat(delays.get(0)).isBetween(1_000L, 1_500L);
+        assertThat(delays.get(1)).isBetween(2_000L, 3_000L);
+        assertThat(delays.subList(2, 5))
+                .allMatch(delay -> delay >= 3_333 && delay <= 5_000)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void itemsThatFailTogetherComeBackAtDifferentTimes() {
+        push(IntStream.range(0, 40).mapToObj(item -> "same").toArray(String[]::new));
+        work(WorkOptions.of("jobs").withCount(40).withParallel(40), 0, item -> {
+            throw new IllegalStateException();
+        });
+        cluster.pass(SECOND);
+        assertThat(heard).hasSize(40);
+        assertThat(heard.stream().distinct()).hasSizeGreaterThan(30);
+    }
+
+    @Test
+    void theLongestDelayOfTheClusterBoundsTheBackoff() {
+        WorkOptions patient = JOBS.withDelays(Duration.ofDays(1), Duration.ofSeconds(Long.MAX_VALUE));
+        assertThat(patient.delayAfter(Integer.MAX_VALUE, Randomness.seeded(1)))
+                .isBetween(Duration.ofDays(244), Duration.ofDays(366));
+    }
+
+    @Test
+    void aFairWorkerServesItsQueuesInTurnAlsoIfOneIsEmpty() {
+        order(new QueueCommand.Create(Label.of("empty")));
+        push("a", "b", "c", "d");
+        order(new Push(RESULTS, List.of(Item.of("1"), Item.of("2"))));
+        work(WorkOptions.of("jobs", "empty", "results").withFair(), SECOND, this::note);
+        cluster.pass(MINUTE);
+        assertThat(handled).containsExactly("a", "1", "b", "2", "c", "d");
+    }
+
+    @Test
+    void aFairWorkerDoesNotFillAllHandlersFromOneQueue() {
+        push("a", "b", "c");
+        order(new Push(RESULTS, List.of(Item.of("1"))));
+        work(WorkOptions.of("jobs", "results").withFair().withParallel(2), MINUTE, this::note);
+        cluster.pass(MINUTE + SECOND);
+        assertThat(handled).containsExactly("a", "1");
     }
 
     @Test
@@ -220,14 +167,6 @@ class WorkerTest {
         assertThat(popAll(RESULTS)).containsExactly("of good");
     }
 
-    @Test
-    void aResultThatIsRefusedIsAFailureOfTheItem() {
-        push("a");
-        work(JOBS, 0, item -> item.push("nowhere", "x"));
-        cluster.pass(SECOND / 2);
-        assertThat(heard).containsExactly("failed a 1000");
-    }
-
     /** In virtual time nothing else is asked for in the meantime; the answer is that of the first attempt. */
     @Test
     void anAcknowledgementWithoutAnAnswerIsAskedForAgain() {
@@ -287,7 +226,7 @@ class WorkerTest {
         loop.leave();
         cluster.pass(WorkLoop.GRACE_MILLIS + SECOND);
         assertThat(loop.ended()).isCompleted();
-        assertThat(heard).containsExactlyInAnyOrder("failed a 0", "failed b 0");
+        assertThat(heard).containsExactlyInAnyOrder("returned a 0", "returned b 0");
         assertThat(popAll(QUEUE)).containsExactly("a", "b");
     }
 
@@ -374,9 +313,8 @@ class WorkerTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Random chance = new Random(-seed);
             cluster = new UnreliableCluster(seed);
-            number = 1;
             prepare();
-            order(new QueueCommand.SetOptions(QUEUE, new QueueOptions(0, Optional.empty())));
+            allowDeliveries(0);
             push(items.toArray(String[]::new));
             for (int worker = 0; worker < 4; worker++) {
                 FtqClient other = cluster.client(OPTIONS);

@@ -8,7 +8,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
+import org.ftqueue.NeedsRoot;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code ftq work}, with programs of every kind. */
 class WorkCommandIT {
     private static final String CTRL_C = "\u0003";
+    private static final QueueRef TASKS = QueueRef.of(Label.of("tasks"));
 
     @RegisterExtension
     static final Desk DESK = new Desk();
@@ -27,8 +40,9 @@ class WorkCommandIT {
     void createQueues() {
         ftq = DESK.inProcess();
         for (String label : List.of("tasks", "outcomes")) {
+            ftq.run("queue", "destroy", label, "--force");
+            ftq.run("queue", "destroy", label + ".dead", "--force");
             ftq.run("queue", "create", label);
-            ftq.run("queue", "purge", label, "--yes");
         }
     }
 
@@ -41,6 +55,154 @@ class WorkCommandIT {
 
     private String outcomes() {
         return ftq.run("queue", "pop", "outcomes", "--count", "9").out();
+    }
+
+    /** Then whatever is counted makes a dead letter. */
+    private void allowOneDelivery() {
+        ftq.done("queue", "set", "tasks", "--max-deliveries", "1");
+    }
+
+    private static <T> T ask(Function<FtqClient, CompletableFuture<T>> question) {
+        try (FtqClient client =
+                FtqClient.connect(ClientOptions.of(DESK.cluster().addresses()))) {
+            T answer = question.apply(client).join();
+            client.closeSession().join();
+            return answer;
+        }
+    }
+
+    private static List<QueuedItem> items() {
+        return ask(client -> client.items(TASKS, ItemFilter.ALL, Optional.empty(), 9))
+                .items();
+    }
+
+    @Test
+    void theLastFailureSaysThatTheItemIsADeadLetterAndStoresWhy() throws IOException {
+        allowOneDelivery();
+        ftq.run("queue", "push", "tasks", "a");
+        Ended failed = work("-o json --worker mailer", "echo no address >&2; exit 3");
+        QueuedItem dead = items().get(0);
+
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.err())
+                .isEqualTo(
+                        "no address\nftq: 'a' failed: exit code 3; item " + dead.id()
+                                + " is now a dead letter in 'tasks.dead'\nftq: 1 of 1 runs failed; 1 item is now a dead letter\n");
+        assertThat(JsonFields.of(failed.out()).values())
+                .containsEntry("outcome", "dead")
+                .containsEntry("exitCode", "3")
+                .containsEntry("queue", "tasks")
+                .containsEntry("deadLetters", "tasks.dead");
+        assertThat(dead.failure().orElseThrow().reason()).isEqualTo("exit code 3: no address");
+        assertThat(dead.failure().orElseThrow().worker().orElseThrow().worker()).isEqualTo("mailer");
+
+        ftq.done("queue", "move", "tasks.dead", "tasks");
+        assertThat(work("", "echo $FTQ_ITEM").out()).isEqualTo(dead.id() + "\n");
+    }
+
+    @Test
+    void optionsChooseTheRetries() {
+        ftq.run("queue", "push", "tasks", "65", "1");
+        assertThat(work("--reject-on 64,65 --backoff 5m..6m", "exit $(cat)").err())
+                .contains("'65' failed: exit code 65; item", "is now a dead letter")
+                .containsPattern("'1' failed: exit code 1; again in [56]m");
+        for (String wrong : List.of("--backoff 1m..1s", "--backoff 1s-1m", "--backoff 1s..", "--reject-on 0")) {
+            Ended refused = work(wrong, "true");
+            assertThat(refused.code()).as(wrong).isEqualTo(2);
+            assertThat(refused.err())
+                    .startsWith("ftq: " + wrong.split(" ", -1)[0] + " takes ")
+                    .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void aFairWorkerTakesTurnsAndNamesTheQueue() {
+        ftq.run("queue", "push", "tasks", "a", "b");
+        ftq.run("queue", "push", "outcomes", "c");
+        assertThat(ftq.done(
+                        "work", "tasks", "outcomes", "--fair", "--until-empty", "--", "sh", "-c", "echo $FTQ_QUEUE"))
+                .isEqualTo("tasks\noutcomes\ntasks\n");
+    }
+
+    @Test
+    void attributesReachTheProgramAsText() {
+        PushOptions options = PushOptions.NONE
+                .withAttribute("x-name", "Zoë 猫 $(id)")
+                .withAttribute("nul", "a\0b")
+                .withAttribute("large", "x".repeat(16_000));
+        ask(client -> client.push(TASKS, List.of(Item.of("a")), options));
+        Ended ended = DESK.ftq()
+                .with("LANG", "C")
+                .with("LC_ALL", "C")
+                .with("FTQ_ATTR_OUTER", "inherited")
+                .shell("ftq work tasks --count 1 -- sh -c"
+                        + " 'echo \"$FTQ_ATTR_X_NAME,$FTQ_ATTR_nul,${#FTQ_ATTR_LARGE},$FTQ_ATTR_OUTER\"'");
+        assertThat(ended).isEqualTo(new Ended(0, "Zoë 猫 $(id),a\uFFFDb,16000,\n", ""));
+    }
+
+    /** A healthy item follows each run of the odd one, whose second failure is therefore its own. */
+    @Test
+    void anItemThatAloneCannotBeRunBecomesADeadLetterAndEndsNoWorker() {
+        allowOneDelivery();
+        ftq.run("queue", "push", "tasks", "odd", "a");
+        Ended ended = ftq.run(
+                "work",
+                "tasks",
+                "--count",
+                "3",
+                "--",
+                "sh",
+                "-c",
+                "[ $(cat) != odd ] || no-such-converter 2>/dev/null");
+        assertThat(ended.err()).contains("'odd' goes back uncounted", "'odd' failed: exit code 127; item");
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ftq.done("queue", "pop", "tasks.dead", "--count", "9")).isEqualTo("odd\n");
+    }
+
+    /** As systemd does by default. The program sends it, to the worker last. */
+    @Test
+    void sigtermToEveryProcessUsesUpNoDelivery() {
+        allowOneDelivery();
+        ftq.run("queue", "push", "tasks", "a");
+        Ended ended = DESK.ftq()
+                .run(
+                        "work",
+                        "tasks",
+                        "--",
+                        "sh",
+                        "-c",
+                        "trap 'kill $PPID; trap - TERM; kill $$' TERM; kill $(cat /proc/$PPID/task/*/children); sleep 100");
+        assertThat(ended.err()).contains("'a' goes back uncounted: exit code 143");
+        assertThat(ended.code()).isZero();
+        assertThat(ftq.done("queue", "pop", "tasks")).isEqualTo("a\n");
+    }
+
+    /** The reader reads nothing, and ends when the worker has. */
+    @Test
+    void outputThatIsNotReadKeepsNeitherTheProgramNorTheWorkerAlive() {
+        allowOneDelivery();
+        ftq.run("queue", "push", "tasks", "a");
+        Ended ended = DESK.ftq()
+                .shell("cd " + DESK.home()
+                        + "; { ftq work tasks --limit 1s -- sh -c 'echo $PPID >worker; exec yes' 2>err; touch ended; } | {"
+                        + " until grep -qs 'dead letter' err; do sleep 0.1; done; kill $(cat worker);"
+                        + " until [ -e ended ]; do sleep 0.1; done; }");
+        assertThat(ended.code()).isZero();
+        assertThat(items().get(0).failure().orElseThrow().reason()).isEqualTo("timeout after 1000 ms: it was ended");
+    }
+
+    /** The program waits until its orphan is reaped, and then signals the first process. */
+    @Test
+    @NeedsRoot
+    void asTheFirstProcessOfAContainerItLeavesNoZombiesAndObeysSigterm() {
+        ftq.run("queue", "push", "tasks", "a");
+        Ended ended = DESK.ftq()
+                .shell("timeout -s KILL 50 unshare -pf --mount-proc --kill-child '"
+                        + DESK.ftq().program()
+                        + "' work tasks -- sh -c 'orphan=$(sleep 0.1 >/dev/null & echo $!);"
+                        + " while [ -e /proc/$orphan ]; do sleep 0.05; done; echo reaped; kill 1'");
+        assertThat(ended.out()).isEqualTo("reaped\n");
+        assertThat(ended.code()).isZero();
     }
 
     @Test
@@ -72,7 +234,7 @@ class WorkCommandIT {
     @Test
     void whatFailsComesAgain() throws IOException {
         ftq.run("queue", "push", "tasks", "a");
-        Ended failed = work("-o json", "echo why >&2; exit 3");
+        Ended failed = work("-o json --backoff 1s", "echo why >&2; exit 3");
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
                 .isEqualTo("why\nftq: 'a' failed: exit code 3; again in 1s\n"
@@ -103,7 +265,16 @@ class WorkCommandIT {
         ftq.run("queue", "push", "tasks", "a", "b");
         assertThat(ftq.run("work", "tasks", "--", "no-such-program"))
                 .isEqualTo(new Ended(7, "", "ftq: there is no program 'no-such-program' on the PATH\n"));
-        assertThat(work("", "no-such-program").code()).isEqualTo(7);
+        allowOneDelivery();
+        Ended broken = work("", "no-such-program");
+        assertThat(broken.code()).isEqualTo(7);
+        assertThat(broken.err())
+                .contains("'a' goes back uncounted: exit code 127; ready again")
+                .endsWith("ftq: the program cannot be run: exit code 127\n");
+        Ended noDisk =
+                DESK.ftq().with("FTQ_CLI_OPTS", "-Djava.io.tmpdir=/dev/null").run("work", "tasks", "--", "cat");
+        assertThat(noDisk.code()).isEqualTo(7);
+        assertThat(noDisk.err()).contains("the program cannot be run: /dev/null/ftq-work-");
         assertThat(ftq.run("queue", "size", "tasks").out()).isEqualTo("2\n");
         assertThat(ftq.run("work", "tasks", "cat").code()).isEqualTo(2);
         assertThat(ftq.run("work", "no-such-queue", "--", "cat").err()).contains("'ftq queue create no-such-queue'");

@@ -1,5 +1,7 @@
 package org.ftqueue.client;
 
+import static org.ftqueue.client.WorkRequests.isRefused;
+
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -8,7 +10,8 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Extend;
-import org.ftqueue.api.QueueCommand.Release;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
 
@@ -17,18 +20,51 @@ final class HeldItem {
     /** A lease is extended so many times within its length, so that a failed attempt or two end none. */
     private static final int EXTENSIONS = 3;
 
+    /** Results that the cluster refused are offered again after a pause that doubles, from the first to the longest. */
+    private static final long FIRST_PAUSE_MILLIS = 100;
+
+    private static final long LONGEST_PAUSE_MILLIS = 3_200;
+
+    /** The listener hears of refused results when the pause has grown to this: a queue that is full for a moment is no news. */
+    private static final long TOLD_PAUSE_MILLIS = 1_600;
+
+    /** No limit on deliveries ends the returns of a suspect, so its delay is never shorter. */
+    private static final Duration SHORTEST_SUSPECT_DELAY = Duration.ofSeconds(1);
+
+    private enum State {
+        /** The handler decides. */
+        RUNNING,
+        /** An acknowledgement or a give-back is in flight. */
+        SETTLING,
+        /** The work is done, and its results wait for their next attempt. */
+        BLOCKED,
+        /** {@link WorkerFaults} has it. */
+        SUSPECT,
+        /** The listener knows its end. The handler may still run. */
+        TOLD
+    }
+
     private final WorkLoop loop;
     private final EventThread thread;
     private final WorkItem item;
     private final HandlerCall call;
+    private State state = State.RUNNING;
     private EventThread.Timer extension = () -> {};
-    private EventThread.Timer limit = () -> {};
+
+    /** The limit of the handler, or the next attempt at its results. */
+    private EventThread.Timer timer = () -> {};
+
     private boolean handled;
+    private boolean overdue;
 
-    /** Its lease was lost or is being settled: what the handler does counts no more. */
-    private boolean decided;
+    /** Why the lease cannot be extended: the worker has lost its right. */
+    private Optional<RuntimeException> denied = Optional.empty();
 
-    private boolean told;
+    /** Why the item is blocked or a suspect. */
+    private Optional<RuntimeException> obstacle = Optional.empty();
+
+    private long pauseMillis;
+    private long pausedSinceStopMillis;
 
     HeldItem(WorkLoop loop, EventThread thread, WorkItem item) {
         this.loop = loop;
@@ -37,14 +73,18 @@ final class HeldItem {
         this.call = new HandlerCall(loop.handler(), item);
     }
 
+    WorkItem item() {
+        return item;
+    }
+
     void start(Executor handlers) {
         extendLater();
-        limit = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
+        timer = thread.schedule(loop.options().limit().toMillis(), this::takesTooLong);
         call.ended().whenCompleteAsync(this::handled, thread);
         handlers.execute(call);
     }
 
-    // ---- while the handler runs
+    // ---- the lease
 
     private void extendLater() {
         extension = thread.schedule(loop.options().lease().toMillis() / EXTENSIONS, this::extend);
@@ -53,90 +93,186 @@ final class HeldItem {
     private void extend() {
         long millis = loop.options().lease().toMillis();
         loop.client().submit(new Extend(lease(), millis)).thenAcceptAsync(this::extended, thread);
+        extension.cancel();
         extendLater();
     }
 
     private void extended(Answer answer) {
-        if (isLost(answer.outcome()) && !decided) {
-            decided = true;
-            extension.cancel();
+        if (state == State.RUNNING && isRefused(answer.outcome(), Reason.LEASE_LOST)) {
             tell(listener -> listener.lost(item));
             call.interrupt();
+        } else if (isRefused(answer.outcome(), Reason.ACCESS_DENIED) && denied.isEmpty()) {
+            denied = Optional.of(FtqClient.failure(answer));
+            loop.fail(denied.get());
+            hurry();
+            thread.schedule(WorkLoop.GRACE_MILLIS, this::takeBack);
         }
     }
 
+    // ---- while the handler runs
+
+    /** The lease is kept for a moment, so that the next delivery does not run beside a handler that is ending. */
     private void takesTooLong() {
-        extension.cancel();
-        if (!decided) {
+        overdue = true;
+        timer = thread.schedule(WorkLoop.GRACE_MILLIS, () -> extension.cancel());
+        if (state == State.RUNNING) {
             loop.tell(listener -> listener.overdue(item));
         }
         call.interrupt();
     }
 
-    /** The handler is to end now. */
+    /** The handler is to end now, and results are to wait no longer. */
     void hurry() {
         call.interrupt();
+        if (state == State.BLOCKED) {
+            returnUncounted(obstacle.orElseThrow());
+        }
     }
 
     /** Gives the item back without its handler, which does not end. */
     void takeBack() {
         if (!handled) {
-            ended();
-            if (!decided) {
-                giveBack(new InterruptedException("its handler did not end"), Duration.ZERO);
+            handled = true;
+            timer.cancel();
+            if (state == State.RUNNING) {
+                returnUncounted(
+                        denied.isPresent() ? denied.get() : new InterruptedException("its handler did not end"));
             }
+            loop.handled(this, state == State.TOLD);
         }
     }
-
-    // ---- afterwards
 
     private void handled(QueueCommand acknowledgement, Throwable thrown) {
         if (handled) {
             return;
         }
-        if (!decided && thrown == null) {
-            decided = true;
-            loop.acknowledge(acknowledgement, this::acknowledged);
-        } else if (!decided) {
-            giveBack(thrown, loop.isLeaving() ? Duration.ZERO : delay());
-        }
-        ended();
-    }
-
-    private void ended() {
         handled = true;
         extension.cancel();
-        limit.cancel();
-        loop.handled(this, told);
+        timer.cancel();
+        if (state == State.RUNNING && thrown == null) {
+            state = State.SETTLING;
+            loop.acknowledge(acknowledgement, outcome -> acknowledged(acknowledgement, outcome));
+        } else if (state == State.RUNNING) {
+            failed(thrown);
+        }
+        loop.handled(this, state == State.TOLD);
     }
 
-    private void acknowledged(Outcome outcome) {
-        if (outcome instanceof Outcome.Applied) {
-            tell(listener -> listener.done(item));
-        } else if (isLost(outcome)) {
-            tell(listener -> listener.lost(item));
+    // ---- after a failure
+
+    /** What fails while the worker stops may have failed because of that: a signal reached it, or what it uses was closed. */
+    private void failed(Throwable thrown) {
+        if (denied.isPresent()) {
+            returnUncounted(denied.get());
+        } else if (thrown instanceof WorkerFaultException fault) {
+            suspect(fault);
+        } else if (thrown instanceof LinkageError) {
+            suspect(new WorkerFaultException(thrown.toString(), thrown));
+        } else if (thrown instanceof PermanentFailureException) {
+            count(How.REJECT, thrown);
+        } else if (loop.isStopped() && !overdue) {
+            returnUncounted(thrown);
         } else {
-            giveBack(FtqClient.failure(new Answer(Optional.empty(), outcome)), delay());
+            count(How.RELEASE, thrown);
         }
     }
 
-    private Duration delay() {
-        return loop.options().delayAfter(lease().delivery());
+    private void count(How how, Throwable why) {
+        String timeout = overdue ? "timeout after " + loop.options().limit().toMillis() + " ms: " : "";
+        long delayMillis = loop.delayAfter(item.deliveries()).toMillis();
+        giveBack(new GiveBack(lease(), how, delayMillis, timeout + FailureText.of(why)), why);
+        loop.worked();
     }
 
-    private void giveBack(Throwable why, Duration delay) {
-        decided = true;
-        loop.request(new Release(lease(), delay.toMillis())).thenAccept(outcome -> {
-            if (isLost(outcome)) {
-                tell(listener -> listener.lost(item));
-            } else {
-                tell(listener -> listener.failed(item, why, delay));
-            }
+    private void returnUncounted(Throwable why) {
+        giveBack(WorkRequests.untouched(lease()), why);
+    }
+
+    private void suspect(WorkerFaultException fault) {
+        if (loop.isStopped()) {
+            returnUncounted(fault);
+            return;
+        }
+        state = State.SUSPECT;
+        obstacle = Optional.of(fault);
+        extend();
+        loop.suspect(this, fault);
+    }
+
+    /** Gives a suspect back uncounted, with the fault as its failure. */
+    void returnSuspect(boolean delayed) {
+        long delayMillis = delayed
+                ? Math.max(loop.delayAfter(lease().delivery()).toMillis(), SHORTEST_SUSPECT_DELAY.toMillis())
+                : 0;
+        RuntimeException fault = obstacle.orElseThrow();
+        giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, FailureText.of(fault)), fault);
+    }
+
+    private void giveBack(GiveBack back, Throwable why) {
+        state = State.SETTLING;
+        extension.cancel();
+        timer.cancel();
+        loop.requests()
+                .giveBack(back)
+                .thenAccept(returned -> tell(listener -> returned.how()
+                        .ifPresentOrElse(
+                                how -> {
+                                    switch (how) {
+                                        case RELEASE -> listener.failed(item, why, returned.delay());
+                                        case UNCOUNTED -> listener.returned(item, why, returned.delay());
+                                        case REJECT -> listener.dead(item, why, returned.deadLetters());
+                                    }
+                                },
+                                () -> listener.lost(item))));
+    }
+
+    // ---- after a success
+
+    private void acknowledged(QueueCommand acknowledgement, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied) {
+            loop.worked();
+            tell(listener -> listener.done(item));
+            return;
+        }
+        RuntimeException why = FtqClient.failure(new Answer(Optional.empty(), outcome));
+        if (!(outcome instanceof Outcome.Rejected refusal)) {
+            returnUncounted(why);
+            return;
+        }
+        switch (refusal.reason()) {
+            case LEASE_LOST -> tell(listener -> listener.lost(item));
+            case LIMIT_EXCEEDED, NO_SPACE, ACCESS_DENIED -> block(acknowledgement, why);
+            case TOO_LARGE -> count(How.RELEASE, why);
+            default -> suspect(new WorkerFaultException("its results cannot be pushed: " + refusal.hint(), why));
+        }
+    }
+
+    /** Keeps the lease and the results, so that the work is not done twice. A worker that stops waits only a moment longer. */
+    private void block(QueueCommand acknowledgement, RuntimeException why) {
+        if (denied.isPresent() || loop.isLeaving() || pausedSinceStopMillis >= WorkLoop.GRACE_MILLIS) {
+            returnUncounted(denied.orElse(why));
+            return;
+        }
+        if (pauseMillis == 0) {
+            loop.blocked(this);
+            extend();
+        }
+        state = State.BLOCKED;
+        obstacle = Optional.of(why);
+        pauseMillis = Math.min(Math.max(2 * pauseMillis, FIRST_PAUSE_MILLIS), LONGEST_PAUSE_MILLIS);
+        pausedSinceStopMillis += loop.isStopped() ? pauseMillis : 0;
+        if (pauseMillis == TOLD_PAUSE_MILLIS) {
+            loop.tell(listener -> listener.blocked(item, why));
+        }
+        timer = thread.schedule(pauseMillis, () -> {
+            state = State.SETTLING;
+            loop.requests().send(acknowledgement).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
         });
     }
 
     private void tell(Consumer<WorkListener> end) {
-        told = true;
+        state = State.TOLD;
+        extension.cancel();
         loop.tell(end);
         if (handled) {
             loop.settled(this);
@@ -145,9 +281,5 @@ final class HeldItem {
 
     private Lease lease() {
         return item.lease();
-    }
-
-    private static boolean isLost(Outcome outcome) {
-        return outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.LEASE_LOST;
     }
 }

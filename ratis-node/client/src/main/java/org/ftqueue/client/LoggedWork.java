@@ -3,6 +3,8 @@ package org.ftqueue.client;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
+import org.ftqueue.api.Label;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
 final class LoggedWork implements WorkListener {
@@ -10,17 +12,36 @@ final class LoggedWork implements WorkListener {
 
     @Override
     public void failed(WorkItem item, Throwable why, Duration delay) {
-        LOG.log(Level.WARNING, "item " + item + " failed and is ready again in " + delay.toMillis() + " ms", why);
+        LOG.log(Level.WARNING, "item " + item.id() + " failed and is ready again in " + delay.toMillis() + " ms", why);
+    }
+
+    @Override
+    public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+        String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
+        LOG.log(Level.ERROR, "item " + item.id() + " failed and is now a dead letter" + where, why);
+    }
+
+    @Override
+    public void returned(WorkItem item, Throwable why, Duration delay) {
+        LOG.log(
+                Level.WARNING,
+                "item " + item.id() + " went back uncounted and is ready again in " + delay.toMillis() + " ms",
+                why);
+    }
+
+    @Override
+    public void blocked(WorkItem item, Throwable why) {
+        LOG.log(Level.WARNING, "item " + item.id() + " is done, and its results wait: " + why.getMessage());
     }
 
     @Override
     public void lost(WorkItem item) {
-        LOG.log(Level.WARNING, "the work at item " + item + " does not count: its lease was lost");
+        LOG.log(Level.WARNING, "the work at item " + item.id() + " does not count: its lease was lost");
     }
 
     @Override
     public void overdue(WorkItem item) {
-        LOG.log(Level.WARNING, "the handler of item " + item + " takes too long; its lease is extended no more");
+        LOG.log(Level.WARNING, "the handler of item " + item.id() + " takes too long; its lease is extended no more");
     }
 
     @Override

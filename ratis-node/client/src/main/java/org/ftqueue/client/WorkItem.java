@@ -2,23 +2,68 @@ package org.ftqueue.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
 
 /** An item that a {@link WorkHandler} has, and what comes of it. */
 public final class WorkItem {
     private final LeasedItem leased;
+    private final QueueRef queue;
+
+    /** Empty below level 3. */
+    private final Optional<QueuedItem> record;
 
     /** Guarded by itself. */
     private final List<QueueCommand> results = new ArrayList<>();
 
-    WorkItem(LeasedItem leased) {
+    WorkItem(LeasedItem leased, QueueRef queue) {
         this.leased = leased;
+        this.queue = queue;
+        this.record = Optional.empty();
+    }
+
+    WorkItem(TakenItem taken) {
+        this.leased = new LeasedItem(taken.lease(), taken.item().body());
+        this.queue = QueueRef.of(taken.item().queue());
+        this.record = Optional.of(taken.item());
+    }
+
+    /**
+     * Returns the id, which is the same in each delivery: a handler that stores it with its effects can be idempotent. Below level 3 a
+     * move or a dead-lettering changes it.
+     */
+    public ItemId id() {
+        return record.map(QueuedItem::id).orElseGet(() -> new ItemId(lease().queueId(), lease().item(), 0));
+    }
+
+    /** Returns the queue that it came from, by label. Below level 3 that is by id, unless the worker has one queue and knows its label. */
+    public QueueRef queue() {
+        return queue;
+    }
+
+    /** Returns the attributes of its push, in the order of their names. Immutable. */
+    public Map<String, String> attributes() {
+        return record.map(item -> item.attributes().values()).orElse(Map.of());
+    }
+
+    /** Returns how often it was delivered, this time included, without the deliveries that went back uncounted. */
+    public int deliveries() {
+        return record.map(QueuedItem::deliveries).orElse(lease().delivery());
+    }
+
+    /** Returns why its last attempt failed; empty if none did, and below level 3. */
+    public Optional<QueuedItem.Failure> failure() {
+        return record.flatMap(QueuedItem::failure);
     }
 
     /** The item itself, not a copy. */

@@ -1,10 +1,13 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.Optional;
+import org.ftqueue.api.Label;
 
 /**
- * Hears what becomes of the items of a {@link Worker}. Each ends with one of {@link #done}, {@link #failed} and {@link #lost}.
- * Called on a thread of the worker, one call at a time, so it may block; the work goes on meanwhile.
+ * Hears what becomes of the items of a {@link Worker}. Each ends with one of {@link #done}, {@link #failed}, {@link #dead},
+ * {@link #returned} and {@link #lost}. Called on a thread of the worker, one call at a time, so it may block; the work
+ * goes on meanwhile.
  */
 public interface WorkListener {
 
@@ -20,7 +23,36 @@ public interface WorkListener {
     default void failed(WorkItem item, Throwable why, Duration delay) {}
 
     /**
-     * The work does not count: another worker got the item meanwhile, or it was purged. No result of this handler was pushed.
+     * The item failed for the last time, or was rejected, and is now a dead letter. A cluster below level 3 does not say so of a last
+     * delivery, which then ends with {@link #failed}. By default this calls {@link #failed}.
+     *
+     * @param deadLetters the queue in which it is now; empty below level 3
+     */
+    default void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+        failed(item, why, Duration.ZERO);
+    }
+
+    /**
+     * The item went back without using up a delivery, because the worker is at fault, has lost a right, or stops. From level 3 on. By
+     * default this calls {@link #failed}.
+     *
+     * @param delay after which the item is ready again
+     */
+    default void returned(WorkItem item, Throwable why, Duration delay) {
+        failed(item, why, delay);
+    }
+
+    /**
+     * The work is done, but the cluster has refused its results for more than a second: their queue is full, or a right is missing. The
+     * worker keeps the lease and tries again. Called at most once for a delivery.
+     *
+     * @param why the refusal
+     */
+    default void blocked(WorkItem item, Throwable why) {}
+
+    /**
+     * The work does not count: the item was delivered to another worker, deleted, purged or dead-lettered. No result of this handler
+     * was pushed.
      */
     default void lost(WorkItem item) {}
 

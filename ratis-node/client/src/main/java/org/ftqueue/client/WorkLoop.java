@@ -1,6 +1,9 @@
 package org.ftqueue.client;
 
+import static org.ftqueue.client.WorkRequests.isRefused;
+
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -9,14 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueCommand.Release;
-import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /**
@@ -42,10 +43,16 @@ final class WorkLoop {
     private final WorkListener listener;
     private final Executor handlers;
     private final Executor events;
+    private final Randomness jitter;
+    private final WorkRequests requests;
+    private final WorkerFaults faults;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private final Set<HeldItem> held = new LinkedHashSet<>();
     private int running;
+
+    /** Items whose results were refused. Each keeps the place of a handler, so that a full queue slows the worker down. */
+    private final Set<HeldItem> blocked = new HashSet<>();
 
     /** Handlers that have ended, and whose next items are taken in the requests that acknowledge their last ones. */
     private int exchanging;
@@ -56,7 +63,13 @@ final class WorkLoop {
     private long left;
     private ItemWait wait;
     private boolean taking;
+
+    /** Takes nothing any more, for whatever reason. */
     private boolean stopping;
+
+    /** Because it was told to, or cannot go on. */
+    private boolean stopped;
+
     private boolean leaving;
     private boolean disconnected;
     private Optional<RuntimeException> failure = Optional.empty();
@@ -71,7 +84,8 @@ final class WorkLoop {
             WorkHandler handler,
             WorkListener listener,
             Executor handlers,
-            Executor events) {
+            Executor events,
+            Randomness jitter) {
         this.client = client;
         this.thread = client.dispatcher().thread();
         this.options = options;
@@ -79,6 +93,9 @@ final class WorkLoop {
         this.listener = listener;
         this.handlers = handlers;
         this.events = events;
+        this.jitter = jitter;
+        this.requests = new WorkRequests(client, options, this::connection);
+        this.faults = new WorkerFaults(thread);
         this.left = options.count();
     }
 
@@ -94,10 +111,18 @@ final class WorkLoop {
     /** Takes nothing any more. */
     void stop() {
         stopping = true;
+        stopped = true;
+        faults.release();
         if (wait != null) {
             wait.cancel();
         }
         next();
+    }
+
+    /** Stops, and ends with the first such reason. */
+    void fail(RuntimeException why) {
+        failure = failure.or(() -> Optional.of(why));
+        stop();
     }
 
     /** Interrupts the handlers, too, and gives back what they have. */
@@ -114,77 +139,104 @@ final class WorkLoop {
 
     private void next() {
         if (stopping || left == 0) {
-            // What a cluster that does not answer may have given out is ready again when the lease ends.
-            if ((!taking && late == 0 || disconnected) && held.isEmpty()) {
+            if (faults.suspects() > 0 && isIdle()) {
+                fail(faults.last());
+            } else if ((!taking && late == 0 || disconnected) && held.isEmpty()) {
+                // What a cluster that does not answer may have given out is ready again when the lease ends.
                 end();
             }
-        } else if (!taking && running + exchanging < options.parallel() && exchanging < left) {
+        } else if (!taking && free() > 0 && exchanging < left) {
             take();
-        } else if (taking && options.untilEmpty() && held.isEmpty()) {
-            // Nobody is left here whose results could be waited for.
+        } else if (taking && mustNotWait()) {
             wait.cancel();
         }
     }
 
+    private int free() {
+        return options.parallel() - running - exchanging - blocked.size();
+    }
+
+    private boolean isIdle() {
+        return held.size() == faults.suspects();
+    }
+
+    /** Whether empty queues decide something, and nobody is left here whose results could be waited for. */
+    private boolean mustNotWait() {
+        return isIdle() && (options.untilEmpty() || faults.suspects() > 0);
+    }
+
     private void take() {
         taking = true;
-        boolean last = options.untilEmpty() && held.isEmpty();
-        Take take = take((int) Math.min(left - exchanging, options.parallel() - running - exchanging));
+        boolean last = mustNotWait();
+        QueueCommand take = requests.take((int) Math.min(left - exchanging, free()));
         wait = new ItemWait(
                 client,
                 client.dispatcher(),
                 take,
-                take.queues(),
+                options.queues(),
                 last ? Duration.ZERO : ANY_TIME,
                 client.dispatcher().nowNanos());
         wait.start()
                 .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
-                .thenAcceptAsync(outcome -> taken(outcome, last), thread);
-    }
-
-    private Take take(int count) {
-        return new Take(options.queues(), count, options.lease().toMillis());
+                .thenAcceptAsync(outcome -> taken(take, outcome, last), thread);
     }
 
     /** @param last nothing else was under way here that could have filled the queues */
-    private void taken(Outcome outcome, boolean last) {
-        taking = false;
+    private void taken(QueueCommand take, Outcome outcome, boolean last) {
         if (outcome instanceof Outcome.Applied applied) {
-            QueueReplies.decodeLeasedItems(applied.reply()).forEach(this::begin);
-        } else if (isRefused(outcome, Reason.LIMIT_EXCEEDED) || isRefused(outcome, Reason.NO_SPACE)) {
-            taking = true;
-            connection(Optional.of(((Outcome.Rejected) outcome).hint()));
-            thread.schedule(PAUSE_MILLIS, () -> {
-                taking = false;
-                next();
+            requests.items(take, applied.reply()).thenAccept(items -> {
+                begin(items);
+                takeAgain();
             });
-        } else if (!isRefused(outcome, Reason.QUEUE_EMPTY)) {
-            failure = Optional.of(FtqClient.failure(new Answer(Optional.empty(), outcome)));
-            stopping = true;
-        } else if (last) {
-            stopping = true;
+            return;
         }
+        if (isRefused(outcome, Reason.LIMIT_EXCEEDED) || isRefused(outcome, Reason.NO_SPACE)) {
+            connection(Optional.of(((Outcome.Rejected) outcome).hint()));
+            thread.schedule(PAUSE_MILLIS, this::takeAgain);
+            next();
+            return;
+        }
+        if (isRefused(outcome, Reason.QUEUE_EMPTY)) {
+            if (last) {
+                foundNothing();
+            }
+        } else if (!requests.fallsBack(take, outcome)) {
+            fail(FtqClient.failure(new Answer(Optional.empty(), outcome)));
+        }
+        takeAgain();
+    }
+
+    private void takeAgain() {
+        taking = false;
         next();
     }
 
-    private void begin(LeasedItem leased) {
+    private void foundNothing() {
+        if (options.untilEmpty()) {
+            stopping = true;
+        } else if (faults.everWorked()) {
+            faults.postpone();
+        } else if (faults.suspects() > 0) {
+            fail(faults.last());
+        }
+    }
+
+    private void begin(List<WorkItem> items) {
         if (stopping) {
             late++;
-            request(new Release(leased.lease(), 0)).thenAccept(outcome -> {
+            requests.returnUntouched(items).thenRun(() -> {
                 late--;
                 next();
             });
             return;
         }
-        left--;
-        running++;
-        HeldItem item = new HeldItem(this, thread, new WorkItem(leased));
-        held.add(item);
-        item.start(handlers);
-    }
-
-    private static boolean isRefused(Outcome outcome, Reason reason) {
-        return outcome instanceof Outcome.Rejected refusal && refusal.reason() == reason;
+        for (WorkItem each : items) {
+            left--;
+            running++;
+            HeldItem item = new HeldItem(this, thread, each);
+            held.add(item);
+            item.start(handlers);
+        }
     }
 
     // ---- for the items
@@ -201,13 +253,42 @@ final class WorkLoop {
         return handler;
     }
 
+    WorkRequests requests() {
+        return requests;
+    }
+
+    Duration delayAfter(int deliveries) {
+        return options.delayAfter(deliveries, jitter);
+    }
+
+    /** Whether the worker was told to stop, or cannot go on. */
+    boolean isStopped() {
+        return stopped;
+    }
+
     /** Whether items go back at once. */
     boolean isLeaving() {
         return leaving;
     }
 
-    CompletableFuture<Outcome> request(QueueCommand command) {
-        return new PersistentRequest(client, command, this::connection).send();
+    /** The handler could work at an item, with or without success. */
+    void worked() {
+        faults.worked();
+    }
+
+    /** The handler blames the worker. Where each further item would use up a delivery, none is tried. */
+    void suspect(HeldItem item, WorkerFaultException fault) {
+        blocked.remove(item);
+        if (faults.add(item, fault) >= WorkerFaults.MOST_IN_A_ROW || !requests.canLeaveUncounted()) {
+            fail(fault);
+        } else {
+            thread.execute(this::next);
+        }
+    }
+
+    /** The results of the item wait until the cluster accepts them. */
+    void blocked(HeldItem item) {
+        blocked.add(item);
     }
 
     /**
@@ -219,22 +300,28 @@ final class WorkLoop {
                 ? transaction.operations()
                 : List.of(acknowledgement);
         if (taking || stopping || exchanging == left || operations.size() == Transaction.MAX_OPERATIONS) {
-            request(acknowledgement).thenAccept(answered);
+            requests.send(acknowledgement).thenAccept(answered);
             return;
         }
         exchanging++;
-        List<QueueCommand> both =
-                Stream.concat(operations.stream(), Stream.of(take(1))).toList();
-        request(new Transaction(both)).thenAccept(outcome -> {
+        Consumer<Outcome> exchanged = outcome -> {
             exchanging--;
+            answered.accept(outcome);
+            next();
+        };
+        QueueCommand take = requests.take(1);
+        List<QueueCommand> both =
+                Stream.concat(operations.stream(), Stream.of(take)).toList();
+        requests.send(new Transaction(both)).thenAccept(outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 byte[] taken = QueueReplies.decodeReplies(applied.reply()).get(operations.size());
-                QueueReplies.decodeLeasedItems(taken).forEach(this::begin);
-                answered.accept(outcome);
+                requests.items(take, taken).thenAccept(items -> {
+                    begin(items);
+                    exchanged.accept(outcome);
+                });
             } else {
                 // It may be the take that was refused.
-                request(acknowledgement).thenAccept(answered);
-                next();
+                requests.send(acknowledgement).thenAccept(exchanged);
             }
         });
     }
@@ -251,6 +338,7 @@ final class WorkLoop {
     /** It is known what became of an item whose handler has ended. */
     void settled(HeldItem item) {
         held.remove(item);
+        blocked.remove(item);
         next();
     }
 

@@ -1,24 +1,30 @@
 package org.ftqueue.client;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.env.ProcessName;
+import org.ftqueue.env.Randomness;
 
 /**
  * What a {@link Worker} works at, and how.
  *
- * @param queues       an item comes from the first of them that has one
+ * @param queues       an item comes from the first of them that has one, unless the worker is fair
  * @param parallel     how many handlers run at once
  * @param lease        if this process dies, others get its items after so long; extended while a handler runs
  * @param limit        after so long a handler is interrupted, and its lease is extended no more
- * @param firstDelay   how long an item waits after its first failure; each further one doubles that
- * @param longestDelay but not beyond this
+ * @param firstDelay   the shortest backoff, after an item's first failure; each further failure doubles it, and jitter adds up to half
+ * @param longestDelay the longest backoff, jitter included
  * @param count        the worker ends after so many items
  * @param untilEmpty   it ends when nothing is ready and none of its handlers runs
+ * @param fair         it serves its queues in turn
+ * @param name         how listings show it as the holder of an item; 1 to 128 bytes of UTF-8 (default: {@code HOST:PID})
  */
 public record WorkOptions(
         List<QueueRef> queues,
@@ -28,7 +34,9 @@ public record WorkOptions(
         Duration firstDelay,
         Duration longestDelay,
         long count,
-        boolean untilEmpty) {
+        boolean untilEmpty,
+        boolean fair,
+        String name) {
 
     public static final int MAX_PARALLEL = 1_000;
 
@@ -61,6 +69,24 @@ public record WorkOptions(
         if (count < 1) {
             throw new IllegalArgumentException("a worker works at 1 item at least, not " + count);
         }
+        int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
+        if (nameBytes < 1 || nameBytes > QueueCommand.TakeItems.MAX_WORKER_BYTES) {
+            throw new IllegalArgumentException("the name of a worker has 1 to "
+                    + QueueCommand.TakeItems.MAX_WORKER_BYTES + " bytes of UTF-8, not " + nameBytes);
+        }
+    }
+
+    /** For a worker that serves its queues by priority, and is named after its host and process. */
+    public WorkOptions(
+            List<QueueRef> queues,
+            int parallel,
+            Duration lease,
+            Duration limit,
+            Duration firstDelay,
+            Duration longestDelay,
+            long count,
+            boolean untilEmpty) {
+        this(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, false, ProcessName.get());
     }
 
     /** One item at a time, until the worker is closed. */
@@ -82,35 +108,60 @@ public record WorkOptions(
     }
 
     public WorkOptions withParallel(int newParallel) {
-        return new WorkOptions(queues, newParallel, lease, limit, firstDelay, longestDelay, count, untilEmpty);
+        return new WorkOptions(
+                queues, newParallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name);
     }
 
     public WorkOptions withLease(Duration newLease) {
-        return new WorkOptions(queues, parallel, newLease, limit, firstDelay, longestDelay, count, untilEmpty);
+        return new WorkOptions(
+                queues, parallel, newLease, limit, firstDelay, longestDelay, count, untilEmpty, fair, name);
     }
 
     public WorkOptions withLimit(Duration newLimit) {
-        return new WorkOptions(queues, parallel, lease, newLimit, firstDelay, longestDelay, count, untilEmpty);
+        return new WorkOptions(
+                queues, parallel, lease, newLimit, firstDelay, longestDelay, count, untilEmpty, fair, name);
     }
 
     public WorkOptions withDelays(Duration first, Duration longest) {
-        return new WorkOptions(queues, parallel, lease, limit, first, longest, count, untilEmpty);
+        return new WorkOptions(queues, parallel, lease, limit, first, longest, count, untilEmpty, fair, name);
     }
 
     public WorkOptions withCount(long newCount) {
-        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, newCount, untilEmpty);
+        return new WorkOptions(
+                queues, parallel, lease, limit, firstDelay, longestDelay, newCount, untilEmpty, fair, name);
     }
 
     public WorkOptions withUntilEmpty() {
-        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, true);
+        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, true, fair, name);
     }
 
-    /** How long an item waits that was given out so many times. */
-    Duration delayAfter(int deliveries) {
-        Duration delay = firstDelay;
-        for (int i = 1; i < deliveries && !delay.isZero() && delay.compareTo(longestDelay) < 0; i++) {
-            delay = delay.multipliedBy(2);
+    /** Returns these options for a worker that serves its queues in turn, so that a full one starves no other. */
+    public WorkOptions withFair() {
+        return new WorkOptions(queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, true, name);
+    }
+
+    /** Returns these options with another name for the worker. */
+    public WorkOptions withName(String newName) {
+        return new WorkOptions(
+                queues, parallel, lease, limit, firstDelay, longestDelay, count, untilEmpty, fair, newName);
+    }
+
+    /** Returns the backoff after so many deliveries. It is within both bounds, and also has jitter at the upper one. */
+    Duration delayAfter(int deliveries, Randomness jitter) {
+        long first = millis(firstDelay);
+        long longest = millis(longestDelay);
+        long doubled = first;
+        for (int i = 1; i < deliveries && doubled > 0 && doubled < longest; i++) {
+            doubled *= 2;
         }
-        return delay.compareTo(longestDelay) < 0 ? delay : longestDelay;
+        long most = Math.min(longest, doubled * 3 / 2);
+        long least = Math.max(first, most * 2 / 3);
+        return Duration.ofMillis(least + Math.floorMod(jitter.bits64(), most - least + 1));
+    }
+
+    private static long millis(Duration delay) {
+        return delay.compareTo(Duration.ofMillis(PushOptions.MAX_MILLIS)) < 0
+                ? delay.toMillis()
+                : PushOptions.MAX_MILLIS;
     }
 }

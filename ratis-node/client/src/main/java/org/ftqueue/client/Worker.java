@@ -5,6 +5,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ftqueue.env.Randomness;
 
 /**
  * Works at the items of queues until it is closed: each is leased to it, handed to the handler, and acknowledged when that
@@ -27,27 +28,30 @@ public final class Worker implements AutoCloseable {
                 handler,
                 listener,
                 ClientThreads.whileNeeded("ftq-work", options.parallel()),
-                ClientThreads.whileNeeded("ftq-work-events", 1));
+                ClientThreads.whileNeeded("ftq-work-events", 1),
+                Randomness.system());
         this.thread = client.dispatcher().thread();
         thread.execute(loop::start);
     }
 
     /**
      * Completes when the last handler has ended and the cluster knows of it, after {@link #stop} or for a reason that
-     * {@link WorkOptions} give; exceptionally if the work cannot go on, because there is no such queue for example.
+     * {@link WorkOptions} give; exceptionally if the work cannot go on, because there is no such queue, a right
+     * is missing, or of a {@link WorkerFaultException}.
      */
     public CompletableFuture<Void> ended() {
         return loop.ended().copy();
     }
 
-    /** Takes no further items; the handlers that run finish their work. Returns at once. */
+    /**
+     * Takes no further items; the handlers that run finish their work. If one fails now, that uses up no delivery. Returns at once.
+     */
     public void stop() {
         thread.execute(loop::stop);
     }
 
     /**
-     * Interrupts the handlers as well; their items are ready again for others as soon as they end, or after 5 seconds. Returns at
-     * once.
+     * Interrupts the handlers as well; their items go back uncounted as soon as they end, or after 5 seconds. Returns at once.
      */
     public void stopNow() {
         thread.execute(loop::leave);

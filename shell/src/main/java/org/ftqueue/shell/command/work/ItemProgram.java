@@ -4,50 +4,82 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.ftqueue.api.Lease;
+import java.util.Set;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.shell.environment.Failures;
 
 /**
  * Runs the program for an item: the item is its standard input, exit code 0 means that the work is done.
  *
- * @param to     where what it prints is pushed; empty if it is shown
- * @param broken completed when the program fails in a way that has nothing to do with the item
+ * @param to       where what it prints is pushed; empty if it is shown
+ * @param rejectOn the exit codes that make a dead letter at once
  */
 record ItemProgram(
         Program program,
         Optional<QueueRef> to,
         Results.Cut cut,
+        Set<Integer> rejectOn,
+        QueueLabels labels,
         WorkReport report,
-        CompletableFuture<ProgramFailure> broken)
+        StopSignals signals,
+        OddItems oddItems)
         implements WorkHandler {
 
+    /**
+     * A supervisor may signal the worker and its programs together. So a failure waits this long for the worker's own signal, after
+     * which it does not count; longer if the signal itself ended the program.
+     */
+    private static final long SIGNAL_MILLIS = 50;
+
+    private static final long LIKELY_SIGNAL_MILLIS = 1_000;
+
     @Override
-    public void handle(WorkItem item) throws ProgramFailure, IOException, InterruptedException {
+    public void handle(WorkItem item) throws ProgramFailure {
         Results results = new Results();
-        Printed output = to.isPresent() ? results : new WholeLines(report::printed);
-        Process process = program.start(item.bytes(), variables(item.lease()));
-        report.started(item);
+        ErrorTail errors = new ErrorTail(new WholeLines(report::complained));
+        long number = oddItems.begin();
         try {
-            new ProgramRun(program, process, output, new WholeLines(report::complained)).await();
+            start(item).await(to.isPresent() ? results : new WholeLines(report::printed), errors, report::awaitWritten);
         } catch (ProgramFailure failure) {
-            if (failure.isOfEveryItem()) {
-                broken.complete(failure);
-            }
-            throw failure;
+            fail(item, failure.withErrors(errors.text(program.secrets())));
+        } catch (InterruptedException ended) {
+            throw ProgramFailure.of("it was ended").withErrors(errors.text(program.secrets()));
+        } catch (IOException ownFault) {
+            throw new WorkerFaultException(Failures.of(ownFault).getMessage());
         }
+        oddItems.succeeded(number);
         List<byte[]> items = results.items(cut);
         if (!items.isEmpty()) {
             item.push(new QueueCommand.Push(to.orElseThrow(), items));
         }
     }
 
-    /** {@code FTQ_ITEM} is the same each time the item comes, so that a program can see what it did before. */
-    private static Map<String, String> variables(Lease lease) {
-        return Map.of(
-                "FTQ_ITEM", lease.queueId() + "-" + lease.item(), "FTQ_DELIVERY", Integer.toString(lease.delivery()));
+    private ProgramRun start(WorkItem item) throws IOException {
+        try {
+            report.awaitWritten();
+        } catch (InterruptedException ended) {
+            throw new WorkerFaultException("the output of 'ftq work' is not read");
+        }
+        Map<String, String> variables =
+                ItemVariables.of(item.id(), item.deliveries(), labels.of(item), item.attributes());
+        ProgramRun run = program.start(item.bytes(), variables);
+        report.started(item);
+        return run;
+    }
+
+    private void fail(WorkItem item, ProgramFailure failure) throws ProgramFailure {
+        if (rejectOn.contains(failure.code().orElse(0))) {
+            throw new PermanentFailureException(failure.toString(), failure);
+        }
+        if (failure.isNotRunnable() && !oddItems.notRunnable(item.id())) {
+            throw new WorkerFaultException(failure.toString(), failure);
+        }
+        signals.await(failure.isStopSignal() ? LIKELY_SIGNAL_MILLIS : SIGNAL_MILLIS);
+        throw failure;
     }
 }

@@ -2,13 +2,13 @@ package org.ftqueue.shell.command.work;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
@@ -19,40 +19,21 @@ import org.ftqueue.shell.environment.SearchPath;
  * {@code ftq} and not for what it started, and whatever a run started can be ended with it.
  */
 final class Program implements AutoCloseable {
-    /**
-     * Reads what to do with which group of processes. A shell, because Java knows two signals and no groups. When this process
-     * dies, however it does, its end of the pipe is closed; then what still runs is ended: others will get the items.
-     */
-    private static final String SENDER = """
-            send() { kill -s "$1" -- "-$2" 2>/dev/null; }
-            running=
-            while read -r what group; do
-              case "$what" in
-                BEGUN) running="$running $group" ;;
-                ENDED)
-                  send TERM "$group"
-                  left=
-                  for other in $running; do [ "$other" = "$group" ] || left="$left $other"; done
-                  running="$left" ;;
-                *) send "$what" "$group" ;;
-              esac
-            done
-            [ -n "$running" ] || exit 0
-            for group in $running; do send TERM "$group"; done
-            sleep 2
-            for group in $running; do send KILL "$group"; done
-            """;
-
     private static final int ATTEMPTS = 5;
+
+    /** The time keeps a later worker with the same pid from the marks of this one. */
+    private static final String MARKS = ProcessHandle.current().pid() + "-" + System.currentTimeMillis() + "-";
+
+    private static final AtomicLong RUNS = new AtomicLong();
 
     private final List<String> command;
     private final Map<String, String> secrets;
-    private final Process sender;
+    private final Watchdog watchdog;
 
-    private Program(List<String> command, Map<String, String> secrets, Process sender) {
+    private Program(List<String> command, Map<String, String> secrets, Watchdog watchdog) {
         this.command = command;
         this.secrets = secrets;
-        this.sender = sender;
+        this.watchdog = watchdog;
     }
 
     /**
@@ -68,15 +49,11 @@ final class Program implements AutoCloseable {
                             : "there is no program '" + name + "' on the PATH");
         }
         if (!SearchPath.has("setsid", environment)) {
-            return new Program(words, secrets, null);
+            return new Program(words, secrets, Watchdog.none());
         }
-        Process sender = ChildProcesses.builder(List.of("setsid", "sh", "-c", SENDER))
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(words);
-        return new Program(List.copyOf(command), secrets, sender);
+        return new Program(List.copyOf(command), secrets, Watchdog.start());
     }
 
     private static boolean isThere(String name, Environment environment) {
@@ -87,20 +64,29 @@ final class Program implements AutoCloseable {
         return Files.isRegularFile(file) && Files.isExecutable(file);
     }
 
+    /** The values of the secret variables that each run gets. */
+    Collection<String> secrets() {
+        return secrets.values();
+    }
+
     /** @param input what it reads from its standard input; nothing is left of it afterwards */
-    Process start(byte[] input, Map<String, String> variables) throws IOException {
+    ProgramRun start(byte[] input, Map<String, String> variables) throws IOException {
         // A pipe would block whoever writes to a program that does not read.
         Path file = Files.createTempFile("ftq-work-", "");
         try {
             Files.write(file, input);
             ProcessBuilder builder = ChildProcesses.builder(command).redirectInput(file.toFile());
+            String mark = MARKS + RUNS.incrementAndGet();
             builder.environment().putAll(secrets);
+            builder.environment().keySet().removeIf(ItemVariables::isOfAnItem);
             builder.environment().putAll(variables);
+            builder.environment().put(ProcessTree.MARK, mark);
             Process run = begin(builder);
-            send("BEGUN", run);
-            return run;
+            watchdog.begun(run, mark);
+            return new ProgramRun(run, new ProcessTree(run.toHandle(), mark), () -> watchdog.ended(run, mark));
         } finally {
-            Files.delete(file);
+            // No exception here: the program may run already.
+            file.toFile().delete();
         }
     }
 
@@ -109,7 +95,7 @@ final class Program implements AutoCloseable {
      * the item is not to blame.
      *
      * <p>One at a time: a helper has all pipes that are open when it begins. If this process died, two of them would hold each
-     * other's pipe and that of the sender, wait for ever, and no run would be ended.
+     * other's pipe and that of the watchdog, wait for ever, and no run would be ended.
      */
     private static synchronized Process begin(ProcessBuilder builder) throws IOException {
         for (int attempt = 1; ; attempt++) {
@@ -123,48 +109,9 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /** Ends what a run has left behind. */
-    void ended(Process run) {
-        send("ENDED", run);
-    }
-
-    /** Asks a run, and what it started, to end. */
-    void terminate(Process run) {
-        if (!send("TERM", run)) {
-            tree(run).forEach(ProcessHandle::destroy);
-        }
-    }
-
-    /** Does not ask. */
-    void kill(Process run) {
-        if (!send("KILL", run)) {
-            tree(run).forEach(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    private static List<ProcessHandle> tree(Process run) {
-        return Stream.concat(run.descendants(), Stream.of(run.toHandle())).toList();
-    }
-
-    private synchronized boolean send(String what, Process run) {
-        if (sender == null) {
-            return false;
-        }
-        try {
-            String line = what + " " + run.pid() + "\n";
-            sender.getOutputStream().write(line.getBytes(StandardCharsets.US_ASCII));
-            sender.getOutputStream().flush();
-            return true;
-        } catch (IOException gone) {
-            return false;
-        }
-    }
-
     /** When no run is left. */
     @Override
-    public void close() throws IOException {
-        if (sender != null) {
-            sender.getOutputStream().close();
-        }
+    public void close() {
+        watchdog.close();
     }
 }

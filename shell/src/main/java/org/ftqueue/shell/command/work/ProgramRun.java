@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.work;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -9,80 +10,79 @@ import java.util.concurrent.TimeUnit;
  * end comes only when every process that it left behind has ended, too.
  */
 final class ProgramRun {
-    private static final long SHORTEST_PAUSE_MILLIS = 1;
     private static final long LONGEST_PAUSE_MILLIS = 50;
 
     /** From the request to end to the end. */
-    private static final long GRACE_MILLIS = 2_000;
+    private static final Duration GRACE = Duration.ofSeconds(2);
 
-    private final Program program;
     private final Process process;
-    private final Printed output;
-    private final Printed errors;
-    private final byte[] buffer = new byte[1 << 13];
+    private final ProcessTree tree;
+    private final Runnable ended;
 
-    ProgramRun(Program program, Process process, Printed output, Printed errors) {
-        this.program = program;
+    /** As large as a pipe. */
+    private final byte[] buffer = new byte[1 << 16];
+
+    /** Waits for the reader of the worker's output, and so slows the program down. */
+    @FunctionalInterface
+    interface Reader {
+        void await() throws InterruptedException;
+    }
+
+    /** @param ended called once, when the program itself has ended */
+    ProgramRun(Process process, ProcessTree tree, Runnable ended) {
         this.process = process;
-        this.output = output;
-        this.errors = errors;
+        this.tree = tree;
+        this.ended = ended;
     }
 
     /**
-     * Returns when the program has ended with 0. Nothing of it runs any more, whatever this throws.
+     * Returns when the program has ended with 0, and its output is written. Nothing of it runs any more, whatever this throws.
      *
      * @throws InterruptedException if the thread was interrupted before
      */
-    void await() throws ProgramFailure, IOException, InterruptedException {
+    void await(Printed output, Printed errors, Reader reader) throws ProgramFailure, IOException, InterruptedException {
+        boolean succeeded = false;
         try {
-            long pause = SHORTEST_PAUSE_MILLIS;
+            long pause = 1;
             while (!process.waitFor(pause, TimeUnit.MILLISECONDS)) {
-                pause = pass() ? SHORTEST_PAUSE_MILLIS : Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+                boolean some = pass(process.getInputStream(), output) | pass(process.getErrorStream(), errors);
+                reader.await();
+                pause = some ? 0 : Math.min(2 * pause + 1, LONGEST_PAUSE_MILLIS);
             }
-            program.ended(process);
-            pass();
-            output.end();
-            errors.end();
+            succeeded = process.exitValue() == 0;
         } finally {
-            end();
+            end(succeeded, errors);
         }
-        if (process.exitValue() != 0) {
+        while (pass(process.getInputStream(), output) | pass(process.getErrorStream(), errors)) {
+            reader.await();
+        }
+        output.end();
+        errors.end();
+        if (!succeeded) {
             throw ProgramFailure.ofCode(process.exitValue());
         }
+        reader.await();
     }
 
-    /** Passes on what was printed; whether there was something. */
-    private boolean pass() throws IOException, ProgramFailure {
-        return pass(process.getInputStream(), output) | pass(process.getErrorStream(), errors);
-    }
-
+    /** Passes on one piece of what was printed; whether there was something. */
     private boolean pass(InputStream from, Printed to) throws IOException, ProgramFailure {
-        boolean some = false;
-        int count;
-        while ((count = Math.min(from.available(), buffer.length)) > 0) {
+        int count = Math.min(from.available(), buffer.length);
+        if (count > 0) {
             to.add(buffer, from.read(buffer, 0, count));
-            some = true;
         }
-        return some;
+        return count > 0;
     }
 
-    private void end() {
-        if (process.isAlive()) {
-            program.terminate(process);
-            if (!ended()) {
-                program.kill(process);
-                ended();
-            }
-            program.ended(process);
+    /** The next delivery must not run beside this one. After a success there is none, and a daemon that it started may stay. */
+    private void end(boolean succeeded, Printed errors) throws IOException, ProgramFailure {
+        boolean cutShort = process.isAlive();
+        if (!succeeded) {
+            tree.end(GRACE);
         }
-    }
-
-    /** An interrupt is a request to be quicker. */
-    private boolean ended() {
-        try {
-            return process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException impatient) {
-            return false;
+        ended.run();
+        if (cutShort) {
+            pass(process.getErrorStream(), errors);
+            errors.end();
         }
     }
 }

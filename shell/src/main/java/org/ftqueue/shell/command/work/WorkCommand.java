@@ -6,18 +6,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
+import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -40,14 +43,16 @@ import picocli.CommandLine.Spec;
         description = {
             "Run a program for each item of a queue, until Ctrl-C.",
             "The item is its standard input. Exit code 0 acknowledges the item; after any other, or if this",
-            "computer dies, it comes again. After 20 deliveries it moves to LABEL.dead.",
+            "computer dies, it comes again. After 20 deliveries it becomes a dead letter in LABEL.dead, with the",
+            "exit code and the end of standard error. A fault of the worker uses up no delivery.",
             "Of several queues, the first that has an item is served.",
             "",
             "Ctrl-C lets running programs finish; a second one ends them and gives their items back. What a",
-            "program leaves running when it ends is ended, too. FTQ_ITEM names the item, the same each time it",
-            "comes, and FTQ_DELIVERY counts.",
+            "program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
+            "FTQ_DELIVERY, FTQ_QUEUE, and FTQ_ATTR_NAME for each attribute.",
             "",
-            "Exit code 1 if items failed until --count or --until-empty ended it, 7 if the program cannot be run."
+            "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
+            "7 if the program cannot be run."
         },
         footer = {
             "",
@@ -55,10 +60,16 @@ import picocli.CommandLine.Spec;
             "  ftq work photos --parallel 4 -- ./resize.sh",
             "  ftq work urgent jobs -- python3 work.py          urgent ones first",
             "  ftq work pages --to words -- wc -w               push what it prints, exactly once",
+            "  ftq work mail --reject-on 65 -- ./send.sh        no retry after exit code 65",
             "  ftq work jobs --until-empty -- cat               in a script",
             "  ftq work jobs -o json -- ./job.sh | jq .outcome  a line for each item"
         })
 public final class WorkCommand extends ShellCommand implements DashedWords {
+    private static final int HIGHEST_EXIT_CODE = 255;
+
+    /** How long a worker that was told to stop waits for a reader of its last output. */
+    private static final long LAST_OUTPUT_MILLIS = 5_000;
+
     @Spec
     private CommandSpec own;
 
@@ -95,8 +106,30 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(
             names = "--limit",
             paramLabel = "DURATION",
-            description = "Longest run; the program is ended then, and has failed. 1h.")
+            description = "Timeout for each run; it ends the program and all that it started (default: 1h).")
     private Duration limit;
+
+    @Option(
+            names = "--backoff",
+            paramLabel = "FIRST..LONGEST",
+            description = "Delay before a retry; it doubles with each failure and has jitter (default: 1s..10m).")
+    private String backoff;
+
+    @Option(
+            names = "--reject-on",
+            paramLabel = "CODE",
+            split = ",",
+            description = "Exit codes that make the item a dead letter at once, such as 65,66.")
+    private List<Integer> rejectOn = List.of();
+
+    @Option(names = "--fair", description = "Serve several queues in turn, not by priority.")
+    private boolean fair;
+
+    @Option(
+            names = "--worker",
+            paramLabel = "NAME",
+            description = "How listings show this worker as the holder of an item (default: HOST:PID).")
+    private String name;
 
     @Option(
             names = "--pass-secrets",
@@ -120,11 +153,17 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
             throw Failure.usage("--request-id asks about one request, and a worker sends many");
         }
         WorkOptions options = Invocation.checked(() -> options(labels));
+        for (int code : rejectOn) {
+            if (code < 1 || code > HIGHEST_EXIT_CODE) {
+                throw Failure.usage("--reject-on takes exit codes from 1 to " + HIGHEST_EXIT_CODE + ", not " + code);
+            }
+        }
+        Map<Integer, Label> byId = new HashMap<>();
         Stream.concat(labels.stream().map(Label::of), Stream.ofNullable(to))
-                .forEach(label -> requireQueue(label, shell));
+                .forEach(label -> byId.put(requireQueue(label, shell), label));
         try (Program program =
                 Program.of(words.subList(labels.size(), words.size()), secrets(shell), shell.environment())) {
-            return work(options, program, shell);
+            return work(options, program, new QueueLabels(byId), shell);
         }
     }
 
@@ -149,62 +188,97 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         options = lease == null ? options : options.withLease(lease);
         options = limit == null ? options : options.withLimit(limit);
         options = count == null ? options : options.withCount(count);
+        options = backoff == null ? options : withBackoff(options);
+        options = name == null ? options : options.withName(name);
+        options = fair ? options.withFair() : options;
         return untilEmpty ? options.withUntilEmpty() : options;
     }
 
+    /** One duration is a constant delay. */
+    private WorkOptions withBackoff(WorkOptions options) {
+        String[] bounds = backoff.split("\\.\\.", 2);
+        try {
+            return options.withDelays(
+                    Durations.parse(bounds[0].strip()), Durations.parse(bounds[bounds.length - 1].strip()));
+        } catch (IllegalArgumentException wrong) {
+            throw Failure.usage(
+                    "--backoff takes the first delay and a longest one that is not shorter, such as 1s..10m;" + " not '"
+                            + backoff + "'");
+        }
+    }
+
     /** Otherwise the worker would give items back for ever. */
-    private static void requireQueue(Label label, Invocation shell) {
-        if (new Operations(shell).readNow(new Query.Id(label)).number() < 0) {
+    private static int requireQueue(Label label, Invocation shell) {
+        long id = new Operations(shell).readNow(new Query.Id(label)).number();
+        if (id < 0) {
             throw new Failure(
                     ExitCode.REJECTED,
                     "no queue has the label '" + label + "'; 'ftq queue create " + ShellWord.operands(label)
                             + "' makes one");
         }
+        return (int) id;
     }
 
-    private ExitCode work(WorkOptions options, Program program, Invocation shell) throws InterruptedException {
+    private ExitCode work(WorkOptions options, Program program, QueueLabels labels, Invocation shell)
+            throws InterruptedException {
         FtqClient client = shell.client();
         shell.clients().usesSession(client);
-        CompletableFuture<ProgramFailure> broken = new CompletableFuture<>();
-        Optional<StatusLine> status = statusLine(shell);
-        WorkReport report = new WorkReport(shell.output(), status);
-        WorkHandler handler =
-                new ItemProgram(program, Optional.ofNullable(to).map(QueueRef::of), cut(), report, broken);
-        int signals;
-        try (Worker worker = client.work(options, handler, report);
-                StopSignals stop = new StopSignals(
+        try (StopSignals signals = new StopSignals();
+                WorkReport report = new WorkReport(shell.output(), statusLine(shell), labels)) {
+            WorkHandler handler = new ItemProgram(
+                    program,
+                    Optional.ofNullable(to).map(QueueRef::of),
+                    cut(),
+                    Set.copyOf(rejectOn),
+                    labels,
+                    report,
+                    signals,
+                    new OddItems());
+            try (Worker worker = client.work(options, handler, report)) {
+                signals.obey(
                         () -> {
-                            report.finishing();
                             worker.stop();
+                            report.finishing();
                         },
-                        worker::stopNow)) {
-            broken.thenRun(worker::stopNow);
-            report.unread().thenRun(worker::stopNow);
-            worker.ended().get();
-            signals = stop.received();
-        } catch (ExecutionException e) {
-            throw Failures.of(e);
-        } finally {
-            report.summary();
+                        worker::stopNow);
+                report.unread().thenRun(worker::stopNow);
+                worker.ended().get();
+            } catch (ExecutionException e) {
+                throw failure(e.getCause());
+            } finally {
+                awaitReaders(report, signals);
+            }
+            return end(signals.received(), report);
         }
-        if (report.unread().isDone()) {
-            throw report.unread().join();
+    }
+
+    private static Failure failure(Throwable why) {
+        if (!(why instanceof WorkerFaultException)) {
+            return Failures.of(why);
         }
-        if (broken.isDone()) {
-            throw Failure.configuration(
-                    "the program cannot be run: " + broken.join().getMessage());
+        return why.getCause() instanceof RejectedException refusal
+                ? Failures.of(refusal)
+                : Failure.configuration("the program cannot be run: " + WorkReport.reason(why));
+    }
+
+    /** All items are settled. An ordinary end would flush the streams, and so wait for a reader that may never read. */
+    private static void awaitReaders(WorkReport report, StopSignals signals) throws InterruptedException {
+        while (!report.isWrittenWithin(LAST_OUTPUT_MILLIS)) {
+            if (signals.received() > 0) {
+                System.exit(ExitCode.INTERRUPTED.code());
+            }
         }
-        return end(signals, report);
     }
 
     private static ExitCode end(int signals, WorkReport report) {
+        if (report.unread().isDone()) {
+            throw report.unread().join();
+        }
         if (signals > 1) {
             return ExitCode.INTERRUPTED;
         }
-        if (signals == 0 && report.failed() > 0) {
-            throw new Failure(
-                    ExitCode.REJECTED,
-                    report.failed() + " of " + report.ended() + " runs failed; their items come again");
+        if (signals == 0 && report.failures().isPresent()) {
+            throw new Failure(ExitCode.REJECTED, report.failures().orElseThrow());
         }
         return ExitCode.APPLIED;
     }

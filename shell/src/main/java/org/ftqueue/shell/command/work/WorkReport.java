@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.shell.environment.Durations;
@@ -17,38 +19,78 @@ import org.ftqueue.shell.render.Result;
 
 /**
  * What is told while programs run. People see what they print, what failed, and on a terminal a line that says how it goes; a
- * pipe gets what they print; JSON and CSV have a row for each item. Safe for use by many threads.
+ * pipe gets what they print; JSON and CSV have a row for each item. Only the methods that say so wait for a reader. Safe for
+ * use by many threads.
  */
-final class WorkReport implements WorkListener {
+final class WorkReport implements WorkListener, AutoCloseable {
     private static final int LONGEST_NAME = 40;
 
     private final Output output;
     private final ErrorLines errors;
     private final Optional<StatusLine> status;
+    private final QueueLabels labels;
+    private final Printer out = Printer.start("work-output");
+    private final Printer err = Printer.start("work-errors");
     private final Map<WorkItem, Long> startNanos = new LinkedHashMap<>();
     private final CompletableFuture<RuntimeException> unread = new CompletableFuture<>();
     private long done;
     private long failed;
+    private long lost;
+    private long dead;
     private boolean titled;
 
+    /**
+     * How a run ended.
+     *
+     * @param counted whether it used up a delivery
+     */
+    private record End(
+            String outcome,
+            Optional<Throwable> why,
+            Optional<Duration> delay,
+            boolean counted,
+            Optional<Label> deadLetters) {
+
+        static End of(String outcome) {
+            return new End(outcome, Optional.empty(), Optional.empty(), true, Optional.empty());
+        }
+    }
+
     /** @param status where somebody watches */
-    WorkReport(Output output, Optional<StatusLine> status) {
+    WorkReport(Output output, Optional<StatusLine> status, QueueLabels labels) {
         this.output = output;
         this.errors = new ErrorLines(output.err());
         this.status = status;
+        this.labels = labels;
     }
 
-    /** Completes when the reader of the output has gone. */
+    /** Completes when the output cannot be written, usually because its reader has gone. */
     CompletableFuture<RuntimeException> unread() {
         return unread;
     }
 
-    synchronized long failed() {
-        return failed;
+    /** The last line of a worker whose runs did not all succeed. */
+    synchronized Optional<String> failures() {
+        long all = failed + lost + dead;
+        String runs = all + " of " + (done + all) + " runs failed";
+        if (dead > 0) {
+            return Optional.of(
+                    runs + "; " + dead + (dead == 1 ? " item is now a dead letter" : " items are now dead letters"));
+        }
+        return all == 0 ? Optional.empty() : Optional.of(lost > 0 ? runs : runs + "; their items come again");
     }
 
-    synchronized long ended() {
-        return done + failed;
+    /** Waits for the readers of both streams. Always throws if the thread is interrupted. */
+    void awaitWritten() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        isWrittenWithin(Long.MAX_VALUE);
+    }
+
+    /** Waits at most so many milliseconds for the reader of each stream. */
+    boolean isWrittenWithin(long millis) throws InterruptedException {
+        return out.await(millis) && err.await(millis);
     }
 
     // ---- from the programs
@@ -59,17 +101,17 @@ final class WorkReport implements WorkListener {
     }
 
     /** What a program printed, unless that is pushed. */
-    synchronized void printed(byte[] text) {
+    void printed(byte[] text) {
         if (output.format().isData()) {
             complained(text);
         } else {
-            say(() -> output.write(text));
+            say(out, () -> output.write(text));
         }
     }
 
     /** What a program printed on its standard error. */
-    synchronized void complained(byte[] text) {
-        say(() -> {
+    void complained(byte[] text) {
+        say(err, () -> {
             output.err().write(text, 0, text.length);
             output.err().flush();
         });
@@ -80,36 +122,58 @@ final class WorkReport implements WorkListener {
     @Override
     public synchronized void done(WorkItem item) {
         done++;
-        row(item, "done", Optional.empty(), Optional.empty());
+        row(item, End.of("done"));
     }
 
     @Override
     public synchronized void failed(WorkItem item, Throwable why, Duration delay) {
         failed++;
-        String again = delay.isZero() ? "ready again" : "again in " + Durations.format(delay);
-        remark(name(item) + " failed: " + reason(why) + "; " + again);
-        row(item, "failed", Optional.of(why), Optional.of(delay));
+        remark(name(item) + " failed: " + reason(why) + "; " + again(delay));
+        row(item, new End("failed", Optional.of(why), Optional.of(delay), true, Optional.empty()));
+    }
+
+    @Override
+    public synchronized void returned(WorkItem item, Throwable why, Duration delay) {
+        failed++;
+        remark(name(item) + " goes back uncounted: " + reason(why) + "; " + again(delay));
+        row(item, new End("failed", Optional.of(why), Optional.of(delay), false, Optional.empty()));
+    }
+
+    @Override
+    public synchronized void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+        dead++;
+        String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
+        remark(name(item) + " failed: " + reason(why) + "; item " + item.id() + " is now a dead letter" + where);
+        row(item, new End("dead", Optional.of(why), Optional.empty(), true, deadLetters));
     }
 
     @Override
     public synchronized void lost(WorkItem item) {
-        failed++;
-        remark(name(item) + " does not count: its lease was lost, another worker may have it");
-        row(item, "lost", Optional.empty(), Optional.empty());
+        lost++;
+        remark(name(item)
+                + " does not count: its lease was lost; the item was delivered again, dead-lettered, deleted or"
+                + " purged");
+        row(item, End.of("lost"));
     }
 
     @Override
-    public synchronized void overdue(WorkItem item) {
+    public void blocked(WorkItem item, Throwable why) {
+        remark(name(item) + " is done, but its result cannot be pushed: " + why.getMessage()
+                + "; the worker keeps the lease and tries again");
+    }
+
+    @Override
+    public void overdue(WorkItem item) {
         remark(name(item) + " runs longer than --limit allows; it is ended");
     }
 
     @Override
-    public synchronized void disconnected(String why) {
+    public void disconnected(String why) {
         remark(why + "; retrying");
     }
 
     @Override
-    public synchronized void connected() {
+    public void connected() {
         remark("the cluster answers again");
     }
 
@@ -120,30 +184,35 @@ final class WorkReport implements WorkListener {
         }
     }
 
-    /** For people, when all has ended. */
-    synchronized void summary() {
+    /** When all has ended. People get a summary. */
+    @Override
+    public synchronized void close() {
+        out.close();
+        err.close();
         status.ifPresent(line -> {
             line.close();
-            output.remark(done + " done, " + failed + " failed");
+            output.remark(counts());
         });
     }
 
     // ---- lines and rows
 
     private void remark(String line) {
-        say(() -> errors.failure(line));
+        say(err, () -> errors.failure(line));
     }
 
-    private void say(Runnable print) {
-        status.ifPresent(StatusLine::clear);
-        try {
-            print.run();
-        } catch (Output.ReaderGone gone) {
-            unread.complete(gone);
-        }
+    private void say(Printer printer, Runnable print) {
+        printer.add(() -> {
+            try {
+                status.ifPresent(StatusLine::clear);
+                print.run();
+            } catch (RuntimeException gone) {
+                unread.complete(gone);
+            }
+        });
     }
 
-    private void row(WorkItem item, String outcome, Optional<Throwable> why, Optional<Duration> delay) {
+    private void row(WorkItem item, End end) {
         Long began = startNanos.remove(item);
         show();
         if (!output.format().isData()) {
@@ -152,36 +221,56 @@ final class WorkReport implements WorkListener {
         long millis = began == null ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         Result row = Result.one(
                 Field.everywhere("item", item.bytes()),
-                Field.everywhere("outcome", outcome),
+                Field.everywhere("outcome", end.outcome()),
                 Field.onlyData("lease", item.lease().toString()),
-                Field.onlyData("delivery", item.lease().delivery()),
+                Field.onlyData("delivery", item.deliveries()),
                 Field.onlyData("millis", millis),
-                Field.onlyData("exitCode", exitCode(outcome, why)),
-                Field.onlyData("reason", why.map(WorkReport::reason)),
-                Field.onlyData("delayMillis", delay.map(Duration::toMillis)));
-        say(() -> {
-            if (titled) {
-                output.printNext(row);
-            } else {
-                titled = true;
-                output.print(row);
-            }
-        });
+                Field.onlyData("exitCode", exitCode(end)),
+                Field.onlyData("reason", end.why().map(WorkReport::reason)),
+                Field.onlyData("delayMillis", end.delay().map(Duration::toMillis)),
+                Field.onlyData("id", item.id()),
+                Field.onlyData("queue", labels.of(item)),
+                Field.onlyData("counted", end.counted()),
+                Field.onlyData("deadLetters", end.deadLetters()));
+        say(out, titled ? () -> output.printNext(row) : () -> output.print(row));
+        titled = true;
     }
 
-    private static OptionalLong exitCode(String outcome, Optional<Throwable> why) {
-        if (outcome.equals("done")) {
-            return OptionalLong.of(0);
+    private static OptionalInt exitCode(End end) {
+        if (end.outcome().equals("done")) {
+            return OptionalInt.of(0);
         }
-        return why.isPresent()
-                        && why.get() instanceof ProgramFailure failure
-                        && failure.code().isPresent()
-                ? OptionalLong.of(failure.code().getAsInt())
-                : OptionalLong.empty();
+        return end.why()
+                .flatMap(WorkReport::ofProgram)
+                .map(ProgramFailure::code)
+                .orElse(OptionalInt.empty());
     }
 
-    private static String reason(Throwable why) {
-        return why instanceof InterruptedException ? "it was ended" : String.valueOf(why.getMessage());
+    private static Optional<ProgramFailure> ofProgram(Throwable why) {
+        return Stream.of(why, why.getCause())
+                .filter(ProgramFailure.class::isInstance)
+                .map(ProgramFailure.class::cast)
+                .findFirst();
+    }
+
+    /** Without the program's standard error, which was shown already. */
+    static String reason(Throwable why) {
+        return why instanceof InterruptedException
+                ? "it was ended"
+                : ofProgram(why).map(ProgramFailure::getMessage).orElse(String.valueOf(why.getMessage()));
+    }
+
+    /** The last digits of a delay with jitter tell nothing. */
+    private static String again(Duration delay) {
+        long millis = delay.toMillis();
+        long unit = millis < 1_000 ? 1 : millis < 120_000 ? 1_000 : 60_000;
+        return millis == 0
+                ? "ready again"
+                : "again in " + Durations.format(Duration.ofMillis((millis + unit / 2) / unit * unit));
+    }
+
+    private String counts() {
+        return done + " done, " + (failed + lost) + " failed" + (dead == 0 ? "" : ", " + dead + " dead");
     }
 
     private void show() {
@@ -190,7 +279,7 @@ final class WorkReport implements WorkListener {
 
     private String text() {
         String running = startNanos.isEmpty() ? "waiting for items" : startNanos.size() + " running";
-        StringBuilder text = new StringBuilder(running + ", " + done + " done, " + failed + " failed");
+        StringBuilder text = new StringBuilder(running + ", " + counts());
         startNanos
                 .keySet()
                 .forEach(

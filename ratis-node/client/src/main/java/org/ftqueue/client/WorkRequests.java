@@ -1,0 +1,211 @@
+package org.ftqueue.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.GiveBack.How;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueCommand.TakeItems;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.wire.queue.QueueOps;
+
+/**
+ * Takes items and gives them back for one worker, with the commands that the cluster's level allows. Confined to the client's thread;
+ * its futures complete there, and never exceptionally.
+ *
+ * <p>Below level 3, a read asks for the level after each successful take and before each give-back. So no item that was pushed after an
+ * upgrade reaches a handler without its attributes. It is a read because a refused command holds up the requests after it.
+ */
+final class WorkRequests {
+    /** Fits one datagram of a sequencer group. */
+    private static final int SHORT_REASON_LENGTH = 120;
+
+    private final FtqClient client;
+    private final WorkOptions options;
+    private final Consumer<Optional<String>> trouble;
+
+    /** The order of the next take. */
+    private final List<QueueRef> queues;
+
+    private boolean belowLevel3;
+
+    /**
+     * What became of an item that was given back.
+     *
+     * @param how         what the cluster did, which may differ from what was asked; empty if the lease was lost
+     * @param deadLetters where the item is now; empty if it stays in its queue, or the cluster is below level 3
+     */
+    record Returned(Optional<How> how, Optional<Label> deadLetters, Duration delay) {}
+
+    /** @param trouble as for {@link PersistentRequest} */
+    WorkRequests(FtqClient client, WorkOptions options, Consumer<Optional<String>> trouble) {
+        this.client = client;
+        this.options = options;
+        this.trouble = trouble;
+        this.queues = new ArrayList<>(options.queues());
+    }
+
+    /** Sends a command until its outcome is known. */
+    CompletableFuture<Outcome> send(QueueCommand command) {
+        return new PersistentRequest(client, command, trouble).send();
+    }
+
+    /** Returns whether an item can go back without using up a delivery. */
+    boolean canLeaveUncounted() {
+        return !belowLevel3;
+    }
+
+    // ---- taking
+
+    /** Returns the next take, for at most so many items. */
+    QueueCommand take(int free) {
+        // All items of a take are of one queue.
+        int count = options.fair() ? (free + queues.size() - 1) / queues.size() : free;
+        Take take = new Take(List.copyOf(queues), count, options.lease().toMillis());
+        served(queues.get(0));
+        return belowLevel3 ? take : new TakeItems(take, options.name());
+    }
+
+    private void served(QueueRef queue) {
+        if (options.fair() && queues.remove(queue)) {
+            queues.add(queue);
+        }
+    }
+
+    /** Returns whether the take was refused for the cluster's level, so that the next one can succeed. */
+    boolean fallsBack(QueueCommand take, Outcome outcome) {
+        boolean tooNew = take instanceof TakeItems
+                && outcome instanceof Outcome.Rejected refusal
+                && refusal.reason().mayMeanLowerLevel();
+        belowLevel3 |= tooNew;
+        return tooNew;
+    }
+
+    /** Returns the items in the reply to a take. If the level was raised meanwhile they go back, to be taken with their records. */
+    CompletableFuture<List<WorkItem>> items(QueueCommand take, byte[] reply) {
+        if (take instanceof TakeItems) {
+            return CompletableFuture.completedFuture(noted(QueueOps.TAKE_ITEMS.decodeReply(reply).stream()
+                    .map(WorkItem::new)
+                    .toList()));
+        }
+        List<WorkItem> items = QueueOps.TAKE.decodeReply(reply).stream()
+                .map(leased -> new WorkItem(leased, queueOf(leased.lease())))
+                .toList();
+        if (items.isEmpty()) {
+            return CompletableFuture.completedFuture(items);
+        }
+        return askForLevel()
+                .thenCompose(asked -> belowLevel3
+                        ? CompletableFuture.completedFuture(noted(items))
+                        : returnUntouched(items).thenApply(returned -> List.of()));
+    }
+
+    private List<WorkItem> noted(List<WorkItem> items) {
+        if (!items.isEmpty()) {
+            served(items.get(0).queue());
+            served(QueueRef.of(items.get(0).lease().queueId()));
+        }
+        return items;
+    }
+
+    private QueueRef queueOf(Lease lease) {
+        return queues.size() == 1 ? queues.get(0) : QueueRef.of(lease.queueId());
+    }
+
+    private CompletableFuture<Void> askForLevel() {
+        if (!belowLevel3) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return client.read(new QueueCommand.Query.Describe(queues.get(0)))
+                .thenAcceptAsync(
+                        answer -> belowLevel3 &= !wasUnderstood(answer.outcome()),
+                        client.dispatcher().thread());
+    }
+
+    private static boolean wasUnderstood(Outcome outcome) {
+        return outcome instanceof Outcome.Applied
+                || isRefused(outcome, Reason.ACCESS_DENIED)
+                || isRefused(outcome, Reason.NO_SUCH_QUEUE);
+    }
+
+    // ---- giving back
+
+    /** Gives back items that no handler has seen. */
+    CompletableFuture<Void> returnUntouched(List<WorkItem> items) {
+        return CompletableFuture.allOf(
+                items.stream().map(item -> giveBack(untouched(item.lease()))).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Returns the give-back that needs neither a right nor memory. */
+    static GiveBack untouched(Lease lease) {
+        return new GiveBack(lease, How.UNCOUNTED, 0, "");
+    }
+
+    /** Gives an item back as asked, or in the nearest way that the cluster accepts. */
+    CompletableFuture<Returned> giveBack(GiveBack back) {
+        return askForLevel().thenCompose(asked -> belowLevel3 ? withoutRecord(back) : withRecord(back));
+    }
+
+    private CompletableFuture<Returned> withoutRecord(GiveBack back) {
+        return back.how() == How.REJECT
+                ? send(new QueueCommand.Reject(back.lease())).thenApply(outcome -> returned(outcome, How.REJECT, 0))
+                : send(new QueueCommand.Release(back.lease(), back.delayMillis()))
+                        .thenApply(outcome -> returned(outcome, How.RELEASE, back.delayMillis()));
+    }
+
+    private CompletableFuture<Returned> withRecord(GiveBack back) {
+        return send(back).thenCompose(outcome -> {
+            if (outcome instanceof Outcome.Applied applied) {
+                GivenBack given = QueueOps.GIVE_BACK.decodeReply(applied.reply());
+                How how = back.how() == How.UNCOUNTED
+                        ? How.UNCOUNTED
+                        : given.deadLetters().isPresent() ? How.REJECT : How.RELEASE;
+                return CompletableFuture.completedFuture(
+                        new Returned(Optional.of(how), given.deadLetters(), Duration.ofMillis(given.delayMillis())));
+            }
+            GiveBack plainer = plainer(back, outcome);
+            return plainer.equals(back)
+                    ? CompletableFuture.completedFuture(returned(outcome, How.RELEASE, back.delayMillis()))
+                    : withRecord(plainer);
+        });
+    }
+
+    /** Returns what to send after this refusal; the same if nothing helps. */
+    private static GiveBack plainer(GiveBack back, Outcome refusal) {
+        if (isRefused(refusal, Reason.ACCESS_DENIED)) {
+            return untouched(back.lease());
+        }
+        String reason = back.reason();
+        if (isRefused(refusal, Reason.TOO_LARGE) && reason.length() > SHORT_REASON_LENGTH) {
+            reason = reason.substring(0, SHORT_REASON_LENGTH);
+        } else if (isRefused(refusal, Reason.TOO_LARGE) || isRefused(refusal, Reason.NO_SPACE)) {
+            reason = "";
+        }
+        return new GiveBack(back.lease(), back.how(), back.delayMillis(), reason);
+    }
+
+    /** After any other refusal the lease expires, which has the effect of a release. */
+    private static Returned returned(Outcome outcome, How how, long delayMillis) {
+        return new Returned(
+                isRefused(outcome, Reason.LEASE_LOST)
+                        ? Optional.empty()
+                        : Optional.of(outcome instanceof Outcome.Applied ? how : How.RELEASE),
+                Optional.empty(),
+                Duration.ofMillis(delayMillis));
+    }
+
+    /** Returns whether the outcome is a refusal with this reason. */
+    static boolean isRefused(Outcome outcome, Reason reason) {
+        return outcome instanceof Outcome.Rejected refusal && refusal.reason() == reason;
+    }
+}

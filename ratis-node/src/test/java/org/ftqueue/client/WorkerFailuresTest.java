@@ -1,0 +1,361 @@
+package org.ftqueue.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.client.UnreliableCluster.QUEUE;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who is at fault: the item or the worker. One delivery is allowed, so whatever is counted makes a dead letter. */
+class WorkerFailuresTest extends WorkerFixture {
+    private static final WorkHandler BROKEN = item -> {
+        throw new WorkerFaultException("no converter");
+    };
+
+    @BeforeEach
+    void allowOneDelivery() {
+        allowDeliveries(1);
+    }
+
+    private static Throwable endOf(WorkLoop loop) {
+        assertThat(loop.ended()).isCompletedExceptionally();
+        return loop.ended().handle((none, thrown) -> thrown).join();
+    }
+
+    private void assertUntouched(String... bodies) {
+        assertThat(items()).allMatch(item -> item.state() == ItemState.READY && item.deliveries() == 0);
+        assertThat(popAll(QUEUE)).containsExactly(bodies);
+    }
+
+    private String storedReason() {
+        return items().get(0).failure().orElseThrow().reason();
+    }
+
+    private void copy(WorkItem item) {
+        note(item);
+        item.push("results", item.text());
+    }
+
+    private void failAtOdd(WorkItem item) {
+        if (item.text().startsWith("odd")) {
+            throw new WorkerFaultException("no converter");
+        }
+        note(item);
+    }
+
+    private void grant(Right right, String label) {
+        order(new AccessCommand.Grant(new AccessGrant("worker", Rights.of(right), label)));
+    }
+
+    private void controlAccess() {
+        order(new AccessCommand.Grant(new AccessGrant("admin", Rights.ALL, "*")));
+        grant(Right.TAKE, "jobs");
+        order(new AccessCommand.Enable());
+        cluster.identify("worker");
+    }
+
+    private void fillResults() {
+        order(new QueueCommand.SetLimits(new QueueLimits(10, 2, 1 << 20)));
+        order(new Push(RESULTS, List.of(Item.of("1"), Item.of("2"))));
+    }
+
+    // ---- the item is at fault
+
+    @Test
+    void theLastFailureMakesADeadLetterWithTheExceptionAndTheWorker() {
+        push("a");
+        work(JOBS.withName("mailer 1"), 0, item -> {
+            throw new IllegalStateException("cannot send", new IOException("ftqkey_0a_1b was refused"));
+        });
+        cluster.pass(SECOND);
+        assertThat(heard).containsExactly("dead a in jobs.dead");
+        assertThat(storedReason())
+                .isEqualTo("java.lang.IllegalStateException: cannot send; caused by java.io.IOException: [secret] was"
+                        + " refused");
+        assertThat(items().get(0).failure().orElseThrow().worker().orElseThrow().worker())
+                .isEqualTo("mailer 1");
+    }
+
+    @Test
+    void aPermanentFailureIsNotTriedAgain() {
+        allowDeliveries(20);
+        push("a");
+        work(JOBS, 0, item -> {
+            throw new PermanentFailureException("not an address");
+        });
+        cluster.pass(MINUTE);
+        assertThat(heard).containsExactly("dead a in jobs.dead");
+        assertThat(storedReason()).isEqualTo("not an address");
+    }
+
+    @Test
+    void aTimeoutIsStoredAsOneAlthoughTheHandlerNeedsLongerThanALeaseToEnd() {
+        push("a");
+        work(JOBS.withLease(Duration.ofSeconds(1)).withLimit(Duration.ofSeconds(2)), 5 * SECOND, item -> {
+            throw new InterruptedException();
+        });
+        cluster.pass(MINUTE);
+        assertThat(heard).containsExactly("overdue a", "dead a in jobs.dead");
+        assertThat(storedReason()).isEqualTo("timeout after 2000 ms: java.lang.InterruptedException");
+    }
+
+    @Test
+    void aHandlerSeesTheRecordOfItsItemAndTheClusterSeesTheWorker() {
+        allowDeliveries(2);
+        order(new Push(QUEUE, List.of(Item.of("a")), PushOptions.NONE.withAttribute("trace", "7")));
+        List<WorkItem> seen = new ArrayList<>();
+        work(JOBS, SECOND, item -> {
+            seen.add(item);
+            throw new IOException("down");
+        });
+        cluster.pass(SECOND / 2);
+        QueuedItem listed = items().get(0);
+        assertThat(listed.holder().orElseThrow().worker())
+                .endsWith(":" + ProcessHandle.current().pid());
+        cluster.pass(MINUTE);
+
+        assertThat(seen).extracting(WorkItem::deliveries).containsExactly(1, 2);
+        assertThat(seen).extracting(WorkItem::id).containsOnly(listed.id());
+        assertThat(seen).extracting(WorkItem::attributes).containsOnly(Map.of("trace", "7"));
+        assertThat(seen).extracting(WorkItem::queue).containsOnly(QueueRef.of(Label.of("jobs")));
+        assertThat(seen)
+                .extracting(item -> item.failure().map(QueuedItem.Failure::reason))
+                .containsExactly(Optional.empty(), Optional.of("java.io.IOException: down"));
+    }
+
+    @Test
+    void aListenerOfAnEarlierVersionHearsOfEachEnd() {
+        WorkListener earlier = new WorkListener() {
+            @Override
+            public void failed(WorkItem item, Throwable why, Duration delay) {
+                heard.add(why.getMessage());
+            }
+        };
+        push("a");
+        work(JOBS, 0, item -> {
+            earlier.dead(item, new IOException("dead"), Optional.empty());
+            earlier.returned(item, new IOException("returned"), Duration.ZERO);
+        });
+        cluster.pass(SECOND);
+        assertThat(heard).containsExactly("dead", "returned", "done a");
+    }
+
+    // ---- the worker is broken
+
+    @Test
+    void aBrokenWorkerEndsAfterThreeItemsAndLeavesThemReady() {
+        push("a", "b", "c", "d");
+        WorkLoop loop = work(JOBS, 0, BROKEN);
+        cluster.pass(SECOND);
+        assertThat(endOf(loop)).isInstanceOf(WorkerFaultException.class).hasMessage("no converter");
+        assertThat(heard).containsExactlyInAnyOrder("returned a 0", "returned b 0", "returned c 0");
+        assertUntouched("a", "b", "c", "d");
+    }
+
+    @Test
+    void aWorkerThatNeverWorkedEndsAtItsOnlyItemHoweverOftenItIsStarted() {
+        push("a");
+        for (WorkOptions options : List.of(JOBS, JOBS.withUntilEmpty(), JOBS.withCount(1), JOBS.withParallel(4))) {
+            WorkLoop loop = work(options, 0, item -> {
+                throw new NoClassDefFoundError("Converter");
+            });
+            cluster.pass(SECOND);
+            assertThat(endOf(loop)).hasCauseInstanceOf(NoClassDefFoundError.class);
+        }
+        assertUntouched("a");
+    }
+
+    @Test
+    void aWorkerThatBreaksLaterEndsToo() {
+        push("a");
+        WorkLoop loop = work(JOBS, 0, this::failAtOdd);
+        for (String item : List.of("odd 1", "odd 2", "odd 3")) {
+            cluster.pass(MINUTE);
+            assertThat(loop.ended()).isNotDone();
+            push(item);
+        }
+        cluster.pass(MINUTE);
+        assertThat(endOf(loop)).isInstanceOf(WorkerFaultException.class);
+        assertUntouched("odd 1", "odd 2", "odd 3");
+    }
+
+    @Test
+    void oneOddItemNeitherEndsTheWorkerNorSpins() {
+        push("odd", "a", "b");
+        WorkLoop loop = work(JOBS.withDelays(Duration.ZERO, Duration.ZERO), 0, this::failAtOdd);
+        cluster.pass(10 * SECOND);
+        assertThat(loop.ended()).isNotDone();
+        assertThat(handled).containsExactly("a", "b");
+        assertThat(heard).containsOnly("done a", "done b", "returned odd 1000").hasSizeLessThan(13);
+        assertThat(storedReason()).isEqualTo("no converter");
+    }
+
+    @Test
+    void manyOddItemsAtTheHeadDoNotEndEveryWorkerForEver() {
+        push("odd 1", "odd 2", "odd 3", "a");
+        for (int starts = 0; starts < 5 && handled.isEmpty(); starts++) {
+            work(WorkOptions.of("jobs"), 0, this::failAtOdd);
+            cluster.pass(5 * SECOND);
+        }
+        assertThat(handled).containsExactly("a");
+        assertThat(heard).noneMatch(line -> line.startsWith("dead"));
+    }
+
+    @Test
+    void aSuspectDoesNotWaitForAHandlerThatTakesLong() {
+        push("odd", "a");
+        work(JOBS, MINUTE, this::failAtOdd);
+        cluster.pass(MINUTE + 10 * SECOND);
+        assertThat(heard).containsExactly("returned odd 1000");
+    }
+
+    // ---- its results are refused
+
+    @Test
+    void resultsWaitForAFullQueueAndNoWorkIsDoneTwice() {
+        push("a", "b");
+        fillResults();
+        work(JOBS, 0, this::copy);
+        cluster.pass(2 * HOUR);
+        assertThat(heard).containsExactly("blocked a");
+        assertThat(popAll(RESULTS)).containsExactly("1", "2");
+        cluster.pass(10 * SECOND);
+        assertThat(popAll(RESULTS)).containsExactly("a", "b");
+        assertThat(handled).containsExactly("a", "b");
+    }
+
+    @Test
+    void resultsWaitForTheRightToPush() {
+        push("a");
+        controlAccess();
+        work(JOBS, 0, this::copy);
+        cluster.pass(10 * MINUTE);
+        grant(Right.PUSH, "results");
+        cluster.pass(10 * SECOND);
+        assertThat(heard).containsExactly("blocked a", "done a");
+        assertThat(handled).containsExactly("a");
+    }
+
+    @Test
+    void aWorkerWhoseResultsWaitCanBeStopped() {
+        push("a");
+        fillResults();
+        WorkLoop stopped = work(JOBS, 0, this::copy);
+        cluster.pass(MINUTE);
+        stopped.stop();
+        cluster.pass(15 * SECOND);
+        assertThat(stopped.ended()).isCompleted();
+
+        WorkLoop hurried = work(JOBS, 0, this::copy);
+        cluster.pass(MINUTE);
+        hurried.leave();
+        cluster.pass(SECOND / 10);
+        assertThat(hurried.ended()).isCompleted();
+        assertUntouched("a");
+    }
+
+    @Test
+    void aQueueForResultsThatDoesNotExistIsAFaultOfTheWorker() {
+        push("a");
+        WorkLoop loop = work(JOBS, 0, item -> item.push("nowhere", "x"));
+        cluster.pass(SECOND);
+        assertThat(endOf(loop)).hasCauseInstanceOf(RejectedException.class).hasMessageContaining("nowhere");
+        assertUntouched("a");
+    }
+
+    // ---- it is stopped, or not allowed
+
+    @Test
+    void whatFailsWhileTheWorkerStopsIsNotCounted() {
+        push("a");
+        WorkLoop loop = work(JOBS, MINUTE, item -> {
+            throw new IOException("the pool was closed");
+        });
+        cluster.pass(SECOND);
+        loop.stop();
+        cluster.pass(MINUTE);
+        assertThat(heard).containsExactly("returned a 0");
+        assertUntouched("a");
+    }
+
+    @Test
+    void aHandlerThatIgnoresItsInterruptUsesUpNoDelivery() {
+        push("a");
+        WorkLoop loop = work(JOBS, HOUR, this::note);
+        cluster.pass(SECOND);
+        loop.leave();
+        cluster.pass(MINUTE);
+        assertUntouched("a");
+    }
+
+    @Test
+    void anItemThatArrivesAfterTheStopUsesUpNoDelivery() {
+        push("a");
+        cluster.lose(UnreliableCluster.Lost.ANSWERS_TO_COMMANDS);
+        WorkLoop loop = work(JOBS, 0, this::note);
+        cluster.pass(SECOND / 10);
+        loop.stop();
+        cluster.lose(UnreliableCluster.Lost.NOTHING);
+        cluster.pass(MINUTE);
+        assertThat(handled).isEmpty();
+        assertUntouched("a");
+    }
+
+    @Test
+    void aRevokedRightInterruptsTheHandlerAndEndsTheWorker() {
+        push("a");
+        controlAccess();
+        WorkLoop loop = work(JOBS, 12 * SECOND, item -> {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            note(item);
+        });
+        cluster.pass(SECOND);
+        order(new AccessCommand.Revoke("worker", Rights.of(Right.TAKE), Optional.of("jobs")));
+        cluster.pass(MINUTE);
+        assertThat(handled).isEmpty();
+        assertThat(endOf(loop))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(Reason.ACCESS_DENIED));
+        assertUntouched("a");
+    }
+
+    @Test
+    void aWorkerThatLostItsRightCountsNeitherFailureNorSuccess() {
+        push("good", "bad");
+        controlAccess();
+        WorkLoop loop = work(JOBS.withParallel(2), 2 * SECOND, item -> {
+            if (item.text().equals("bad")) {
+                throw new IOException("down");
+            }
+        });
+        cluster.pass(SECOND);
+        order(new AccessCommand.Revoke("worker", Rights.of(Right.TAKE), Optional.of("jobs")));
+        cluster.pass(5 * SECOND);
+        assertThat(loop.ended()).isCompletedExceptionally();
+        assertUntouched("good", "bad");
+    }
+}
