@@ -74,13 +74,18 @@ record GrpcMessage(String method, byte[] bytes) {
             case INT -> 3;
             case LONG -> field.getName().equals("acknowledged_through") ? 0L : 3L;
             case BOOLEAN -> true;
-            case ENUM, FLOAT, DOUBLE -> throw new IllegalStateException("no request has a " + field);
+            case ENUM -> field.getEnumType().findValueByNumber(1);
+            case FLOAT, DOUBLE -> throw new IllegalStateException("no request has a " + field);
         };
     }
 
     private static String text(String method, String field) {
         return switch (field) {
             case "session" -> "987654321-0";
+            case "id", "ids" -> "987654-3";
+            case "cursor" -> "987654_3_3";
+            // Also the name of an attribute.
+            case "key" -> "nobody";
             case "lease", "ack", "reject" -> "987654-3-1";
             // A good one would be hashed for a good part of a second.
             case "password" -> "";

@@ -9,6 +9,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.grpc.v1.GetQueueRequest;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.Queue;
@@ -26,7 +27,7 @@ final class WorkRequests {
                 request.getCommand(), take(request.getQueuesList(), request.getCount(), request.getLeaseMillis()));
     }
 
-    private static QueueCommand take(List<Queue> queues, int count, long leaseMillis) {
+    static QueueCommand.Take take(List<Queue> queues, int count, long leaseMillis) {
         return new QueueCommand.Take(
                 queues.stream().map(Requests::queue).toList(), atLeastOne(count), leaseMillis(leaseMillis));
     }
@@ -63,6 +64,9 @@ final class WorkRequests {
                 TransactRequest.Take take = operation.getTake();
                 yield take(take.getQueuesList(), take.getCount(), take.getLeaseMillis());
             }
+            case PUSH_ITEMS -> ItemRequests.push(operation.getPushItems());
+            case TAKE_ITEMS -> ItemRequests.take(operation.getTakeItems());
+            case GIVE_BACK -> ItemRequests.giveBack(operation.getGiveBack());
             case OPERATION_NOT_SET -> throw new IllegalArgumentException("an operation of the transaction is empty");
         };
     }
@@ -76,7 +80,7 @@ final class WorkRequests {
 
     // ---- reads
 
-    static Query getQueue(GetQueueRequest request) {
+    static Query.Details getQueue(GetQueueRequest request) {
         return new Query.Details(Requests.queue(request.getQueue()));
     }
 
@@ -96,6 +100,10 @@ final class WorkRequests {
 
     static PushOptions options(long delayMillis, String key, long keyMillis) {
         return new PushOptions(delayMillis, label(key), keyMillis);
+    }
+
+    static QueueOptions options(org.ftqueue.grpc.v1.QueueOptions options) {
+        return new QueueOptions(options.getMaxDeliveries(), label(options.getDeadLetters()));
     }
 
     static Optional<Label> label(String text) {

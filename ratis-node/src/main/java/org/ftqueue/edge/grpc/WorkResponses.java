@@ -9,11 +9,13 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
+import org.ftqueue.grpc.v1.PushItemsResponse;
 import org.ftqueue.grpc.v1.QueueDetails;
 import org.ftqueue.grpc.v1.QueueOptions;
 import org.ftqueue.grpc.v1.TakeResponse;
 import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
+import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** The responses of {@link WorkService} that carry items or queues. */
@@ -64,6 +66,13 @@ final class WorkResponses {
                 QueueReplies.decodeItems(replies.get(i)).forEach(item -> result.addItems(ByteString.copyFrom(item)));
             } else if (operation.hasTake()) {
                 QueueReplies.decodeLeasedItems(replies.get(i)).forEach(item -> result.addTaken(item(item)));
+            } else if (operation.hasPushItems()) {
+                PushItemsResponse.Applied.Builder pushed = ItemResponses.pushed(replies.get(i));
+                result.setStoredBefore(pushed.getStoredBefore()).addAllIds(pushed.getIdsList());
+            } else if (operation.hasTakeItems()) {
+                result.addAllTakenItems(ItemResponses.taken(replies.get(i)));
+            } else if (operation.hasGiveBack()) {
+                result.setGivenBack(ItemResponses.givenBack(replies.get(i)));
             }
         }
         return applied;
@@ -71,31 +80,41 @@ final class WorkResponses {
 
     // ---- reads
 
-    static GetQueueResponse queue(Outcome outcome) {
+    /** @param described whether the query was the one of level 3, whose reply has the settings */
+    static GetQueueResponse queue(Outcome outcome, boolean described) {
+        var query = described ? QueueOps.DESCRIBE : QueueOps.DETAILS;
         return Responses.of(
                 outcome,
                 GetQueueResponse.getDefaultInstance(),
                 done -> GetQueueResponse.Applied.newBuilder()
-                        .setQueue(details(QueueReplies.decodeDetails(done.reply()))));
+                        .setQueue(details(query.decodeReply(done.reply()), described)));
     }
 
-    static ListQueuesResponse page(Outcome outcome) {
-        return Responses.of(
-                outcome,
-                ListQueuesResponse.getDefaultInstance(),
-                done -> page(QueueReplies.decodeDetailsPage(done.reply())));
+    /** @param described as in {@link #queue} */
+    static ListQueuesResponse page(Outcome outcome, boolean described) {
+        return Responses.of(outcome, ListQueuesResponse.getDefaultInstance(), done -> {
+            org.ftqueue.api.QueueDetails.Page page = decodePage(done.reply(), described);
+            ListQueuesResponse.Applied.Builder applied =
+                    ListQueuesResponse.Applied.newBuilder().setLastId(page.lastId());
+            page.queues().forEach(queue -> applied.addQueues(details(queue, described)));
+            return applied;
+        });
     }
 
-    private static ListQueuesResponse.Applied.Builder page(org.ftqueue.api.QueueDetails.Page page) {
-        ListQueuesResponse.Applied.Builder applied =
-                ListQueuesResponse.Applied.newBuilder().setLastId(page.lastId());
-        page.queues().forEach(queue -> applied.addQueues(details(queue)));
-        return applied;
+    static org.ftqueue.api.QueueDetails.Page decodePage(byte[] reply, boolean described) {
+        return described ? QueueOps.DESCRIBE_ALL.decodeReply(reply) : QueueOps.LIST_DETAILS.decodeReply(reply);
     }
 
-    private static QueueDetails details(org.ftqueue.api.QueueDetails details) {
+    private static QueueDetails details(org.ftqueue.api.QueueDetails details, boolean described) {
         QueueSummary queue = details.summary();
         QueueDetails.Builder shown = QueueDetails.newBuilder();
+        if (described) {
+            shown.getSettingsBuilder()
+                    .setPaused(details.settings().paused())
+                    .setDropExpired(details.settings().dropExpired())
+                    .setMaxItems(details.settings().maxItems())
+                    .setMaxBytes(details.settings().maxBytes());
+        }
         details.traffic().pushesPerSecond().ifPresent(shown::setPushesPerSecond);
         details.traffic().popsPerSecond().ifPresent(shown::setPopsPerSecond);
         return shown.setWaiting(details.traffic().waiting())

@@ -4,49 +4,59 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.grpc.v1.AckRequest;
 import org.ftqueue.grpc.v1.AckResponse;
+import org.ftqueue.grpc.v1.ChangedResponse;
+import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ExtendRequest;
 import org.ftqueue.grpc.v1.ExtendResponse;
+import org.ftqueue.grpc.v1.ForgetKeyRequest;
 import org.ftqueue.grpc.v1.GetQueueRequest;
 import org.ftqueue.grpc.v1.GetQueueResponse;
+import org.ftqueue.grpc.v1.GiveBackRequest;
+import org.ftqueue.grpc.v1.GiveBackResponse;
+import org.ftqueue.grpc.v1.ItemIdsRequest;
+import org.ftqueue.grpc.v1.ItemStatesResponse;
+import org.ftqueue.grpc.v1.ListItemsRequest;
+import org.ftqueue.grpc.v1.ListItemsResponse;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
 import org.ftqueue.grpc.v1.MoveRequest;
 import org.ftqueue.grpc.v1.MoveResponse;
+import org.ftqueue.grpc.v1.PauseRequest;
+import org.ftqueue.grpc.v1.PushItemsRequest;
+import org.ftqueue.grpc.v1.PushItemsResponse;
 import org.ftqueue.grpc.v1.PushWithRequest;
 import org.ftqueue.grpc.v1.PushWithResponse;
-import org.ftqueue.grpc.v1.QueueOptions;
 import org.ftqueue.grpc.v1.RejectRequest;
 import org.ftqueue.grpc.v1.RejectResponse;
 import org.ftqueue.grpc.v1.ReleaseRequest;
 import org.ftqueue.grpc.v1.ReleaseResponse;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
+import org.ftqueue.grpc.v1.TakeItemsRequest;
+import org.ftqueue.grpc.v1.TakeItemsResponse;
 import org.ftqueue.grpc.v1.TakeRequest;
 import org.ftqueue.grpc.v1.TakeResponse;
 import org.ftqueue.grpc.v1.TransactRequest;
 import org.ftqueue.grpc.v1.TransactResponse;
 import org.ftqueue.grpc.v1.WorkGrpc;
 import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /** Items that stay until their work is done. Called and answering as {@link QueuesService}. */
 final class WorkService extends WorkGrpc.WorkImplBase {
-    private static final PageStream.Listing<Query.ListQueues, ListQueuesResponse> QUEUES = new PageStream.Listing<>(
-            Machine.QUEUE,
-            query -> QueueOps.encode(new Query.ListDetails(query)),
-            WorkResponses::page,
-            WorkService::nextPage);
-
+    private final NodeDirectory node;
     private final Calls calls;
 
-    WorkService(Calls calls) {
+    WorkService(NodeDirectory node, Calls calls) {
+        this.node = node;
         this.calls = calls;
     }
 
@@ -153,34 +163,118 @@ final class WorkService extends WorkGrpc.WorkImplBase {
     }
 
     static Envelope command(SetQueueOptionsRequest request) {
-        QueueOptions options = request.getOptions();
         return Requests.command(
                 request.getCommand(),
                 new QueueCommand.SetOptions(
-                        Requests.queue(request.getQueue()),
-                        new org.ftqueue.api.QueueOptions(
-                                options.getMaxDeliveries(), WorkRequests.label(options.getDeadLetters()))));
+                        Requests.queue(request.getQueue()), WorkRequests.options(request.getOptions())));
     }
 
     @Override
     public void getQueue(GetQueueRequest request, StreamObserver<GetQueueResponse> call) {
+        boolean described = hasSettings();
         calls.read(
                 call,
                 Machine.QUEUE,
                 request.getStale(),
-                () -> QueueOps.encode(WorkRequests.getQueue(request)),
-                WorkResponses::queue);
+                () -> {
+                    Query.Details details = WorkRequests.getQueue(request);
+                    return QueueOps.encode(described ? new Query.Describe(details.queue()) : details);
+                },
+                outcome -> WorkResponses.queue(outcome, described));
     }
 
     @Override
     public void listQueues(ListQueuesRequest request, StreamObserver<ListQueuesResponse> call) {
-        PageStream.list(calls, call, QUEUES, request.getStale(), () -> WorkRequests.listQueues(request));
+        boolean described = hasSettings();
+        PageStream.Listing<Query.ListQueues, ListQueuesResponse> queues = new PageStream.Listing<>(
+                Machine.QUEUE,
+                query -> QueueOps.encode(described ? new Query.DescribeAll(query) : new Query.ListDetails(query)),
+                outcome -> WorkResponses.page(outcome, described),
+                (query, reply) -> nextPage(query, WorkResponses.decodePage(reply, described)));
+        PageStream.list(calls, call, queues, request.getStale(), () -> WorkRequests.listQueues(request));
     }
 
-    private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, byte[] reply) {
-        QueueDetails.Page page = QueueReplies.decodeDetailsPage(reply);
+    /** Only reads may depend on the level: a repeated command must have the same bytes at every node and at any time. */
+    private boolean hasSettings() {
+        return node.levels().cluster().isAtLeast(Level.THIRD);
+    }
+
+    private static Optional<Query.ListQueues> nextPage(Query.ListQueues query, QueueDetails.Page page) {
         return page.more()
                 ? Optional.of(new Query.ListQueues(query.glob(), page.lastId(), query.rows()))
                 : Optional.empty();
+    }
+
+    // ---- from level 3 on
+
+    @Override
+    public void pushItems(PushItemsRequest request, StreamObserver<PushItemsResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), ItemRequests.push(request)), ItemResponses::pushed);
+    }
+
+    @Override
+    public void takeItems(TakeItemsRequest request, StreamObserver<TakeItemsResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), ItemRequests.take(request)), ItemResponses::taken);
+    }
+
+    @Override
+    public void giveBack(GiveBackRequest request, StreamObserver<GiveBackResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ItemRequests.giveBack(request)),
+                ItemResponses::givenBack);
+    }
+
+    @Override
+    public void listItems(ListItemsRequest request, StreamObserver<ListItemsResponse> call) {
+        calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(ItemRequests.list(request)), ItemResponses::page);
+    }
+
+    @Override
+    public void deleteItems(ItemIdsRequest request, StreamObserver<ItemStatesResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ItemRequests.delete(request)),
+                ItemResponses::states);
+    }
+
+    @Override
+    public void retryItems(ItemIdsRequest request, StreamObserver<ItemStatesResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), ItemRequests.retry(request)), ItemResponses::states);
+    }
+
+    @Override
+    public void pause(PauseRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ItemRequests.pause(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void resume(PauseRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ItemRequests.resume(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void forgetKey(ForgetKeyRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ItemRequests.forgetKey(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void configureQueue(ConfigureQueueRequest request, StreamObserver<SetQueueOptionsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ItemRequests.configure(request)),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
     }
 }

@@ -35,6 +35,7 @@ class DamagedMessagesTest {
     private static final String TEXT = "1-2";
 
     private static final String LEASE = "1-2-3";
+    private static final String CURSOR = "1_2_3";
 
     /** Names of fields. */
     private static final Set<String> LEASES = Set.of("lease", "ack", "reject");
@@ -44,7 +45,7 @@ class DamagedMessagesTest {
 
     /** Every method that makes something of a message. */
     static Stream<Method> decoders() {
-        return Stream.of(Requests.class, ChatRequests.class, WorkRequests.class, WorkService.class)
+        return Stream.of(Requests.class, ChatRequests.class, WorkRequests.class, ItemRequests.class, WorkService.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
                 .filter(method ->
                         !Modifier.isPrivate(method.getModifiers()) && Modifier.isStatic(method.getModifiers()))
@@ -114,12 +115,13 @@ class DamagedMessagesTest {
     private static Object value(Message.Builder message, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> whole(message.newBuilderForField(field));
-            case STRING -> LEASES.contains(field.getName()) ? LEASE : TEXT;
+            case STRING -> field.getName().equals("cursor") ? CURSOR : LEASES.contains(field.getName()) ? LEASE : TEXT;
             case BYTE_STRING -> LOGIN;
             case INT -> 3;
             case LONG -> field.getName().equals("acknowledged_through") ? 1L : 3L;
             case BOOLEAN -> true;
-            case ENUM, FLOAT, DOUBLE -> throw new IllegalStateException("no request has a " + field);
+            case ENUM -> field.getEnumType().findValueByNumber(1);
+            case FLOAT, DOUBLE -> throw new IllegalStateException("no request has a " + field);
         };
     }
 }

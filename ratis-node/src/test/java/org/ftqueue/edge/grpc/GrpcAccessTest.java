@@ -83,6 +83,16 @@ class GrpcAccessTest {
             Map.entry("Transact", "operations { ack: '1-0-1' }"),
             Map.entry("SetQueueOptions", "queue { id: 1 } options { max_deliveries: 1 dead_letters: 'jobs' }"),
             Map.entry("Move", "source { id: 1 } target { id: 1 }"),
+            Map.entry("PushItems", "queue { id: 1 } items: 'a'"),
+            Map.entry("TakeItems", "queues { id: 1 }"),
+            Map.entry("GiveBack", "lease: '1-0-1'"),
+            Map.entry("ListItems", "queue { id: 1 }"),
+            Map.entry("DeleteItems", "queue { id: 1 } ids: '1-0'"),
+            Map.entry("RetryItems", "queue { id: 1 } ids: '1-0'"),
+            Map.entry("Pause", "queue { id: 1 }"),
+            Map.entry("Resume", "queue { id: 1 }"),
+            Map.entry("ForgetKey", "queue { id: 1 } key: 'k'"),
+            Map.entry("ConfigureQueue", "queue { id: 1 } max_items: 9"),
             Map.entry("GetQueue", "queue { id: 1 }"),
             Map.entry("ListQueues", ""));
 

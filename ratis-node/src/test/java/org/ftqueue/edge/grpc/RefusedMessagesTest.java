@@ -7,6 +7,8 @@ import io.grpc.StatusRuntimeException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ftqueue.grpc.v1.GiveBackRequest;
+import org.ftqueue.grpc.v1.ListItemsRequest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +42,12 @@ class RefusedMessagesTest {
             Ack lease: 'jobs' => not a lease; one looks like 3-1042-1
             Take => items are taken from 1 to 64 queues at once
             Transact operations {} => an operation of the transaction is empty
+            PushItems queue { id: 1 } items: 'a' attributes { key: 'a b' } => the name of an attribute has 1 to 256 characters out of A-Z, a-z, 0-9, '_', '.' and '-'
+            PushItems queue { id: 1 } items: 'a' attributes { key: 'a' value: '<16384 x>' } => the names and values of an item's attributes have at most 16384 bytes of UTF-8, not 16385
+            PushItems queue { id: 1 } items: 'a' due_at_millis: -1 => the time of a push is between the years 1970 and 9999
+            ListItems queue { id: 1 } cursor: 'x' => not a cursor; use the one that came with the previous page
+            DeleteItems queue { id: 1 } => one command names 1 to 1000 items, not 0
+            RetryItems queue { id: 1 } ids: '3-1042-1' => not an item id; one looks like 3-1042, and 'ftq queue items' lists them
             CreateAccount command {} name: 'Anna' => '' is not a session id; one looks like 1042-3
             CreateAccount command { session: '5-0' number: 1 acknowledged_through: 1 } name: 'Anna' password: 'a' => request 1 cannot acknowledge answers through 1
             CreateAccount name: '' => a user name has at least one character
@@ -69,6 +77,17 @@ class RefusedMessagesTest {
                         .replaceAll(part ->
                                 Matcher.quoteReplacement(part.group(2).repeat(Integer.parseInt(part.group(1))))),
                 callAndWhy[1]);
+    }
+
+    /** As a newer client may send them; the text format cannot. */
+    @Test
+    void unknownValuesOfEnumsAreNoDefaults() {
+        assertThatThrownBy(() -> ItemRequests.giveBack(
+                        GiveBackRequest.newBuilder().setHowValue(7).build()))
+                .hasMessage("how is 7; use RELEASE, UNCOUNTED or REJECT");
+        assertThatThrownBy(() -> ItemRequests.list(
+                        ListItemsRequest.newBuilder().setStateValue(7).build()))
+                .hasMessage("state is 7; use READY, LEASED, DELAYED, DEAD, or NONE for all");
     }
 
     /** A refusal travels in a header, and clients read headers of a few kilobytes. */

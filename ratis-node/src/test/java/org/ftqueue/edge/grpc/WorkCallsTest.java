@@ -10,6 +10,8 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -19,6 +21,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.WorkGrpc;
 import org.ftqueue.wire.ItemReplies;
@@ -127,6 +130,32 @@ class WorkCallsTest {
     }
 
     @Test
+    void belowLevelThreeAQueueIsShownWithoutSettings() {
+        QueueDetails details = new QueueDetails(
+                new QueueSummary(3, Label.of("jobs"), 0, 0, 0, 0),
+                0,
+                0,
+                0,
+                0,
+                QueueOptions.DEFAULT,
+                new QueueTraffic(0, OptionalDouble.empty(), OptionalDouble.empty()));
+        FakeNode earlier = new FakeNode() {
+            @Override
+            public NodeLevels levels() {
+                return new NodeLevels(Level.SECOND, Level.NEWEST);
+            }
+        };
+        try (GrpcTestServer atLevelTwo = new GrpcTestServer(earlier)) {
+            earlier.answersAll(new Outcome.Applied(AT, QueueReplies.details(details)));
+            assertThat(GrpcCall.answer(atLevelTwo.call("GetQueue queue { id: 3 }")))
+                    .endsWith("max_deliveries: 20 } }");
+            earlier.answersAll(
+                    new Outcome.Applied(AT, QueueReplies.page(new QueueDetails.Page(List.of(details), 3, false))));
+            assertThat(GrpcCall.answer(atLevelTwo.call("ListQueues"))).endsWith("max_deliveries: 20 } } last_id: 3");
+        }
+    }
+
+    @Test
     void aQueueIsShownWithItsDetailsAloneAndInAList() {
         QueueDetails details = new QueueDetails(
                 new QueueSummary(3, Label.of("jobs"), 2, 9, 9, 3),
@@ -137,12 +166,13 @@ class WorkCallsTest {
                 QueueOptions.DEFAULT,
                 new QueueTraffic(8, OptionalDouble.of(2.5), OptionalDouble.empty()));
         String shown = "{ id: 3 label: 'jobs' ready: 2 leased: 4 delayed: 5 dead: 6 oldest_ready_millis: 7000 bytes: 9"
-                + " items_pushed: 9 items_popped: 3 options { max_deliveries: 20 } waiting: 8 pushes_per_second: 2.5 }";
+                + " items_pushed: 9 items_popped: 3 options { max_deliveries: 20 } waiting: 8 pushes_per_second: 2.5"
+                + " settings { } }";
 
-        everythingAnswers(QueueReplies.details(details));
+        everythingAnswers(QueueReplies.description(details));
         assertThat(answer("GetQueue queue { label: 'jobs' }")).isEqualTo("queue " + shown);
 
-        everythingAnswers(QueueReplies.page(new QueueDetails.Page(List.of(details), 3, false)));
+        everythingAnswers(QueueReplies.descriptions(new QueueDetails.Page(List.of(details), 3, false)));
         assertThat(WorkGrpc.newBlockingStub(server.channel()).listQueues(ListQueuesRequest.getDefaultInstance()))
                 .toIterable()
                 .map(GrpcCall::answer)

@@ -1,0 +1,117 @@
+package org.ftqueue.edge.grpc;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack.How;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.grpc.v1.ConfigureQueueRequest;
+import org.ftqueue.grpc.v1.ForgetKeyRequest;
+import org.ftqueue.grpc.v1.GiveBackRequest;
+import org.ftqueue.grpc.v1.ItemIdsRequest;
+import org.ftqueue.grpc.v1.ListItemsRequest;
+import org.ftqueue.grpc.v1.PauseRequest;
+import org.ftqueue.grpc.v1.PushItemsRequest;
+import org.ftqueue.grpc.v1.TakeItemsRequest;
+
+/** Converts the requests of {@link WorkService} that need level 3 to commands and queries. Throws as {@link Requests} does. */
+final class ItemRequests {
+    private static final int DEFAULT_PAGE_ITEMS = 100;
+
+    private ItemRequests() {}
+
+    static QueueCommand push(PushItemsRequest request) {
+        PushOptions options = new PushOptions(
+                request.getDelayMillis(),
+                WorkRequests.label(request.getKey()),
+                request.getKeyMillis(),
+                new Attributes(request.getAttributesMap()),
+                request.hasDueAtMillis()
+                        ? Optional.of(Instant.ofEpochMilli(request.getDueAtMillis()))
+                        : Optional.empty(),
+                request.getTtlMillis());
+        return new QueueCommand.PushForIds(new QueueCommand.Push(
+                Requests.queue(request.getQueue()), WorkRequests.items(request.getItemsList()), options));
+    }
+
+    static QueueCommand take(TakeItemsRequest request) {
+        return new QueueCommand.TakeItems(
+                WorkRequests.take(request.getQueuesList(), request.getCount(), request.getLeaseMillis()),
+                request.getWorker());
+    }
+
+    static QueueCommand giveBack(GiveBackRequest request) {
+        How how = switch (request.getHow()) {
+            case RELEASE -> How.RELEASE;
+            case UNCOUNTED -> How.UNCOUNTED;
+            case REJECT -> How.REJECT;
+            case UNRECOGNIZED ->
+                throw new IllegalArgumentException(
+                        "how is " + request.getHowValue() + "; use RELEASE, UNCOUNTED or REJECT");
+        };
+        return new QueueCommand.GiveBack(
+                Lease.parse(request.getLease()), how, request.getDelayMillis(), request.getReason());
+    }
+
+    static Query list(ListItemsRequest request) {
+        Optional<ItemState> state = ItemState.ofCode(request.getStateValue());
+        if (state.isEmpty() && request.getStateValue() != 0) {
+            throw new IllegalArgumentException(
+                    "state is " + request.getStateValue() + "; use READY, LEASED, DELAYED, DEAD, or NONE for all");
+        }
+        return new Query.Items(
+                Requests.queue(request.getQueue()),
+                new ItemFilter(state, request.getMatch(), given(request.getId()).map(ItemId::parse)),
+                given(request.getCursor()).map(ItemPage.Cursor::parse),
+                request.getCount() == 0 ? DEFAULT_PAGE_ITEMS : request.getCount(),
+                request.hasBodyBytes() ? request.getBodyBytes() : Item.MAX_BYTES);
+    }
+
+    static QueueCommand delete(ItemIdsRequest request) {
+        return new QueueCommand.DeleteItems(Requests.queue(request.getQueue()), ids(request));
+    }
+
+    static QueueCommand retry(ItemIdsRequest request) {
+        return new QueueCommand.RetryItems(Requests.queue(request.getQueue()), ids(request));
+    }
+
+    static QueueCommand pause(PauseRequest request) {
+        return new QueueCommand.Pause(Requests.queue(request.getQueue()));
+    }
+
+    static QueueCommand resume(PauseRequest request) {
+        return new QueueCommand.Resume(Requests.queue(request.getQueue()));
+    }
+
+    static QueueCommand forgetKey(ForgetKeyRequest request) {
+        return new QueueCommand.ForgetKey(Requests.queue(request.getQueue()), Label.of(request.getKey()));
+    }
+
+    static QueueCommand configure(ConfigureQueueRequest request) {
+        return new QueueCommand.Configure(
+                Requests.queue(request.getQueue()),
+                request.hasOptions() ? Optional.of(WorkRequests.options(request.getOptions())) : Optional.empty(),
+                request.hasDropExpired() ? Optional.of(request.getDropExpired()) : Optional.empty(),
+                request.hasMaxItems() ? OptionalLong.of(request.getMaxItems()) : OptionalLong.empty(),
+                request.hasMaxBytes() ? OptionalLong.of(request.getMaxBytes()) : OptionalLong.empty());
+    }
+
+    private static List<ItemId> ids(ItemIdsRequest request) {
+        return request.getIdsList().stream().map(ItemId::parse).toList();
+    }
+
+    private static Optional<String> given(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+}
