@@ -39,6 +39,10 @@ class LoadBalancerIT {
     private static final String COMMANDS = """
             queue create jobs
             queue push jobs first second third
+            queue pause jobs
+            queue items jobs
+            queue resume jobs
+            queue retry jobs --all
             queue pop jobs
             work jobs --count 1 -- tr a-z A-Z
             chat create ann

@@ -36,6 +36,7 @@ import org.ftqueue.lab.causal.node.DataCentreNode;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,37 @@ class EarlierReleasesIT {
         if (release.endsWith("0.1.0") && cluster.equals("killed")) {
             assertRaised("killed");
         }
+    }
+
+    /** The commands of 0.2.0 have newer forms. They fall back at level 2, and a request of then can be asked for after the upgrade. */
+    @Test
+    void itemRecordsBeginWithLevelThree() throws IOException {
+        unpack(releasesWithWorkQueues().findFirst().orElseThrow());
+        startCluster("stopped");
+        succeed("stopped", "queue create late; queue set late --max-deliveries 9; queue show late; queue list");
+        assertThat(run("stopped", "queue push late a b").out()).contains("\"size\":2,\"ids\":null");
+        String lease =
+                JsonFields.of(run("stopped", "queue take late").out()).values().get("items[].lease");
+        for (String line : List.of(
+                "queue items late",
+                "queue items",
+                "queue pause late",
+                "queue retry late --all",
+                "queue push late c --attr a=1",
+                "queue set late --max-items 5",
+                "queue release late " + lease + " --uncounted")) {
+            assertThat(run("stopped", line).err()).as(line).contains("level 3", "ftq cluster upgrade", "(NOT_YET)");
+        }
+        succeed("stopped", "queue release late " + lease);
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node("stopped"))))) {
+            String take = "queue take late --lease 1h --request-id "
+                    + client.session().join() + ".1";
+            String taken = run("stopped", take).out();
+            succeed("stopped", "cluster upgrade");
+            assertThat(run("stopped", take).out()).isEqualTo(taken).contains("\"item\":\"a\",\"id\":null");
+        }
+        String queue = lease.substring(0, lease.indexOf('-'));
+        assertThat(run("stopped", "queue take late").out()).contains("\"item\":\"b\",\"id\":\"" + queue + "-1\"");
     }
 
     /** As long as nobody raises it, its nodes could go back. */

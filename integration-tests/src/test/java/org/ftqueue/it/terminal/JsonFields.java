@@ -44,7 +44,10 @@ record JsonFields(Map<String, String> values) {
 
     private static void value(JsonParser parser, Deque<String> path, Map<String, String> values) throws IOException {
         switch (parser.currentToken()) {
-            case START_OBJECT -> object(parser, path, values);
+            case START_OBJECT -> {
+                values.put(String.join(".", path), "{}");
+                object(parser, path, values);
+            }
             case START_ARRAY -> {
                 values.put(String.join(".", path), "[]");
                 path.addLast(path.removeLast() + "[]");

@@ -60,6 +60,8 @@ class OutputContractIT {
             Map.entry("pushes/s", "pushesPerSecond"),
             Map.entry("pops/s", "popsPerSecond"),
             Map.entry("deliveries", "maxDeliveries"),
+            Map.entry("held", "holder.since"),
+            Map.entry("holder", "holder.worker"),
             Map.entry("dead letters", "deadLetters"),
             Map.entry("address", "endpoints.binary"),
             Map.entry("days left", "daysLeft"),

@@ -13,7 +13,7 @@ final class QueueContract {
     private QueueContract() {}
 
     static Stream<Row> rows() {
-        return Stream.of(classic(), queues(), work()).flatMap(rows -> rows);
+        return Stream.of(classic(), queues(), work(), items()).flatMap(rows -> rows);
     }
 
     private static Stream<Row> classic() {
@@ -37,9 +37,9 @@ final class QueueContract {
                                 "listed-*",
                                 "[0-9]+\tlisted-1\t0\n[0-9]+\tlisted-2\t0\n",
                                 "position queues[] id label size bytes leased delayed dead oldestReadyMillis waiting"
-                                        + " pushesPerSecond popsPerSecond")
+                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes")
                         .after("queue create listed-1", "queue create listed-2"),
-                answering("queue push", "jobs one two", "", "pushed size position requestId")
+                answering("queue push", "jobs one two", "", "pushed size ids position requestId")
                         .after("queue create jobs"),
                 answering("queue pop", MANY + " --count 2", "one\ntwo\n", "items position requestId")
                         .after("queue create " + MANY, "queue push " + MANY + " one two"),
@@ -65,7 +65,7 @@ final class QueueContract {
                                 "queue take",
                                 "taken --lease 1h",
                                 "[0-9]+-[0-9]+-1\t1\tone\n",
-                                "position requestId items[] lease delivery item")
+                                "position requestId items[] lease delivery item id")
                         .after("queue create taken", "queue push taken one"),
                 settling("queue ack", 21),
                 settling("queue release", 22),
@@ -76,10 +76,44 @@ final class QueueContract {
                                 "shown",
                                 "[0-9]+\tshown\t0\t0\t0\t0\t0\n",
                                 "id label size leased delayed dead oldestReadyMillis bytes pushed popped maxDeliveries"
-                                        + " deadLetters waiting pushesPerSecond popsPerSecond position")
+                                        + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes")
                         .after("queue create shown"),
                 answering("queue set", "options --max-deliveries 5", "", "maxDeliveries deadLetters position requestId")
                         .after("queue create options"));
+    }
+
+    private static Stream<Row> items() {
+        return Stream.of(
+                // An item with a holder, a failure and an attribute has every column.
+                answering(
+                                "queue items",
+                                "31 --state leased",
+                                "[0-9]+-0\tleased\t31\t2\tw2\tslow\tone\n",
+                                "more position items[] id item state queue deliveries bytes attributes.a pushedAt dueAt"
+                                        + " expiresAt holder.identity holder.worker holder.since failure.reason failure.at"
+                                        + " failure.identity failure.worker failure.queue")
+                        .after(
+                                "queue create 31",
+                                "queue push 31 one --attr a=1",
+                                "queue take 31",
+                                "queue release 31 {id:31}-0-1 --reason slow",
+                                "queue take 31 --lease 1h --name w2")
+                        .undoneBy("queue destroy 31 --force"),
+                changing("queue delete", 32, "deleted"),
+                changing("queue retry", 33, "retried"),
+                answering("queue pause", "halted", "", "paused changed position requestId")
+                        .after("queue create halted"),
+                answering("queue resume", "halted", "", "paused changed position requestId")
+                        .after("queue create halted"),
+                answering("queue forget-key", "keyed k", "", "forgotten position requestId")
+                        .after("queue create keyed", "queue push keyed one --key k --for 1h"));
+    }
+
+    /** Of the first item of a new queue, which is delayed. */
+    private static Row changing(String command, int label, String count) {
+        return answering(command, label + " {id:" + label + "}-0", "1\n", count + " position requestId items[] id was")
+                .after("queue create " + label, "queue push " + label + " one --delay 1h")
+                .undoneBy("queue destroy " + label + " --force");
     }
 
     /** The lease of the first item of a new queue, which is the same each time but for the id. */

@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -24,13 +27,9 @@ public final class BriefLook {
         // A file names the nodes faster than they would themselves.
         ClusterSnapshot known =
                 cluster.config().map(ClusterSnapshot::of).orElseGet(() -> ClusterSnapshot.look(cluster, FOR_NODES));
-        ClientOptions options = ClientOptions.of(cluster.nodes())
-                .withDeadline(FOR_WORDS)
-                .withAttemptTimeout(FOR_ONE_NODE)
-                .withFollowLeader(false);
         List<ClusterSnapshot.Queue> queues = new ArrayList<>();
         List<String> users = new ArrayList<>();
-        try (FtqClient client = FtqClient.connect(options)) {
+        try (FtqClient client = connect(cluster)) {
             if (!cluster.isGroup()) {
                 users.addAll(Listings.users(client, FOR_WORDS.toNanos()));
             }
@@ -39,5 +38,25 @@ public final class BriefLook {
             // What came in time is better than nothing.
         }
         return known.with(queues, users);
+    }
+
+    /** See {@link ItemLookup#ids}. */
+    static List<Suggestion> items(Supplier<ClusterChoice> cluster, QueueRef queue, List<ItemState> states) {
+        List<Suggestion> ids = new ArrayList<>();
+        try (FtqClient client = connect(cluster.get())) {
+            Listings.items(client, queue, states, FOR_WORDS.toNanos(), ids::add);
+        } catch (ExecutionException | TimeoutException | RuntimeException noneOrNotAll) {
+            // What came in time is better than nothing.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return ids;
+    }
+
+    private static FtqClient connect(ClusterChoice cluster) {
+        return FtqClient.connect(ClientOptions.of(cluster.nodes())
+                .withDeadline(FOR_WORDS)
+                .withAttemptTimeout(FOR_ONE_NODE)
+                .withFollowLeader(false));
     }
 }

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,8 +21,10 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 final class Completions {
     private final CommandSpec root;
     private final LiveWords live;
+    private final ItemLookup items;
 
-    Completions(CommandLine tree, Supplier<ClusterSnapshot> glance) {
+    Completions(CommandLine tree, Supplier<ClusterSnapshot> glance, ItemLookup items) {
+        this.items = items;
         this.root = tree.getCommandSpec();
         this.live = new LiveWords(glance);
     }
@@ -63,9 +68,30 @@ final class Completions {
         if (!command.subcommands().isEmpty()) {
             return place.positionals().isEmpty() ? subcommands(command) : Stream.empty();
         }
+        boolean takesItemIds = command.positionalParameters().stream()
+                .anyMatch(each -> each.paramLabel().equals("LABEL ID"));
+        if (takesItemIds && place.queue().isPresent()) {
+            return itemIds(place, place.queue().get());
+        }
         Stream<Suggestion> values =
                 positional(command, place).stream().flatMap(parameter -> live.valuesOf(parameter, word));
         return command.parser().stopAtPositional() ? Stream.concat(values, subcommands(root)) : values;
+    }
+
+    /** Offers the items that the command can change, except those that are named already. */
+    private Stream<Suggestion> itemIds(Place place, QueueRef queue) {
+        List<ItemState> states = place.command().name().equals("retry")
+                ? List.of(ItemState.DEAD, ItemState.DELAYED)
+                : List.of(ItemState.values());
+        List<Suggestion> ids = items.ids(queue, states);
+        // The dead letters are the ready items of a dead-letter queue.
+        if (ids.isEmpty()
+                && !states.contains(ItemState.READY)
+                && queue instanceof QueueRef.ByLabel named
+                && named.label().toString().endsWith(".dead")) {
+            ids = items.ids(queue, List.of(ItemState.READY));
+        }
+        return ids.stream().filter(id -> !place.positionals().contains(id.word()));
     }
 
     /** A command that runs another one: what stands behind it is completed as that one. */
@@ -118,6 +144,7 @@ final class Completions {
      * @param command         the innermost one
      * @param positionals     words of it that are no options
      * @param given           options of it
+     * @param queueId         the value of {@code --id}; empty if there is none
      * @param wanting         the option whose value comes next
      * @param onlyPositionals after {@code --}
      */
@@ -125,6 +152,7 @@ final class Completions {
             CommandSpec command,
             List<String> positionals,
             List<String> given,
+            String queueId,
             Optional<ArgSpec> wanting,
             boolean onlyPositionals) {
 
@@ -134,17 +162,20 @@ final class Completions {
             List<String> given = new ArrayList<>();
             Optional<ArgSpec> wanting = Optional.empty();
             boolean onlyPositionals = false;
+            String queueId = "";
             for (String word : words) {
                 OptionSpec option =
                         onlyPositionals ? null : command.optionsMap().get(word.split("=", 2)[0]);
                 CommandLine subcommand =
                         positionals.isEmpty() ? command.subcommands().get(word) : null;
                 if (wanting.isPresent()) {
+                    queueId = LiveWords.isId(wanting.get()) ? word : queueId;
                     wanting = Optional.empty();
                 } else if (word.equals("--")) {
                     onlyPositionals = true;
                 } else if (option != null && !stopped(command, positionals)) {
                     given.addAll(List.of(option.names()));
+                    queueId = word.startsWith("--id=") ? word.substring("--id=".length()) : queueId;
                     boolean takesNext = option.arity().min() > 0 && word.indexOf('=') < 0;
                     wanting = takesNext ? Optional.of(option) : Optional.empty();
                 } else if (subcommand != null) {
@@ -153,7 +184,18 @@ final class Completions {
                     positionals.add(word);
                 }
             }
-            return new Place(command, positionals, given, wanting, onlyPositionals);
+            return new Place(command, positionals, given, queueId, wanting, onlyPositionals);
+        }
+
+        /** Returns the queue that {@code --id} or the first word names; empty if that is not typed yet, or names none. */
+        Optional<QueueRef> queue() {
+            try {
+                return queueId.isEmpty()
+                        ? positionals.stream().findFirst().map(label -> QueueRef.of(Label.of(label)))
+                        : Optional.of(QueueRef.of(Integer.parseInt(queueId)));
+            } catch (IllegalArgumentException noQueue) {
+                return Optional.empty();
+            }
         }
 
         private static boolean stopped(CommandSpec command, List<String> positionals) {

@@ -1,5 +1,6 @@
 package org.ftqueue.shell.interactive;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -9,16 +10,25 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.ftqueue.api.AccountPage.AccountSummary;
 import org.ftqueue.api.ChatCommand;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
+import org.ftqueue.shell.render.Visible;
+import org.ftqueue.wire.queue.QueueOps;
 
-/** Queues and chat accounts as the connected node has them: good enough to complete a word. */
+/** Queues, items and chat accounts as the connected node has them: good enough to complete a word. */
 final class Listings {
+    private static final int ITEMS_OF_A_STATE = 250;
+    private static final int NOTE_BYTES = 30;
 
     private Listings() {}
 
@@ -43,6 +53,28 @@ final class Listings {
                     .forEach(seen);
             afterId = page.lastId();
         } while (page.more());
+    }
+
+    /** Blocks until the first items of each state were seen, or the time for all of them is up. */
+    static void items(
+            FtqClient client, QueueRef queue, List<ItemState> states, long timeoutNanos, Consumer<Suggestion> seen)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        long deadlineNanos = System.nanoTime() + timeoutNanos;
+        for (ItemState state : states) {
+            Optional<ItemPage.Cursor> from = Optional.empty();
+            ItemPage page;
+            do {
+                var query = new Query.Items(queue, ItemFilter.ALL.in(state), from, ITEMS_OF_A_STATE, NOTE_BYTES);
+                page = QueueOps.ITEMS.decodeReply(
+                        applied(client.read(query), Math.max(0, deadlineNanos - System.nanoTime()))
+                                .reply());
+                for (QueuedItem item : page.items()) {
+                    String body = new String(item.body(), StandardCharsets.UTF_8);
+                    seen.accept(new Suggestion(item.id().toString(), state.word() + ": " + Visible.line(body)));
+                }
+                from = page.next();
+            } while (page.items().isEmpty() && from.isPresent());
+        }
     }
 
     /** One page of names: more than anybody completes from. */

@@ -15,7 +15,7 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
     /** @param word as far as it is typed; files are looked up by it, and of a list the last part is completed */
     Stream<Suggestion> valuesOf(ArgSpec argument, String word) {
         return switch (argument.paramLabel()) {
-            case "LABEL", "LABEL ITEM", "LABEL LEASE", "GLOB" ->
+            case "LABEL", "LABEL ITEM", "LABEL LEASE", "LABEL ID", "LABEL KEY", "GLOB" ->
                 argument.type() == int.class
                         ? labels().filter(label -> label.word().matches("-?[0-9]{1,10}"))
                         : labels();
@@ -50,7 +50,7 @@ record LiveWords(Supplier<ClusterSnapshot> glance) {
         return names.map(name -> Suggestion.of(argument.type().isEnum() ? name.toLowerCase(Locale.ROOT) : name));
     }
 
-    private static boolean isId(ArgSpec argument) {
+    static boolean isId(ArgSpec argument) {
         return argument instanceof OptionSpec option && List.of(option.names()).contains("--id");
     }
 

@@ -17,9 +17,9 @@ public final class ShellCompletions {
     private final Completions completions;
 
     /** @param glance asked only where a label, an id or a node can stand */
-    public ShellCompletions(CommandLine tree, Supplier<ClusterSnapshot> glance) {
+    public ShellCompletions(CommandLine tree, Supplier<ClusterSnapshot> glance, ItemLookup items) {
         this.tree = tree;
-        this.completions = new Completions(tree, glance);
+        this.completions = new Completions(tree, glance, items);
     }
 
     /** @param before the words behind {@code ftq} and in front of {@code word} */

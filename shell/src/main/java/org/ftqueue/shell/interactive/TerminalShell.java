@@ -69,7 +69,7 @@ public final class TerminalShell {
         this.environment = environment;
         this.colour = Terminals.colour(environment);
         this.live = new LiveGlance(cluster, first, this::redraw);
-        this.completions = new Completions(tree, live::latest);
+        this.completions = new Completions(tree, live::latest, ItemLookup.in(cluster));
         this.reader = reader();
     }
 

@@ -66,7 +66,9 @@ public final class Operations {
 
     /** A numbered request: a new one, or the one that {@code --request-id} asks about. */
     public Done change(QueueCommand command) {
-        tookItems |= command instanceof QueueCommand.Pop || command instanceof QueueCommand.Take;
+        tookItems |= command instanceof QueueCommand.Pop
+                || command instanceof QueueCommand.Take
+                || command instanceof QueueCommand.TakeItems;
         Optional<RequestId> asked = shell.options().requestId();
         if (asked.isPresent()) {
             return askAgain(client.ask(asked.get(), command));
@@ -104,6 +106,9 @@ public final class Operations {
     public Done takeWaiting(QueueCommand command, Duration wait) {
         tookItems = true;
         shell.clients().usesSession(client);
+        if (command instanceof QueueCommand.TakeItems takeItems) {
+            return awaitChange(client.takeWaiting(takeItems, wait));
+        }
         return awaitChange(
                 command instanceof QueueCommand.Take take
                         ? client.takeWaiting(take, wait)

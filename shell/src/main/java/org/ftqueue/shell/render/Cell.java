@@ -77,6 +77,16 @@ public sealed interface Cell {
         }
     }
 
+    /** Values with names: an object in JSON, and the text of that object in CSV. A name may contain dots. */
+    record Members(List<Field> fields) implements Cell {
+        public Members {
+            fields = List.copyOf(fields);
+        }
+    }
+
+    /** A list of texts in JSON, and nothing anywhere else. They are made while they are printed, so they may be millions. */
+    record Sequence(Iterable<String> values) implements Cell {}
+
     /** Not known, or not there; null in JSON. */
     record Absent() implements Cell {}
 

@@ -24,15 +24,16 @@ final class CsvRenderer {
 
     private CsvRenderer() {}
 
-    static void render(Result result, PrintStream out) {
+    /** @param terminal whether {@code out} is one; it would obey escape sequences, so they are made visible there */
+    static void render(Result result, boolean terminal, PrintStream out) {
         line(result.columns(), i -> result.columns().get(i).path(), out);
-        rows(result, out);
+        rows(result, terminal, out);
     }
 
     /** Without the header. */
-    static void rows(Result result, PrintStream out) {
+    static void rows(Result result, boolean terminal, PrintStream out) {
         for (List<Cell> row : result.rows()) {
-            line(result.columns(), i -> text(row.get(i)), out);
+            line(result.columns(), i -> terminal ? Visible.line(text(row.get(i))) : text(row.get(i)), out);
         }
     }
 
@@ -45,6 +46,9 @@ final class CsvRenderer {
     }
 
     private static String text(Cell cell) {
+        if (cell instanceof Cell.Members) {
+            return JsonRenderer.text(cell);
+        }
         if (cell instanceof Cell.Bytes bytes) {
             return inert(bytes.text().orElseGet(() -> Base64.getEncoder().encodeToString(bytes.value())));
         }

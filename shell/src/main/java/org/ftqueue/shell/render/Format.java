@@ -30,7 +30,7 @@ public enum Format {
             case TABLE -> TableRenderer.render(result, columns, out);
             case PLAIN -> PlainRenderer.render(result, out);
             case JSON -> JsonRenderer.render(result, out);
-            case CSV -> CsvRenderer.render(result, out);
+            case CSV -> CsvRenderer.render(result, columns.isPresent(), out);
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -22,8 +23,7 @@ final class JsonRenderer {
 
     static void render(Result result, PrintStream out) {
         // Not as a text first: a whole mailbox is a quarter of the heap already.
-        Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
-        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+        try (JsonGenerator json = generator(out)) {
             json.writeStartObject();
             if (result.shape() instanceof Result.Shape.One) {
                 fields(result.columns(), result.rows().get(0), json);
@@ -48,6 +48,21 @@ final class JsonRenderer {
         out.print('\n');
     }
 
+    static JsonGenerator generator(PrintStream out) throws IOException {
+        return FACTORY.createGenerator(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+    }
+
+    /** Returns one value as JSON. */
+    static String text(Cell cell) {
+        Writer text = new StringWriter();
+        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+            value(cell, json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
     private static void objects(List<Column> columns, List<List<Cell>> rows, JsonGenerator json) throws IOException {
         json.writeStartArray();
         for (List<Cell> row : rows) {
@@ -59,7 +74,7 @@ final class JsonRenderer {
     }
 
     /** Columns of one object ({@code endpoints.raft}, {@code endpoints.binary}) stand next to each other. */
-    private static void fields(List<Column> columns, List<Cell> row, JsonGenerator json) throws IOException {
+    static void fields(List<Column> columns, List<Cell> row, JsonGenerator json) throws IOException {
         String open = "";
         for (int i = 0; i < columns.size(); i++) {
             String path = columns.get(i).path();
@@ -101,6 +116,19 @@ final class JsonRenderer {
                 json.writeString(name);
             }
             json.writeEndArray();
+        } else if (cell instanceof Cell.Sequence sequence) {
+            json.writeStartArray();
+            for (String each : sequence.values()) {
+                json.writeString(each);
+            }
+            json.writeEndArray();
+        } else if (cell instanceof Cell.Members members) {
+            json.writeStartObject();
+            for (Field field : members.fields()) {
+                json.writeFieldName(field.column().path());
+                value(field.cell(), json);
+            }
+            json.writeEndObject();
         } else if (cell instanceof Cell.Rows rows) {
             objects(rows.columns(), rows.rows(), json);
         } else if (cell instanceof Cell.Bytes bytes) {

@@ -41,7 +41,7 @@ public record Output(PrintStream out, PrintStream err, Format format, OptionalIn
     /** One more of a sequence of equal columns: a header that was printed is not repeated. */
     public void printNext(Result result) {
         if (format == Format.CSV) {
-            CsvRenderer.rows(result, out);
+            CsvRenderer.rows(result, columns.isPresent(), out);
             flush();
         } else {
             print(result);

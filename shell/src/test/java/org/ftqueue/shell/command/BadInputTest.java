@@ -46,6 +46,23 @@ class BadInputTest {
             2 | ITEM is missing; see | qPush 1
             2 | nothing to push | queue push q
             2 | items and --file are given | queue push q item --file x
+            2 | --attr 'tenant' has no value; write --attr NAME=VALUE | queue push q a --attr tenant
+            2 | --attr 'a b': the name of an attribute has 1 to 256 characters | queue push q a --attr 'a b=1'
+            2 | --attr 'a' is given twice | queue push q a --attr a=1 --attr a=2
+            2 | '2027-01-04T09:00' has no time zone | queue push q a --at 2027-01-04T09:00
+            2 | --delay and --at are given | queue push q a --at 2027-01-04T09:00Z --delay 1s
+            2 | --ttl 0 leaves no time | queue push q a --ttl 0
+            2 | a time to live is at most 366 days | queue push q a --ttl 400d
+            2 | 'failed' is not a state; use ready, leased, delayed or dead | queue items q --state failed
+            2 | --count is 0; it must be at least 1 | queue items q --count 0
+            2 | leave out --state, --count and --match | queue items q 1-0 --state dead
+            2 | 'first' is not an item id; one looks like 3-1042 | queue delete q first
+            2 | '3-1042-1' is a lease, not an item id | queue retry q 3-1042-1
+            2 | which item? | queue delete q
+            2 | or --all for all dead letters | queue retry q
+            2 | ids and --all are given | queue retry q 1-0 --all
+            2 | name a queue and one key | queue forget-key q
+            2 | use one of them | queue set q --drop-expired --keep-expired
             2 | which queue? | queue size --connect h:1
             2 | one of them names the queue | queue size q --id 1 --connect h:1
             2 | one pop takes 1 to 10000 items, not 0 | queue pop q --count 0 --connect h:1

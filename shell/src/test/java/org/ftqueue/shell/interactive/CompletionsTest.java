@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.ftqueue.shell.repl.LineParser;
@@ -34,7 +37,15 @@ class CompletionsTest {
 
     private static final CommandLine TREE = TestEnvironment.tree();
 
-    private final Completions completions = new Completions(TREE, () -> GLANCE);
+    private final Completions completions = new Completions(TREE, () -> GLANCE, CompletionsTest::items);
+
+    /** Only the queue 'jobs' has items: one in each state, numbered like the state. */
+    private static List<Suggestion> items(QueueRef queue, List<ItemState> states) {
+        return states.stream()
+                .filter(state -> queue.equals(QueueRef.of(1)) || queue.equals(QueueRef.of(Label.of("jobs"))))
+                .map(state -> Suggestion.of("1-" + state.code()))
+                .toList();
+    }
 
     @ParameterizedTest
     @CsvSource(
@@ -60,6 +71,17 @@ class CompletionsTest {
                 "queue take --id 1 t      | ``",
                 "queue ack jo             | jobs",
                 "queue ack jobs jo        | ``",
+                "queue items jo           | jobs",
+                "queue items jobs --state d | dead,delayed",
+                "queue items jobs 1-      | 1-1,1-2,1-3,1-4",
+                "queue delete jobs 1-2 1  | 1-1,1-3,1-4",
+                "queue delete other 1     | ``",
+                "queue delete '' 1        | ``",
+                "queue retry jobs 1       | 1-3,1-4",
+                "queue retry --id 1 1     | 1-3,1-4",
+                "queue retry --id=1 1     | 1-3,1-4",
+                "queue forget-key jo      | jobs",
+                "queue forget-key jobs jo | ``",
                 "queue move jobs t        | two words",
                 "queue set jobs --dead-letters t | two words",
                 "queue list -o j          | json",
@@ -158,7 +180,7 @@ class CompletionsTest {
                 .toList();
         ClusterSnapshot large = new ClusterSnapshot(
                 Optional.of("demo"), Optional.empty(), Availability.NO_LEADER, List.of(), List.of(), many, List.of());
-        Completions slow = new Completions(TREE, () -> large);
+        Completions slow = new Completions(TREE, () -> large, (queue, states) -> List.of());
         assertThat(slow.at(List.of("queue", "size"), "label-99")).hasSize(111);
     }
 }

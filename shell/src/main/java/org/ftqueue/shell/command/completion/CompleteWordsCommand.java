@@ -10,6 +10,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.interactive.BriefLook;
 import org.ftqueue.shell.interactive.ClusterSnapshot;
+import org.ftqueue.shell.interactive.ItemLookup;
 import org.ftqueue.shell.interactive.ShellCompletions;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -56,19 +57,23 @@ public final class CompleteWordsCommand extends ShellCommand {
     }
 
     private ShellCompletions outside(Invocation shell, List<String> line) {
-        return new ShellCompletions(own.root().commandLine(), () -> glance(shell, line));
+        return new ShellCompletions(
+                own.root().commandLine(), () -> glance(shell, line), ItemLookup.in(() -> cluster(shell, line)));
     }
 
-    /** Of the cluster that the line means, which is not always that of the one who asks. */
+    /** The cluster that the line means, which is not always that of the one who asks. */
+    private static ClusterChoice cluster(Invocation shell, List<String> line) {
+        Optional<String> connect =
+                valueOf("--connect", line).or(() -> shell.options().connect());
+        Optional<Path> directory =
+                valueOf("--dir", line).map(Path::of).or(() -> shell.options().directory());
+        return ClusterChoice.choose(connect, directory, shell.environment())
+                .as(shell.options().credentials(), shell.environment());
+    }
+
     private static ClusterSnapshot glance(Invocation shell, List<String> line) {
         try {
-            Optional<String> connect =
-                    valueOf("--connect", line).or(() -> shell.options().connect());
-            Optional<Path> directory = valueOf("--dir", line)
-                    .map(Path::of)
-                    .or(() -> shell.options().directory());
-            return BriefLook.at(ClusterChoice.choose(connect, directory, shell.environment())
-                    .as(shell.options().credentials(), shell.environment()));
+            return BriefLook.at(cluster(shell, line));
         } catch (Failure | ConfigException none) {
             return ClusterSnapshot.NO_CLUSTER;
         } catch (InterruptedException e) {

@@ -50,7 +50,7 @@ record ItemCounts(long ready, long leased, long delayed) {
     }
 
     /** Runs a request for ready items. If it finds none, its failure counts the items that are not ready. */
-    static Operations.Done explaining(List<QueueRef> queues, Operations operations, Supplier<Operations.Done> request) {
+    static <T> T explaining(List<QueueRef> queues, Operations operations, Supplier<T> request) {
         try {
             return request.get();
         } catch (Failure failure) {

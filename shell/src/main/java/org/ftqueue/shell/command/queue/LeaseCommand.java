@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
@@ -40,6 +41,11 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
     /** What is to be done with each lease. */
     abstract QueueCommand.Settlement settlement(Lease lease);
 
+    /** Returns the form of level 3, which stores a reason and tells what became of the item; empty if there is none. */
+    Optional<QueueCommand.GiveBack> giveBack(Lease lease) {
+        return Optional.empty();
+    }
+
     /** The options that {@link #settlement} depends on, as they are typed. */
     List<String> optionWords() {
         return List.of();
@@ -59,9 +65,16 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         List<String> lost = new ArrayList<>();
         Failure why = null;
         Operations.Done done = null;
+        GivenBackItems givenBack = new GivenBackItems(shell, operations);
         for (int i = 0; i < settlements.size(); i++) {
             try {
-                done = i == 0 ? operations.change(settlements.get(i)) : operations.changeAnew(settlements.get(i));
+                QueueCommand.Settlement settlement = settlements.get(i);
+                Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
+                if (giveBack.isPresent()) {
+                    done = givenBack.send(giveBack.get(), settlement, i == 0);
+                } else {
+                    done = i == 0 ? operations.change(settlement) : operations.changeAnew(settlement);
+                }
             } catch (Failure failure) {
                 if (!failure.isRejected(Reason.LEASE_LOST)) {
                     throw i == 0 ? failure : interrupted(failure, i, lost);
@@ -76,7 +89,7 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                     : why.because("of " + settlements.size() + " leases, these were over: " + String.join(", ", lost)
                             + " (" + Reason.LEASE_LOST + ")");
         }
-        return operations.print(done, Field.notPlain("settled", settlements.size()));
+        return operations.print(done, givenBack.withItems(Field.notPlain("settled", settlements.size())));
     }
 
     private static Lease lease(String word) {

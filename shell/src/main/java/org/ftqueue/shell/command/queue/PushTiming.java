@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.shell.environment.Durations;
@@ -11,10 +12,22 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import picocli.CommandLine.Option;
 
-/** When pushed items are ready, and whether they are pushed at all if they were before. */
+/** When pushed items are ready and when they expire, and whether they are pushed at all if they were before. */
 final class PushTiming {
     @Option(names = "--delay", paramLabel = "DURATION", description = "Nobody gets the items before: 10s, 5m, 2h, 7d.")
     private Duration delay;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "Nobody gets them before this time: 2027-01-04T09:00+01:00, or with Z or [Europe/Berlin].")
+    private String at;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "DURATION",
+            description = "Time to live: an item that is ready for so long without a delivery becomes a dead letter.")
+    private Duration ttl;
 
     @Option(
             names = "--key",
@@ -32,10 +45,19 @@ final class PushTiming {
                             ? "--for goes with --key: it says how long a key is remembered"
                             : "how long is the key remembered? Say so with --for, such as --for 24h");
         }
+        if (delay != null && at != null) {
+            throw Failure.usage("--delay and --at are given; one of them says when the items are ready");
+        }
+        if (ttl != null && ttl.isZero()) {
+            throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");
+        }
         return Invocation.checked(() -> new PushOptions(
                 delay == null ? 0 : delay.toMillis(),
                 Optional.ofNullable(key).map(Label::of),
-                keyTime == null ? 0 : keyTime.toMillis()));
+                keyTime == null ? 0 : keyTime.toMillis(),
+                Attributes.NONE,
+                Optional.ofNullable(at).map(TimeOfDay::parse),
+                ttl == null ? 0 : ttl.toMillis()));
     }
 
     /** The options as they are typed. */
@@ -43,6 +65,12 @@ final class PushTiming {
         List<String> words = new ArrayList<>();
         if (delay != null) {
             words.addAll(List.of("--delay", Durations.format(delay)));
+        }
+        if (at != null) {
+            words.addAll(List.of("--at", at));
+        }
+        if (ttl != null) {
+            words.addAll(List.of("--ttl", Durations.format(ttl)));
         }
         if (key != null) {
             words.addAll(List.of("--key", key, "--for", Durations.format(keyTime)));

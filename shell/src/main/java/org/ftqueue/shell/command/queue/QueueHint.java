@@ -17,6 +17,8 @@ public final class QueueHint {
     private static final Pattern BY_ID = Pattern.compile("no queue with id (-?[0-9]+)");
     private static final Pattern BY_LABEL = Pattern.compile("no queue with label '([0-9]{1,9})'");
 
+    private static final Pattern BY_ITEM = Pattern.compile("no queue with label '([0-9]+-[0-9]+(\\.[0-9a-f]+)?)'");
+
     private QueueHint() {}
 
     /** The same failure, and which queue has this number as its label if none has it as its id, or the other way round. */
@@ -34,6 +36,10 @@ public final class QueueHint {
     }
 
     private static Optional<String> hint(String message, Operations operations) {
+        Matcher byItem = BY_ITEM.matcher(message);
+        if (byItem.find()) {
+            return Optional.of("if " + byItem.group(1) + " is the id of an item, put the label of its queue before it");
+        }
         Matcher byId = BY_ID.matcher(message);
         if (byId.find()) {
             String label = byId.group(1);

@@ -6,7 +6,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.api.Reason;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -17,6 +17,7 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -59,12 +60,14 @@ final class QueueList extends ShellCommand {
     @Mixin
     private QueueCommands.ReadOptions read;
 
-    private record Page(List<List<Cell>> rows, int lastId, boolean more, Field position) {}
+    private record Page(
+            List<List<Cell>> rows, List<QueueSettings> settings, int lastId, boolean more, Field position) {}
 
     @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
         List<List<Cell>> rows = new ArrayList<>();
+        List<QueueSettings> settings = new ArrayList<>();
         boolean details = true;
         Page page = null;
         do {
@@ -73,48 +76,54 @@ final class QueueList extends ShellCommand {
             try {
                 page = details ? detailed(operations, query) : brief(operations, query);
             } catch (Failure failure) {
-                if (page != null || !isUnknown(failure)) {
+                if (page != null || !LevelThree.isMissing(failure)) {
                     throw failure;
                 }
                 details = false;
                 page = brief(operations, query);
             }
             rows.addAll(page.rows());
+            settings.addAll(page.settings());
         } while (page.more());
+        List<Column> columns = details ? joined(joined(COLUMNS, DETAILS), SettingsColumns.columns(settings)) : COLUMNS;
         // Pages are each linearizable, not all of them together: the position is that of the last one.
-        return shell.print(Result.rows("queues", details ? joined(COLUMNS, DETAILS) : COLUMNS, rows, page.position()));
-    }
-
-    /** The cluster is at the first level, or the node that was asked is of the first release. */
-    private static boolean isUnknown(Failure failure) {
-        return failure.isRejected(Reason.NOT_YET) || failure.isRejected(Reason.MALFORMED);
+        return shell.print(Result.rows("queues", columns, rows, page.position()));
     }
 
     private Page brief(Operations operations, Query.ListQueues query) {
         Operations.Done done = operations.read(query, read.stale());
         QueuePage page = Replies.page(done.applied());
         return new Page(
-                page.queues().stream().map(QueueList::cells).toList(), page.lastId(), page.more(), done.position());
-    }
-
-    private Page detailed(Operations operations, Query.ListQueues query) {
-        Operations.Done done = operations.read(new Query.ListDetails(query), read.stale());
-        QueueDetails.Page page = Replies.detailsPage(done.applied());
-        return new Page(
-                page.queues().stream()
-                        .map(queue -> joined(
-                                cells(queue.summary()),
-                                joined(
-                                        Cell.row(
-                                                queue.leased(),
-                                                queue.delayed(),
-                                                queue.dead(),
-                                                new Cell.Millis(queue.oldestReadyMillis())),
-                                        TrafficColumns.cells(queue.traffic()))))
-                        .toList(),
+                page.queues().stream().map(QueueList::cells).toList(),
+                List.of(),
                 page.lastId(),
                 page.more(),
                 done.position());
+    }
+
+    private Page detailed(Operations operations, Query.ListQueues query) {
+        LevelThree.Either either = LevelThree.orOlder(
+                () -> operations.read(new Query.DescribeAll(query), read.stale()),
+                () -> operations.read(new Query.ListDetails(query), read.stale()));
+        Operations.Done done = either.done();
+        QueueDetails.Page page = either.newer()
+                ? QueueOps.DESCRIBE_ALL.decodeReply(done.applied().reply())
+                : Replies.detailsPage(done.applied());
+        return new Page(
+                page.queues().stream().map(QueueList::detailedCells).toList(),
+                page.queues().stream().map(QueueDetails::settings).toList(),
+                page.lastId(),
+                page.more(),
+                done.position());
+    }
+
+    private static List<Cell> detailedCells(QueueDetails queue) {
+        List<Cell> cells = new ArrayList<>(cells(queue.summary()));
+        cells.addAll(
+                Cell.row(queue.leased(), queue.delayed(), queue.dead(), new Cell.Millis(queue.oldestReadyMillis())));
+        cells.addAll(TrafficColumns.cells(queue.traffic()));
+        cells.addAll(SettingsColumns.cells(queue.settings()));
+        return cells;
     }
 
     private static List<Cell> cells(QueueSummary queue) {

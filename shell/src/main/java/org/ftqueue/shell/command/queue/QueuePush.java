@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Item;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Parameters;
             "In a sequencer group a step is what one datagram carries.",
             "Lines of a file are items as a person sees them, whatever system saved it: without a byte-order",
             "mark and carriage returns at their ends, UTF-16 as UTF-8. What is no text is refused; --raw takes",
-            "the bytes between line feeds as they are. An empty line is an item too, with a warning."
+            "the bytes between line feeds as they are. An empty line is an item too, with a warning.",
+            "--attr, --at, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3."
         },
         footer = {
             "",
@@ -48,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "  seq 1000 | ftq queue push jobs --file -",
             "  ftq queue push jobs --file records.bin --raw",
             "  ftq queue push jobs later --delay 10m",
+            "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
             "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      not twice a day"
         })
 final class QueuePush extends ShellCommand implements DashedWords {
@@ -84,6 +87,9 @@ final class QueuePush extends ShellCommand implements DashedWords {
     @Mixin
     private PushTiming timing;
 
+    @Mixin
+    private PushAttributes attributes;
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
         if (id == null && words.isEmpty()) {
@@ -109,11 +115,16 @@ final class QueuePush extends ShellCommand implements DashedWords {
     }
 
     private ExitCode push(QueueRef queue, ItemBatches batches, Invocation shell) throws IOException {
-        PushOptions options = timing.options();
+        PushOptions options = timing.options().withAttributes(attributes.attributes());
         Operations operations = new Operations(shell);
+        // Each item stores the attributes, so they count for each.
+        int attributeBytes = options.attributes().storedBytes();
         if (shell.cluster().isGroup()) {
-            int around = QueueOps.encode(new QueueCommand.Push(queue, List.of(new byte[0]), options)).length;
-            batches.limit(operations.maxCommandBytes() - around, Integer.BYTES);
+            var longest = new QueueCommand.PushForIds(new QueueCommand.Push(queue, List.of(new byte[0]), options));
+            batches.limit(
+                    operations.maxCommandBytes() - QueueOps.encode(longest).length, Integer.BYTES + attributeBytes);
+        } else {
+            batches.limit(QueueCommand.MAX_BATCH_BYTES, attributeBytes);
         }
         if (options.key().isPresent()) {
             batches.holdBack();
@@ -123,12 +134,14 @@ final class QueuePush extends ShellCommand implements DashedWords {
             batches.observe(suspects::examine);
         }
         List<String> typed = new ArrayList<>(timing.words());
+        typed.addAll(attributes.words());
         if (skipEmpty) {
             batches.skipEmpty();
             typed.add("--skip-empty");
         }
         PushSteps steps = new PushSteps(id, words, file == null ? null : file.toString(), raw, fromLine, toLine)
                 .withOptions(typed);
+        PushRequests requests = new PushRequests(shell, operations);
         Operations.Done done = null;
         List<byte[]> batch = next(batches, steps);
         if (options.key().isPresent() && !next(batches, steps).isEmpty()) {
@@ -138,29 +151,34 @@ final class QueuePush extends ShellCommand implements DashedWords {
             var push = new QueueCommand.Push(queue, batch, options);
             steps.next(batch.size(), batches.lastLine());
             try {
-                done = done == null ? operations.change(push) : operations.changeAnew(push);
+                done = requests.send(push);
             } catch (Failure failure) {
                 throw steps.interrupted(failure);
             }
             suspects.warn(warning -> shell.output().remark("ftq: " + warning));
         }
         if (done != null) {
-            print(operations, done, steps);
-            if (done.number() == QueueCommand.STORED_BEFORE) {
+            print(operations, done, steps, requests);
+            if (requests.ready() == QueueCommand.STORED_BEFORE) {
                 shell.output().remark("nothing was pushed: the queue remembers an earlier push with this key");
+            } else if (options.dueAt()
+                    .filter(Instant.now().minusSeconds(60)::isAfter)
+                    .isPresent()) {
+                shell.output().remark("the time of --at has passed, so the items are ready now");
             }
         }
         return ExitCode.APPLIED;
     }
 
-    private void print(Operations operations, Operations.Done done, PushSteps steps) {
-        boolean before = done.number() == QueueCommand.STORED_BEFORE;
+    private void print(Operations operations, Operations.Done done, PushSteps steps, PushRequests requests) {
+        boolean before = requests.ready() == QueueCommand.STORED_BEFORE;
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("pushed", before ? 0 : steps.items()),
-                Field.notPlain("size", before ? Cell.ABSENT : Cell.of(done.number()))));
+                Field.notPlain("size", before ? Cell.ABSENT : Cell.of(requests.ready()))));
         if (timing.options().key().isPresent()) {
             fields.add(Field.notPlain("storedBefore", before));
         }
+        fields.add(requests.ids());
         try {
             operations.print(done, fields.toArray(Field[]::new));
         } catch (Failure failure) {

@@ -1,24 +1,33 @@
 package org.ftqueue.shell.command.queue;
 
+import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "reject",
         customSynopsis = {"ftq queue reject [OPTIONS] LABEL LEASE…", "       ftq queue reject [OPTIONS] --id N LEASE…"},
         description = {
             "Say that the work on items can never be done: they move to the dead-letter queue.",
-            "That is LABEL.dead unless the queue names another one ('ftq queue set'). 'ftq queue move' brings",
+            "That is LABEL.dead unless the queue names another one ('ftq queue set'). 'ftq queue retry' brings",
             "them back."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq queue reject jobs 3-1042-1",
-            "  ftq queue move jobs.dead jobs      try them again"
+            "  ftq queue reject jobs 3-1042-1 --reason 'not an address'",
+            "  ftq queue retry jobs --all      try them again"
         })
 final class QueueReject extends LeaseCommand {
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Why the work failed, for 'ftq queue items'; cut to 1,024 bytes. Needs level 3.")
+    private String reason = "";
+
     QueueReject() {
         super("reject");
     }
@@ -26,5 +35,15 @@ final class QueueReject extends LeaseCommand {
     @Override
     QueueCommand.Settlement settlement(Lease lease) {
         return new QueueCommand.Reject(lease);
+    }
+
+    @Override
+    Optional<QueueCommand.GiveBack> giveBack(Lease lease) {
+        return Optional.of(new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.REJECT, 0, reason));
+    }
+
+    @Override
+    List<String> optionWords() {
+        return reason.isEmpty() ? List.of() : List.of("--reason=" + reason);
     }
 }

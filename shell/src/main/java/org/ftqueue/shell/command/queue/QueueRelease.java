@@ -1,9 +1,12 @@
 package org.ftqueue.shell.command.queue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.shell.environment.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +20,12 @@ import picocli.CommandLine.Option;
             "They keep their places in the queue. After its last allowed delivery, an item moves to the",
             "dead-letter queue instead ('ftq queue show' tells both)."
         },
-        footer = {"", "Examples:", "  ftq queue release jobs 3-1042-1", "  ftq queue release jobs 3-1042-1 --delay 10m"
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue release jobs 3-1042-1",
+            "  ftq queue release jobs 3-1042-1 --delay 10m --reason 'server is down'",
+            "  ftq queue release jobs 3-1042-1 --uncounted"
         })
 final class QueueRelease extends LeaseCommand {
     @Option(
@@ -26,6 +34,15 @@ final class QueueRelease extends LeaseCommand {
             defaultValue = "0",
             description = "How long nobody gets them yet: 500ms, 10s, 2m; not at all.")
     private Duration delay;
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Why the work failed, for 'ftq queue items'; cut to 1,024 bytes. Needs level 3.")
+    private String reason = "";
+
+    @Option(names = "--uncounted", description = "Do not count this delivery: the items were not tried. Needs level 3.")
+    private boolean uncounted;
 
     QueueRelease() {
         super("release");
@@ -38,6 +55,22 @@ final class QueueRelease extends LeaseCommand {
 
     @Override
     List<String> optionWords() {
-        return delay.isZero() ? List.of() : List.of("--delay", Durations.format(delay));
+        List<String> words = new ArrayList<>();
+        if (!delay.isZero()) {
+            words.addAll(List.of("--delay", Durations.format(delay)));
+        }
+        if (!reason.isEmpty()) {
+            words.add("--reason=" + reason);
+        }
+        if (uncounted) {
+            words.add("--uncounted");
+        }
+        return words;
+    }
+
+    @Override
+    Optional<QueueCommand.GiveBack> giveBack(Lease lease) {
+        How how = uncounted ? How.UNCOUNTED : How.RELEASE;
+        return Optional.of(new QueueCommand.GiveBack(lease, how, delay.toMillis(), reason));
     }
 }

@@ -2,11 +2,9 @@ package org.ftqueue.shell.command.queue;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
@@ -26,6 +24,7 @@ import picocli.CommandLine.Mixin;
             "Ready items ('size' in JSON and CSV) can be taken now. Workers hold leased items, delayed items",
             "become ready later, dead items are in the dead-letter queue. Waiting are consumers at the node",
             "that answers, the leader as a rule; rates are means of the last 10 to 20 seconds.",
+            "A table shows a pause and the limits of 'ftq queue set' only if there are any.",
             "Plain output has the first seven columns, separated by tabs.",
             "Needs a cluster at level 2 ('ftq cluster upgrade')."
         },
@@ -39,8 +38,9 @@ final class QueueShow extends ShellCommand implements DashedWords {
 
     @Override
     protected ExitCode run(Invocation shell) {
-        var done = new Operations(shell).read(new Query.Details(argument.queue()), read.stale());
-        QueueDetails details = Replies.details(done.applied());
+        Operations operations = new Operations(shell);
+        var described = LevelThree.describe(argument.queue(), query -> operations.read(query, read.stale()));
+        QueueDetails details = described.details();
         QueueSummary queue = details.summary();
         QueueOptions options = details.options();
         List<Field> fields = new ArrayList<>(List.of(
@@ -56,15 +56,18 @@ final class QueueShow extends ShellCommand implements DashedWords {
                 Field.onlyData("bytes", queue.bytes()),
                 Field.onlyData("pushed", queue.pushed()),
                 Field.onlyData("popped", queue.popped()),
-                new Field(Column.notPlain("maxDeliveries").titled("deliveries"), Cell.of(options.maxDeliveries())),
                 new Field(
-                        Column.notPlain("deadLetters").titled("dead letters"),
+                        Column.notPlain("maxDeliveries").titled("deliveries").rank(1),
+                        Cell.of(options.maxDeliveries())),
+                new Field(
+                        Column.notPlain("deadLetters").titled("dead letters").rank(1),
                         Cell.of(options.deadLettersOf(queue.label())))));
         List<Cell> traffic = TrafficColumns.cells(details.traffic());
         for (int i = 0; i < traffic.size(); i++) {
             fields.add(new Field(TrafficColumns.COLUMNS.get(i), traffic.get(i)));
         }
-        fields.add(done.position());
+        fields.add(described.done().position());
+        fields.addAll(SettingsColumns.fields(details.settings()));
         return shell.print(Result.one(fields));
     }
 }

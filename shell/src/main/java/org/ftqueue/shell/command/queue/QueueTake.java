@@ -2,9 +2,13 @@ package org.ftqueue.shell.command.queue;
 
 import java.time.Duration;
 import java.util.List;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.Replies;
+import org.ftqueue.env.ProcessName;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -14,6 +18,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +30,7 @@ import picocli.CommandLine.Option;
             "Nobody else gets them while their leases last. 'ftq queue ack' removes an item when its work is",
             "done; without it, the item is given out again. Exit code 3 if there is none.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
-            "Needs a cluster at level 2 ('ftq cluster upgrade')."
+            "Needs a cluster at level 2 ('ftq cluster upgrade'); ids, attributes and the holder need level 3."
         },
         footer = {
             "",
@@ -48,6 +53,13 @@ final class QueueTake extends ShellCommand implements DashedWords {
             description = "How long the work may take, up to 7 days: 90s, 10m; 30s.")
     private Duration lease;
 
+    @Option(
+            names = "--name",
+            paramLabel = "WORKER",
+            description = "The holder that 'ftq queue items' shows (default: USER@HOST). Part of the request, so"
+                    + " --request-id needs the same.")
+    private String worker;
+
     @Mixin
     private WaitOption wait;
 
@@ -59,18 +71,51 @@ final class QueueTake extends ShellCommand implements DashedWords {
         var queues = names.queues();
         var take = Invocation.checked(() -> new QueueCommand.Take(queues, count, lease.toMillis()));
         Operations operations = new Operations(shell);
-        var done = ItemCounts.explaining(
+        // No process id: this process ends at once, and the one that asks again must send the same bytes.
+        var named = new QueueCommand.TakeItems(
+                take,
+                worker != null
+                        ? worker
+                        : System.getProperty("user.name") + "@"
+                                + ProcessName.get().replaceFirst(":[0-9]+$", ""));
+        LevelThree.Either taken = ItemCounts.explaining(
                 queues,
                 operations,
-                () -> wait.take(take, operations, shell.options().requestId().isPresent()));
-        List<List<Cell>> rows =
-                Replies.leasedItems(done.applied()).stream().map(QueueTake::row).toList();
-        List<Column> columns =
-                List.of(Column.everywhere("lease"), Column.everywhere("delivery"), Column.everywhere("item"));
+                () -> wait.takeItems(
+                        named, operations, shell.options().requestId().isPresent()));
+        var done = taken.done();
+        List<List<Cell>> rows = taken.newer()
+                ? QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply()).stream()
+                        .map(QueueTake::row)
+                        .toList()
+                : Replies.leasedItems(done.applied()).stream()
+                        .map(QueueTake::row)
+                        .toList();
+        List<Column> columns = List.of(
+                Column.everywhere("lease"),
+                Column.everywhere("delivery"),
+                Column.everywhere("item"),
+                taken.newer() ? Column.notPlain("id").rank(1) : Column.onlyData("id"),
+                Column.onlyData("attributes"));
         return operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
     }
 
+    private static List<Cell> row(TakenItem taken) {
+        QueuedItem item = taken.item();
+        return Cell.row(
+                taken.lease(),
+                taken.lease().delivery(),
+                item.body(),
+                item.id(),
+                ItemColumns.attributes(item.attributes()));
+    }
+
     private static List<Cell> row(LeasedItem item) {
-        return Cell.row(item.lease().toString(), item.lease().delivery(), item.item());
+        return Cell.row(
+                item.lease(),
+                item.lease().delivery(),
+                item.item(),
+                Cell.ABSENT,
+                ItemColumns.attributes(Attributes.NONE));
     }
 }

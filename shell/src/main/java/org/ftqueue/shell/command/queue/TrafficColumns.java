@@ -8,9 +8,9 @@ import org.ftqueue.shell.render.Column;
 /** What a node sees of a queue beside its items. A narrow terminal does without. */
 final class TrafficColumns {
     static final List<Column> COLUMNS = List.of(
-            Column.notPlain("waiting").rank(2),
-            Column.notPlain("pushesPerSecond").titled("pushes/s").rank(1),
-            Column.notPlain("popsPerSecond").titled("pops/s").rank(1));
+            Column.notPlain("waiting").rank(3),
+            Column.notPlain("pushesPerSecond").titled("pushes/s").rank(2),
+            Column.notPlain("popsPerSecond").titled("pops/s").rank(2));
 
     private TrafficColumns() {}
 

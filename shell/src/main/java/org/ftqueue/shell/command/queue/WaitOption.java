@@ -37,6 +37,24 @@ final class WaitOption {
         }
     }
 
+    /** As {@link #take(QueueCommand, Operations, boolean)}, with the records of the items if the cluster has records. */
+    LevelThree.Either takeItems(QueueCommand.TakeItems command, Operations operations, boolean asksAgain) {
+        if (asksAgain) {
+            try {
+                return LevelThree.askAgain(command, command.take(), true, operations);
+            } catch (Failure failure) {
+                if (wait == null || failure.code() != ExitCode.EMPTY) {
+                    throw failure;
+                }
+            }
+        }
+        return LevelThree.orOlder(() -> takeAnew(command, operations), () -> takeAnew(command.take(), operations));
+    }
+
+    private Operations.Done takeAnew(QueueCommand command, Operations operations) {
+        return wait == null ? operations.change(command) : operations.takeWaiting(command, wait);
+    }
+
     /**
      * Takes items, and waits for them if that is wanted.
      *

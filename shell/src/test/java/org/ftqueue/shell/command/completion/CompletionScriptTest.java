@@ -33,7 +33,8 @@ class CompletionScriptTest {
                     new ClusterSnapshot.Queue(4, "two\nlines")),
             List.of());
 
-    private final ShellCompletions words = new ShellCompletions(TestEnvironment.tree(), () -> GLANCE);
+    private final ShellCompletions words =
+            new ShellCompletions(TestEnvironment.tree(), () -> GLANCE, (queue, states) -> List.of());
 
     @TempDir
     private Path directory;

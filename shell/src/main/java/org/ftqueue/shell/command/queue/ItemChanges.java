@@ -1,0 +1,104 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Column;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Table;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Deletes or retries the items that a command names, in requests of up to 1,000 ids, and keeps the state that each had. */
+final class ItemChanges {
+    private final ItemArguments arguments;
+    private final Operations operations;
+    private final Map<ItemId, Optional<ItemState>> states = new LinkedHashMap<>();
+    private final Operations.Done last;
+
+    /**
+     * Sends the requests and blocks until all are answered.
+     *
+     * @param name    of the shell command
+     * @param command makes the request for some ids
+     */
+    ItemChanges(String name, ItemArguments arguments, Function<List<ItemId>, QueueCommand> command, Invocation shell) {
+        List<ItemId> ids = arguments.ids();
+        if (ids.isEmpty()) {
+            throw Failure.usage("which item? 'ftq queue " + name + " LABEL ID…'; 'ftq queue items' prints ids");
+        }
+        this.arguments = arguments;
+        this.operations = new Operations(shell);
+        Operations.Done done = step(name, ids, command);
+        while (states.size() < ids.size()) {
+            done = step(name, ids.subList(states.size(), ids.size()), command);
+        }
+        this.last = done;
+    }
+
+    private Operations.Done step(String name, List<ItemId> left, Function<List<ItemId>, QueueCommand> command) {
+        List<ItemId> ids = left.subList(0, Math.min(left.size(), QueueCommand.MAX_IDS));
+        Operations.Done done;
+        try {
+            done = LevelThree.required(() -> states.isEmpty()
+                    ? operations.change(command.apply(ids))
+                    : operations.changeAnew(command.apply(ids)));
+        } catch (Failure failure) {
+            throw states.isEmpty()
+                    ? failure
+                    : failure.at(new Failure.Step(
+                            "the first " + states.size() + " ids are done; those from " + ids.get(0)
+                                    + " on are in question",
+                            Stream.concat(Stream.of("queue", name), arguments.words(left).stream())
+                                    .toList()));
+        }
+        List<Optional<ItemState>> before =
+                QueueOps.DELETE.decodeReply(done.applied().reply());
+        for (int i = 0; i < ids.size(); i++) {
+            states.put(ids.get(i), before.get(i));
+        }
+        return done;
+    }
+
+    /** Returns the ids of the items that were in this state; with an empty state, those that were not found. */
+    List<ItemId> had(Optional<ItemState> state) {
+        return states.keySet().stream()
+                .filter(id -> state.equals(states.get(id)))
+                .toList();
+    }
+
+    /**
+     * Prints how many items were changed.
+     *
+     * @param done    what was done to them, and the name of the number in JSON
+     * @param changed the states in which the command changes an item
+     * @throws Failure if an item was not found
+     */
+    ExitCode print(String done, Set<ItemState> changed) {
+        long count = states.values().stream()
+                .flatMap(Optional::stream)
+                .filter(changed::contains)
+                .count();
+        List<ItemId> missing = had(Optional.empty());
+        if (!missing.isEmpty()) {
+            String others = count == 0 ? "" : "; " + count + (count == 1 ? " other was " : " others were ") + done;
+            throw new Failure(ExitCode.REJECTED, arguments.notFound(missing) + others);
+        }
+        Cell items = new Table<Map.Entry<ItemId, Optional<ItemState>>>()
+                .column(Column.onlyJson("id"), Map.Entry::getKey)
+                .column(Column.onlyJson("was"), each -> each.getValue().map(ItemState::word))
+                .inside(states.entrySet());
+        return operations.print(last, Field.everywhere(done, count), Field.onlyJson("items", items));
+    }
+}

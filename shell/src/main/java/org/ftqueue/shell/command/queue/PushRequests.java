@@ -1,0 +1,67 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.Optional;
+import org.ftqueue.api.Pushed;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Format;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Sends the steps of one push. It asks for the ids of the items if they will be printed and the cluster has ids. For one thread. */
+final class PushRequests {
+    private final Operations operations;
+    private final Format format;
+    private final PushedIds ids = new PushedIds();
+    private boolean asksAgain;
+    private boolean withIds;
+    private long ready;
+
+    PushRequests(Invocation shell, Operations operations) {
+        this.operations = operations;
+        this.format = shell.output().format();
+        this.asksAgain = shell.options().requestId().isPresent();
+        this.withIds = format == Format.JSON || format == Format.TABLE;
+    }
+
+    /** Sends one step and blocks until it is answered. The first is the one that {@code --request-id} names. */
+    Operations.Done send(QueueCommand.Push push) {
+        LevelThree.Either either = LevelThree.required(() -> either(push));
+        asksAgain = false;
+        withIds &= either.newer();
+        if (either.newer()) {
+            Pushed pushed =
+                    QueueOps.PUSH_FOR_IDS.decodeReply(either.done().applied().reply());
+            ready = pushed.ready();
+            ids.add(pushed.ids());
+        } else {
+            ready = either.done().number();
+        }
+        return either.done();
+    }
+
+    private LevelThree.Either either(QueueCommand.Push push) {
+        var forIds = new QueueCommand.PushForIds(push);
+        if (asksAgain) {
+            return LevelThree.askAgain(forIds, push, withIds, operations);
+        }
+        return withIds
+                ? LevelThree.orOlder(() -> operations.changeAnew(forIds), () -> operations.changeAnew(push))
+                : new LevelThree.Either(operations.changeAnew(push), false);
+    }
+
+    /** Returns the ready items of the queue after the last step, or {@link QueueCommand#STORED_BEFORE}. */
+    long ready() {
+        return ready;
+    }
+
+    /** Returns the ids of all steps; null in JSON unless every step returned them. */
+    Field ids() {
+        Optional<String> brief = ids.brief().filter(any -> withIds);
+        return format == Format.TABLE && brief.isPresent()
+                ? Field.notPlain("ids", brief)
+                : Field.onlyJson("ids", withIds ? new Cell.Sequence(ids) : Cell.ABSENT);
+    }
+}

@@ -1,0 +1,38 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.Set;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.ShellCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "delete",
+        customSynopsis = {"ftq queue delete [OPTIONS] LABEL ID…", "       ftq queue delete [OPTIONS] --id N ID…"},
+        description = {
+            "Remove single items in any state, or dead letters of a queue. Prints how many were removed.",
+            "A worker that holds one loses its lease. Exit code 1 if an id is not there; the rest is removed.",
+            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue delete jobs 3-1042",
+            "  ftq queue items jobs --state dead --match spam | cut -f1 | xargs ftq queue delete jobs"
+        })
+final class QueueDelete extends ShellCommand implements DashedWords {
+    @Mixin
+    private ItemArguments arguments = new ItemArguments();
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        QueueRef queue = arguments.queue();
+        return new ItemChanges("delete", arguments, ids -> new QueueCommand.DeleteItems(queue, ids), shell)
+                .print("deleted", Set.of(ItemState.values()));
+    }
+}

@@ -1,0 +1,233 @@
+package org.ftqueue.shell.command.queue;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Reason;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.render.RowPages;
+import org.ftqueue.shell.render.Table;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+@Command(
+        name = "items",
+        customSynopsis = {"ftq queue items [OPTIONS] [LABEL]", "       ftq queue items [OPTIONS] LABEL ID…"},
+        description = {
+            "List the items of a queue in the order of their arrival, and then its dead letters.",
+            "With ids, show everything about these items; exit code 1 if one is not there. Without a queue,",
+            "list the items of all queues. A table ends after 100 items; the other formats list all.",
+            "Plain output has seven columns, separated by tabs: id, state, queue, deliveries, holder, failure,",
+            "item. Listing changes nothing.",
+            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue items jobs",
+            "  ftq queue items jobs --state dead",
+            "  ftq queue items jobs 3-1042            why did it fail?",
+            "  ftq queue items --state leased         who holds what, in all queues",
+            "  ftq queue items jobs --match order-7 -o json"
+        })
+final class QueueItems extends ShellCommand implements DashedWords {
+    private static final int TABLE_ITEMS = 100;
+
+    /** The widths of a table depend on all its rows, so a long listing is printed as several tables. */
+    private static final int TABLE_ROWS = 1_000;
+
+    @Mixin
+    private ItemArguments arguments = new ItemArguments();
+
+    @Option(
+            names = "--state",
+            paramLabel = "STATE",
+            converter = StateWord.class,
+            description = "Only items that are ready, leased, delayed or dead.")
+    private @Nullable ItemState state;
+
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "Most items to list (default: 100 in a table, otherwise all).")
+    private @Nullable Long count;
+
+    @Option(
+            names = "--match",
+            paramLabel = "TEXT",
+            description = "Only items with this text in their body, attributes, failure or holder; case matters.")
+    private String match = "";
+
+    /** Reads the value of {@code --state}. */
+    static final class StateWord implements ITypeConverter<ItemState> {
+        @Override
+        public ItemState convert(String word) {
+            return Stream.of(ItemState.values())
+                    .filter(state -> state.word().equalsIgnoreCase(word))
+                    .findFirst()
+                    .orElseThrow(() -> new TypeConversionException(
+                            "'" + word + "' is not a state; use ready, leased, delayed or dead"));
+        }
+    }
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        if (count != null && count < 1) {
+            throw Failure.usage("--count is " + count + "; it must be at least 1");
+        }
+        if (shell.options().requestId().isPresent()) {
+            throw Failure.usage("--request-id goes with commands that change something; this one only reads");
+        }
+        ItemFilter filter =
+                Invocation.checked(() -> new ItemFilter(Optional.ofNullable(state), match, Optional.empty()));
+        List<ItemId> ids = arguments.ids();
+        if (!ids.isEmpty()) {
+            if (state != null || count != null || !match.isEmpty()) {
+                throw Failure.usage("ids name the items already; leave out --state, --count and --match");
+            }
+            show(ids, new Operations(shell), shell.output());
+        } else if (shell.output().forPeople()) {
+            tabulate(filter, new Operations(shell), shell.output());
+        } else {
+            stream(filter, new Operations(shell), shell.output());
+        }
+        return ExitCode.APPLIED;
+    }
+
+    private void show(List<ItemId> ids, Operations operations, Output output) {
+        ItemListing listing = new ItemListing(operations::readNow, Long.MAX_VALUE, Item.MAX_BYTES);
+        RowPages rows = new RowPages(output);
+        Table<QueuedItem> columns = ItemColumns.of(output.format());
+        List<ItemId> found = new ArrayList<>();
+        List<ItemId> missing = new ArrayList<>();
+        for (ItemId id : ids) {
+            int before = found.size();
+            listing.list(arguments.queue(), ItemFilter.ALL.withId(id), item -> true, items -> {
+                if (output.forPeople()) {
+                    output.tell((found.isEmpty() ? "" : "\n")
+                            + String.join("\n", ItemSheet.of(items.get(0), Instant.now(), ZoneId.systemDefault())));
+                } else {
+                    rows.print(columns.of("items", items));
+                }
+                found.add(id);
+            });
+            if (found.size() == before) {
+                missing.add(id);
+            }
+        }
+        if (!output.forPeople() && !found.isEmpty()) {
+            rows.end(last(columns, listing));
+        }
+        if (!missing.isEmpty()) {
+            throw new Failure(ExitCode.REJECTED, arguments.notFound(missing));
+        }
+    }
+
+    private void stream(ItemFilter filter, Operations operations, Output output) {
+        ItemListing listing =
+                new ItemListing(operations::readNow, count == null ? Long.MAX_VALUE : count, Item.MAX_BYTES);
+        RowPages rows = new RowPages(output);
+        Table<QueuedItem> columns = ItemColumns.of(output.format());
+        list(listing, filter, operations, output, items -> rows.print(columns.of("items", items)));
+        rows.end(last(columns, listing));
+    }
+
+    private static Result last(Table<QueuedItem> columns, ItemListing listing) {
+        return columns.of("items", List.of(), Field.onlyData("more", listing.more()), listing.position());
+    }
+
+    private void tabulate(ItemFilter filter, Operations operations, Output output) {
+        long most = count == null ? TABLE_ITEMS : count;
+        ItemListing listing = new ItemListing(operations::readNow, most, ItemOverview.BODY_BYTES);
+        ItemOverview overview = new ItemOverview(filter.state(), !arguments.namesQueue(), output.columns());
+        List<QueuedItem> rows = new ArrayList<>();
+        list(listing, filter, operations, output, items -> {
+            if (rows.size() + items.size() > TABLE_ROWS) {
+                output.print(overview.of(rows, Instant.now()));
+                rows.clear();
+            }
+            rows.addAll(items);
+        });
+        if (arguments.namesQueue()
+                && LevelThree.describe(arguments.queue(), operations::readNow)
+                        .details()
+                        .settings()
+                        .paused()) {
+            output.remark("queue " + arguments.display() + " is paused, and delivers nothing until it is resumed");
+        }
+        if (rows.isEmpty()) {
+            output.remark("no " + (state == null ? "" : state.word() + " ") + "items"
+                    + (match.isEmpty() ? "" : " with '" + match + "'")
+                    + (arguments.namesQueue() ? " in queue " + arguments.display() : " in any queue"));
+            return;
+        }
+        output.print(overview.of(rows, Instant.now()));
+        if (listing.more()) {
+            output.remark("stopped after " + most + "; for others use --count, --state or --match");
+        }
+    }
+
+    private void list(
+            ItemListing listing,
+            ItemFilter filter,
+            Operations operations,
+            Output output,
+            Consumer<List<QueuedItem>> pages) {
+        if (arguments.namesQueue()) {
+            listing.list(arguments.queue(), filter, item -> true, pages);
+            return;
+        }
+        // Without a state, a dead letter would come twice: through its queue, and as an item of the dead-letter queue.
+        Predicate<QueuedItem> wanted = item -> state != null || item.state() != ItemState.DEAD;
+        for (QueueDetails queue : LevelThree.allQueues(operations)) {
+            try {
+                if (hasItems(queue)) {
+                    listing.list(QueueRef.of(queue.summary().id()), filter, wanted, pages);
+                }
+            } catch (Failure failure) {
+                if (failure.isRejected(Reason.ACCESS_DENIED)) {
+                    output.remark("ftq: queue '" + queue.summary().label() + "' is left out: " + failure.getMessage());
+                } else if (!failure.isRejected(Reason.NO_SUCH_QUEUE)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    private boolean hasItems(QueueDetails queue) {
+        if (state == null) {
+            return queue.summary().size() + queue.leased() + queue.delayed() > 0;
+        }
+        long items = switch (state) {
+            case READY -> queue.summary().size();
+            case LEASED -> queue.leased();
+            case DELAYED -> queue.delayed();
+            case DEAD -> queue.dead();
+        };
+        return items > 0;
+    }
+}

@@ -1,0 +1,163 @@
+package org.ftqueue.shell.command.queue;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Result;
+import org.ftqueue.wire.queue.QueueOps;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "retry",
+        customSynopsis = {"ftq queue retry [OPTIONS] LABEL ID…", "       ftq queue retry [OPTIONS] LABEL --all"},
+        description = {
+            "Return dead letters to the queue that they failed in, or make delayed items ready now.",
+            "Prints how many. A dead letter goes to the end of that queue, with no deliveries. LABEL is that",
+            "queue or the dead-letter queue. Exit code 1 if an id is not there; the others are retried.",
+            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue retry jobs 3-1042",
+            "  ftq queue retry jobs --all",
+            "  ftq queue retry jobs --all --match 'timed out'"
+        })
+final class QueueRetry extends ShellCommand implements DashedWords {
+    @Mixin
+    private ItemArguments arguments = new ItemArguments();
+
+    @Option(names = "--all", description = "All dead letters that are there when the command begins; no delayed items.")
+    private boolean all;
+
+    @Option(
+            names = "--match",
+            paramLabel = "TEXT",
+            description = "With --all: only those with this text in their body, attributes or failure.")
+    private String match = "";
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        QueueRef queue = arguments.queue();
+        if (all == !arguments.ids().isEmpty()) {
+            throw Failure.usage(
+                    all
+                            ? "ids and --all are given; use one of them"
+                            : "which item? Give ids as 'ftq queue items' prints them, or --all for all dead letters");
+        }
+        if (all) {
+            return retryAll(queue, shell);
+        }
+        if (!match.isEmpty()) {
+            throw Failure.usage("--match goes with --all; ids name the items already");
+        }
+        ItemChanges changes =
+                new ItemChanges("retry", arguments, ids -> new QueueCommand.RetryItems(queue, ids), shell);
+        for (ItemState state : List.of(ItemState.READY, ItemState.LEASED)) {
+            List<ItemId> unchanged = changes.had(Optional.of(state));
+            if (!unchanged.isEmpty()) {
+                shell.output()
+                        .remark("not retried, since " + state.word() + " already: " + ItemArguments.some(unchanged));
+            }
+        }
+        return changes.print("retried", Set.of(ItemState.DEAD, ItemState.DELAYED));
+    }
+
+    private ExitCode retryAll(QueueRef queue, Invocation shell) {
+        if (shell.options().requestId().isPresent()) {
+            throw Failure.usage("--all takes many requests, so --request-id does not apply; run it again without");
+        }
+        ItemFilter filter = Invocation.checked(() -> ItemFilter.ALL.matching(match));
+        Retries retries = new Retries(queue, new Operations(shell));
+        try {
+            retries.ofListed(filter.in(ItemState.DEAD), item -> true);
+            if (retries.isDeadLetterQueue()) {
+                retries.ofListed(
+                        filter.in(ItemState.READY),
+                        item -> item.failure()
+                                .map(failure -> !failure.queue().equals(item.queue()))
+                                .orElse(true));
+            }
+        } catch (Failure failure) {
+            if (retries.count == 0 && failure.request().isEmpty()) {
+                throw failure;
+            }
+            throw new Failure(
+                    failure.code(),
+                    failure.getMessage() + "; " + retries.count
+                            + " were retried before; run the command again for the rest",
+                    Optional.empty(),
+                    failure);
+        }
+        return retries.print(shell);
+    }
+
+    /** Retries one page of a listing after the other. A listing leaves out later arrivals, so an item that fails again ends it too. */
+    private static final class Retries {
+        private final QueueRef queue;
+        private final Operations operations;
+        private final ItemListing listing;
+        private Optional<Operations.Done> last = Optional.empty();
+        private long count;
+        private long withoutOrigin;
+
+        Retries(QueueRef queue, Operations operations) {
+            this.queue = queue;
+            this.operations = operations;
+            this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
+        }
+
+        void ofListed(ItemFilter filter, Predicate<QueuedItem> wanted) {
+            listing.list(queue, filter, wanted, items -> {
+                var done = operations.changeAnew(new QueueCommand.RetryItems(
+                        queue, items.stream().map(QueuedItem::id).toList()));
+                last = Optional.of(done);
+                List<Optional<ItemState>> before =
+                        QueueOps.RETRY.decodeReply(done.applied().reply());
+                count += Collections.frequency(before, Optional.of(ItemState.DEAD));
+                withoutOrigin += Collections.frequency(before, Optional.of(ItemState.READY));
+            });
+        }
+
+        /** Dead letters are ready items of the queue that has them, and only the options of other queues tell that it has any. */
+        boolean isDeadLetterQueue() {
+            QueueDetails named = LevelThree.describe(queue, operations::readNow).details();
+            Label label = named.summary().label();
+            return label.toString().endsWith(".dead")
+                    || LevelThree.allQueues(operations).stream()
+                            .anyMatch(other -> other.options().deadLetters().equals(Optional.of(label)));
+        }
+
+        ExitCode print(Invocation shell) {
+            if (withoutOrigin > 0) {
+                shell.output()
+                        .remark("not retried, since they have no record of a queue that they failed in: "
+                                + withoutOrigin + "; 'ftq queue move' moves them");
+            }
+            Field retried = Field.everywhere("retried", count);
+            return last.isPresent()
+                    ? operations.print(last.get(), retried)
+                    : shell.print(Result.one(retried, listing.position(), Field.onlyData("requestId", Cell.ABSENT)));
+        }
+    }
+}

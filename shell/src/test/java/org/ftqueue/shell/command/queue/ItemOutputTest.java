@@ -1,0 +1,116 @@
+package org.ftqueue.shell.command.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.shell.render.Format;
+import org.ftqueue.shell.render.Rendered;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What others wrote into an item stays text wherever it is shown, and tables fit a terminal. */
+class ItemOutputTest {
+    private static final Instant NOW = Instant.parse("2027-01-04T08:00:00Z");
+    private static final String HOSTILE = "=1+1\u001b[2J\u009b\u202e\r\nstate       ready";
+    private static final Label JOBS = Label.of("jobs");
+
+    private static QueuedItem item(ItemState state, String text, byte[] body, int length) {
+        var holder = new QueuedItem.Holder(text, text, Optional.of(NOW.minusSeconds(90)));
+        return new QueuedItem(
+                new ItemId(12, 1_000_000, 0x9f3a1c2e),
+                JOBS,
+                state,
+                3,
+                Optional.of(NOW.minusSeconds(600)),
+                Optional.of(NOW.plusSeconds(30)),
+                Optional.empty(),
+                Optional.of(holder),
+                Optional.of(
+                        new QueuedItem.Failure(text, Optional.of(NOW.minusSeconds(300)), Optional.of(holder), JOBS, 3)),
+                Attributes.NONE.with("a.b", text),
+                length,
+                body);
+    }
+
+    private static QueuedItem item(ItemState state, String text) {
+        return item(state, text, Item.of(text), Item.of(text).length);
+    }
+
+    private static String table(QueuedItem item, Optional<ItemState> state, int width) {
+        OptionalInt columns = OptionalInt.of(width);
+        return Rendered.printed(Format.TABLE, columns, new ItemOverview(state, false, columns).of(List.of(item), NOW));
+    }
+
+    private static String printed(Format format, OptionalInt columns, QueuedItem item) {
+        return Rendered.printed(format, columns, ItemColumns.of(format).of("items", List.of(item)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(ItemState.class)
+    void aTerminalObeysNothingInAnItem(ItemState state) {
+        QueuedItem item = item(state, HOSTILE);
+        List<String> sheet = ItemSheet.of(item, NOW, ZoneOffset.UTC);
+        assertThat(List.of(
+                        table(item, Optional.of(state), 400),
+                        table(item, Optional.empty(), 400),
+                        printed(Format.PLAIN, OptionalInt.empty(), item),
+                        printed(Format.CSV, OptionalInt.of(80), item),
+                        String.join("\n", sheet)))
+                .allSatisfy(
+                        shown -> assertThat(shown).contains("\\u001b[2J").doesNotContain("\u001b", "\u009b", "\u202e"));
+        assertThat(printed(Format.PLAIN, OptionalInt.empty(), item).lines()).hasSize(1);
+        assertThat(sheet).filteredOn(line -> line.startsWith("state")).hasSize(1);
+    }
+
+    @Test
+    void aSpreadsheetRunsNothingInAnItem() {
+        String row = printed(Format.CSV, OptionalInt.empty(), item(ItemState.LEASED, "=1+1"))
+                .lines()
+                .toList()
+                .get(1);
+        assertThat(row).contains(",\"{\"\"a.b\"\":\"\"=1+1\"\"}\",").doesNotContain(",=");
+        assertThat(row.split(",'=1\\+1", -1))
+                .as("body, holder's names, reason, worker's names")
+                .hasSize(7);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ItemState.class)
+    void aTableFitsEightyColumnsAndNeverCutsAnId(ItemState state) {
+        QueuedItem item = item(state, "long ".repeat(60));
+        for (Optional<ItemState> asked : List.of(Optional.of(state), Optional.<ItemState>empty())) {
+            assertThat(table(item, asked, 80)).contains(" 12-1000000.9f3a1c2e ");
+            assertThat(table(item, asked, 80).lines()).hasSize(3).allMatch(line -> line.length() <= 80);
+        }
+    }
+
+    @Test
+    void aBodyThatWasCutInsideACharacterIsStillText() {
+        byte[] cut = {'a', (byte) 0xc3};
+        assertThat(table(item(ItemState.READY, "x", cut, 3), Optional.empty(), 80))
+                .contains(" a… ");
+        assertThat(table(item(ItemState.READY, "x", cut, 2), Optional.empty(), 80))
+                .contains(" hex 61c3 ");
+    }
+
+    @Test
+    void theIdsOfAPushKeepTheirOrderAcrossGaps() {
+        PushedIds ids = new PushedIds();
+        ids.add(List.of(ItemId.parse("3-0"), ItemId.parse("3-1")));
+        ids.add(List.of(ItemId.parse("3-2")));
+        ids.add(List.of(ItemId.parse("3-7"), ItemId.parse("3-8")));
+        assertThat(ids).containsExactly("3-0", "3-1", "3-2", "3-7", "3-8");
+        assertThat(ids.brief()).contains("3-0 … 3-8");
+    }
+}
