@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 @Alone
 class FaultsIT {
+    private static final String KINDS = System.getProperty("ftq.faults", "");
 
     @Test
     void everyGuaranteeHoldsThroughEveryFault() throws Exception {
@@ -19,15 +20,20 @@ class FaultsIT {
                 new FaultsLauncher("every-fault-" + System.nanoTime()).with(sized(20, 60), arguments());
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
+        if (KINDS.isEmpty()) {
+            // These claims are made only if the load did such things; a run of one fault may be too short for that.
+            assertThat(ended.output())
+                    .contains(
+                            "No deleted item", "Each retried dead letter", "No paused queue", "No id was given twice");
+        }
         if (System.getProperty("user.name").equals("root")) {
             assertThat(ended.output()).doesNotContain("left out");
         }
     }
 
     private static String[] arguments() {
-        String kinds = System.getProperty("ftq.faults", "");
-        if (!kinds.isEmpty()) {
-            return new String[] {"run", "--users", "6", "--brief", "--kinds", kinds};
+        if (!KINDS.isEmpty()) {
+            return new String[] {"run", "--users", "6", "--brief", "--kinds", KINDS};
         }
         return sized(new String[] {"run", "--users", "6", "--brief"}, new String[] {
             "run", "--faults", Integer.toString(3 * FaultKind.values().length)

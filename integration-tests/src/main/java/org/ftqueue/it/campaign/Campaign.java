@@ -25,6 +25,7 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatRecorder;
+import org.ftqueue.it.load.work.Opcodes;
 import org.ftqueue.it.load.work.WorkDrain;
 import org.ftqueue.it.load.work.WorkLoad;
 import org.ftqueue.it.load.work.WorkRecorder;
@@ -105,7 +106,8 @@ public final class Campaign implements AutoCloseable {
                 Load load = Load.start(workload, options, recorder);
                 ChatCrowd crowd =
                         ChatCrowd.of(plan.users(), cluster.addresses(), options, chatRecorder, random.split());
-                WorkLoad work = WorkLoad.start(plan.workers(), options, workRecorder, recorder, random.nextLong())) {
+                WorkLoad work = WorkLoad.start(
+                        plan.workers(), Opcodes.ALL, options, workRecorder, recorder, random.nextLong())) {
             List<Consumer<Boolean>> idlers = List.of(load::setIdle, crowd::setIdle, work::setIdle);
             awaitSnapshots();
             for (Plan.Step step : plan.steps()) {

@@ -2,8 +2,12 @@ package org.ftqueue.it.check;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -80,6 +84,17 @@ public record EventLine(int client, long id, long invoked, String operation, End
     }
 
     private static Result result(String text) {
+        String[] words = text.split(" ");
+        if (words.length == 3 && words[1].equals("ids")) {
+            return new Result.Stored(Long.parseLong(words[0]), ids(words[2]));
+        } else if (words.length == 2 && words[0].equals("found")) {
+            return new Result.Found(Arrays.stream(words[1].split(","))
+                    .map(word ->
+                            word.equals(Result.Found.NONE) ? Optional.<ItemState>empty() : Optional.of(state(word)))
+                    .toList());
+        } else if (text.startsWith("{") && text.endsWith("}")) {
+            return new Result.Listed(rows(text.substring(1, text.length() - 1)));
+        }
         if (text.startsWith("[") && text.endsWith("]")) {
             String inside = text.substring(1, text.length() - 1);
             return inside.contains(":") ? new Result.Given(deliveries(inside)) : new Result.Items(numbers(inside));
@@ -91,9 +106,30 @@ public record EventLine(int client, long id, long invoked, String operation, End
 
     private static List<Result.Delivery> deliveries(String text) {
         return Arrays.stream(text.split(","))
-                .map(each -> each.split(":", 2))
-                .map(each -> new Result.Delivery(Lease.parse(each[0]), Integer.parseInt(each[1])))
+                .map(each -> each.split(":", 3))
+                .map(each -> new Result.Delivery(
+                        Lease.parse(each[0]),
+                        Integer.parseInt(each[1]),
+                        each.length > 2 ? Optional.of(ItemId.parse(each[2])) : Optional.empty()))
                 .toList();
+    }
+
+    private static List<Result.Row> rows(String text) {
+        return Arrays.stream(text.split(","))
+                .filter(each -> !each.isEmpty())
+                .map(each -> each.split(":", 3))
+                .map(each -> new Result.Row(ItemId.parse(each[0]), Integer.parseInt(each[1]), state(each[2])))
+                .toList();
+    }
+
+    /** Parses a word such as {@code ready}. */
+    public static ItemState state(String word) {
+        return ItemState.valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    /** Parses a list such as {@code 1-0,1-1}. */
+    public static List<ItemId> ids(String text) {
+        return Arrays.stream(text.split(",")).map(ItemId::parse).toList();
     }
 
     /** {@code 5,6,7}. */

@@ -175,6 +175,32 @@ public enum Mutant {
             List.of(FaultKind.QUIET_CLUSTER),
             new Patch("statemachine/queue/QueueStateMachine.java", " || pushes.needsTime(nowNanos)", "")),
 
+    FORGETS_DELETIONS(
+            "which items were deleted from the middle of a queue is not in the snapshot",
+            Collections.nCopies(3, FaultKind.KILL_ALL),
+            new Patch("statemachine/queue/FreshItems.java", "tombstones.writeTo(out)", "Tombstones.NONE.writeTo(out)")),
+
+    RETRIES_A_COPY(
+            "a retry pushes a copy of the dead letter, and leaves the dead letter where it is",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch("statemachine/queue/ItemCommands.java", "        from.settle(item);\n", "")),
+
+    FORGETS_PAUSES(
+            "whether a queue is paused is not in the snapshot",
+            Collections.nCopies(3, FaultKind.KILL_ALL),
+            new Patch(
+                    "statemachine/queue/QueueSnapshot.java",
+                    "out.writeBoolean(queue.settings().paused())",
+                    "out.writeBoolean(false)")),
+
+    REPEATS_IDS(
+            "the snapshot has only the low bits of the id of a dead letter, which then gets the id of an earlier item",
+            Collections.nCopies(3, FaultKind.KILL_ALL),
+            new Patch(
+                    "statemachine/queue/RecordFormat.java",
+                    "out.writeLong(id.number())",
+                    "out.writeLong(id.number() & 0xF)")),
+
     SKIPS_THE_DISK(
             "entries count as written before they are forced to the disk",
             List.of(FaultKind.CUT_POWER, FaultKind.CUT_POWER),

@@ -8,11 +8,11 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
-/** No item is acknowledged twice, or given out once it was acknowledged. */
+/** No item is acknowledged twice, or given out, listed, deleted or retried once it was acknowledged. */
 final class AcknowledgedOnceCheck {
     private AcknowledgedOnceCheck() {}
 
-    static List<String> violations(WorkHistory history, Leases leases) {
+    static List<String> violations(WorkHistory history, Leases leases, Records records) {
         List<String> violations = new ArrayList<>();
         Map<Integer, WorkEvent> done = new HashMap<>();
         for (WorkEvent event : history.inOrderOfPosition()) {
@@ -22,6 +22,12 @@ final class AcknowledgedOnceCheck {
                     violations.add("came again: " + event + " after " + before);
                 } else if (((Take) event.operation()).leaseMillis() == 0) {
                     done.put(delivery.value(), event);
+                }
+            }
+            for (Result.Row row : records.found(event)) {
+                WorkEvent before = done.get(row.value());
+                if (before != null) {
+                    violations.add("still there: " + event + " found item " + row.value() + " after " + before);
                 }
             }
             if (event.isApplied()) {

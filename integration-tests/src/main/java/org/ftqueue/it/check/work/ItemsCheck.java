@@ -10,17 +10,19 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /**
- * Pushed = acknowledged + popped + purged, in all queues together: nothing is lost, invented, or stored again under its key.
+ * Pushed = acknowledged + popped + deleted + purged, in all queues together: nothing is lost, invented, or stored again under its key.
  *
  * <p>To say so it needs a history in which every queue was purged at the end, which answers how many items were still there.
  */
 final class ItemsCheck {
     private final Leases leases;
+    private final Records records;
     private final Map<Integer, WorkEvent> pushed = new HashMap<>();
     private final Map<Integer, WorkEvent> maybePushed = new HashMap<>();
     private final Set<Integer> gone = new HashSet<>();
@@ -30,17 +32,20 @@ final class ItemsCheck {
     private final List<String> violations = new ArrayList<>();
     private long purged;
 
-    private ItemsCheck(Leases leases) {
+    private ItemsCheck(Leases leases, Records records) {
         this.leases = leases;
+        this.records = records;
     }
 
-    static Verdict verdict(WorkHistory history, Leases leases) {
-        ItemsCheck check = new ItemsCheck(leases);
+    static Verdict verdict(WorkHistory history, Leases leases, Records records) {
+        ItemsCheck check = new ItemsCheck(leases, records);
         history.events().stream()
                 .filter(WorkEvent::isUnknown)
                 .forEach(event -> event.operation().steps().forEach(step -> check.maybe(event, step)));
         for (WorkEvent event : history.inOrderOfPosition()) {
             event.given().forEach(delivery -> check.given(event, delivery));
+            records.found(event).forEach(row -> check.requirePushed(event, row.value()));
+            check.gone.addAll(records.deleted(event));
             if (event.isApplied()) {
                 event.operation().steps().forEach(step -> check.applied(event, step));
             }
@@ -55,16 +60,22 @@ final class ItemsCheck {
             push.values().forEach(value -> maybePushed.put(value, event));
         } else if (step instanceof Acknowledge acknowledge) {
             maybeGone.add(leases.valueOf(acknowledge.lease()));
+        } else if (step instanceof Delete delete) {
+            maybeGone.addAll(records.valuesOf(delete));
         }
     }
 
     private void given(WorkEvent event, Result.Delivery delivery) {
         notPurged.add(delivery.lease().queueId());
-        if (!pushed.containsKey(delivery.value()) && !maybePushed.containsKey(delivery.value())) {
-            violations.add("invented: " + event + " got " + delivery.value() + ", which nobody has pushed");
-        }
+        requirePushed(event, delivery.value());
         if (((Take) event.operation()).leaseMillis() == 0) {
             gone.add(delivery.value());
+        }
+    }
+
+    private void requirePushed(WorkEvent event, int value) {
+        if (!pushed.containsKey(value) && !maybePushed.containsKey(value)) {
+            violations.add("invented: " + event + " got " + value + ", which nobody has pushed");
         }
     }
 
@@ -94,7 +105,7 @@ final class ItemsCheck {
         long maybeTaken =
                 maybeGone.stream().filter(value -> !gone.contains(value)).count();
         if (missing.size() > purged + maybeTaken) {
-            violations.add("lost: of " + missing.size() + " items that nobody has acknowledged or popped only "
+            violations.add("lost: of " + missing.size() + " items that nobody has acknowledged, popped or deleted only "
                     + (purged + maybeTaken) + " can have been purged; the first was pushed by " + missing.get(0));
         }
         long maybeThere = maybePushed.keySet().stream()

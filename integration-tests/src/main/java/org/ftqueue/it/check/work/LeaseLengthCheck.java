@@ -13,11 +13,13 @@ import org.ftqueue.it.check.work.WorkOperation.Extend;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.Retry;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
-/** No lease and no delay ends early. An outage does not count. */
+/** No lease and no delay ends early. An outage does not count. A retry ends a delay, but no lease. */
 final class LeaseLengthCheck {
     private final Leases leases;
+    private final Records records;
     private final Outages outages;
     private final Map<Integer, NotBefore> unready = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
@@ -30,13 +32,14 @@ final class LeaseLengthCheck {
      */
     private record NotBefore(WorkEvent since, long millis, Optional<Lease> lease, int queue, boolean anotherToo) {}
 
-    private LeaseLengthCheck(Leases leases, Outages outages) {
+    private LeaseLengthCheck(Leases leases, Records records, Outages outages) {
         this.leases = leases;
+        this.records = records;
         this.outages = outages;
     }
 
-    static List<String> violations(WorkHistory history, Leases leases, Outages outages) {
-        LeaseLengthCheck check = new LeaseLengthCheck(leases, outages);
+    static List<String> violations(WorkHistory history, Leases leases, Records records, Outages outages) {
+        LeaseLengthCheck check = new LeaseLengthCheck(leases, records, outages);
         for (WorkEvent event : history.inOrderOfPosition()) {
             event.given().forEach(delivery -> check.given(event, delivery));
             if (event.isApplied()) {
@@ -53,7 +56,8 @@ final class LeaseLengthCheck {
                 unready.put(delivery.value(), new NotBefore(event, millis, Optional.of(lease), lease.queueId(), true));
         if (before == null
                 || !before.anotherToo() && before.queue() != lease.queueId()
-                || before.lease().filter(leases::isMaybeSettled).isPresent()) {
+                || before.lease().filter(leases::isMaybeSettled).isPresent()
+                || records.isMaybeRetried(delivery.value()) && before.lease().isEmpty()) {
             return;
         }
         long from = before.since().invoked();
@@ -86,6 +90,11 @@ final class LeaseLengthCheck {
                             false));
         } else if (step instanceof Acknowledge || step instanceof Reject) {
             unready.remove(leases.valueOf(((WorkOperation.Settlement) step).lease()));
+        } else if (step instanceof Retry) {
+            for (Result.Row row : records.retried(event)) {
+                unready.computeIfPresent(
+                        row.value(), (value, before) -> before.lease().isEmpty() ? null : before);
+            }
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Position;
 import org.ftqueue.it.check.Result;
 
 /**
@@ -17,12 +18,14 @@ import org.ftqueue.it.check.Result;
 final class Leases {
     private final Map<Lease, Integer> valueOf = new HashMap<>();
     private final Map<Integer, List<Lease>> of = new HashMap<>();
+    private final Map<Lease, Position> givenAt = new HashMap<>();
     private final Set<Lease> maybeSettled = new HashSet<>();
 
     Leases(WorkHistory history) {
         for (WorkEvent event : history.inOrderOfPosition()) {
             for (Result.Delivery delivery : event.given()) {
                 valueOf.put(delivery.lease(), delivery.value());
+                givenAt.put(delivery.lease(), event.answer().position());
                 of.computeIfAbsent(delivery.value(), unused -> new ArrayList<>())
                         .add(delivery.lease());
             }
@@ -40,6 +43,15 @@ final class Leases {
     /** In the order in which they were given. */
     List<Lease> of(int value) {
         return of.getOrDefault(value, List.of());
+    }
+
+    /** Returns the item's first lease after this answered event, unless a take with an unknown outcome got the one before it. */
+    Optional<Lease> firstAfter(int value, WorkEvent event) {
+        return of(value).stream()
+                .filter(lease -> givenAt.get(lease).compareTo(event.answer().position()) > 0)
+                .findFirst()
+                .filter(lease -> lease.delivery() == 1
+                        || valueOf.containsKey(new Lease(lease.queueId(), lease.item(), lease.delivery() - 1)));
     }
 
     /** Whether somebody wanted to settle this lease and never heard what came of it. */

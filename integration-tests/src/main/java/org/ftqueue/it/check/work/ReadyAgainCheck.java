@@ -10,21 +10,25 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.Reason;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.Retry;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /**
  * What nobody settles is ready again when its lease is over, at most 2 s and the time without a leader later; so is what was
- * delayed. It was not if somebody else who asked then got nothing or an item behind it.
+ * delayed. It was not if somebody else who asked then got nothing or an item behind it, while its queue was not paused.
  */
 final class ReadyAgainCheck {
     private static final long LATEST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Leases leases;
+    private final Records records;
+    private final Pauses pauses;
     private final Outages outages;
     private final Map<Integer, Unready> unready = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
@@ -32,13 +36,16 @@ final class ReadyAgainCheck {
     /** @param next the lease under which somebody got the item afterwards, if somebody did */
     private record Unready(WorkEvent since, long millis, int queue, Optional<Lease> next) {}
 
-    private ReadyAgainCheck(Leases leases, Outages outages) {
+    private ReadyAgainCheck(Leases leases, Records records, Pauses pauses, Outages outages) {
         this.leases = leases;
+        this.records = records;
+        this.pauses = pauses;
         this.outages = outages;
     }
 
-    static List<String> violations(WorkHistory history, Leases leases, Outages outages) {
-        ReadyAgainCheck check = new ReadyAgainCheck(leases, outages);
+    static List<String> violations(
+            WorkHistory history, Leases leases, Records records, Pauses pauses, Outages outages) {
+        ReadyAgainCheck check = new ReadyAgainCheck(leases, records, pauses, outages);
         for (WorkEvent event : history.inOrderOfPosition()) {
             if (event.operation() instanceof Take take) {
                 check.taken(event, take);
@@ -63,6 +70,10 @@ final class ReadyAgainCheck {
             unready.remove(leases.valueOf(((WorkOperation.Settlement) step).lease()));
         } else if (step instanceof Purge purge && event.number() > 0) {
             purged(event, purge);
+        } else if (step instanceof Delete) {
+            records.deleted(event).forEach(unready::remove);
+        } else if (step instanceof Retry) {
+            records.returned(event).forEach(unready::remove);
         }
     }
 
@@ -77,7 +88,10 @@ final class ReadyAgainCheck {
         }
         if (!given.isEmpty() || event.answer().result().equals(new Result.Rejected(Reason.QUEUE_EMPTY))) {
             unready.forEach((value, item) -> {
-                if (item.next().isPresent() && passedOver(item, take, given) && isOverdue(item, event)) {
+                if (item.next().isPresent()
+                        && passedOver(item, take, given)
+                        && isOverdue(item, event)
+                        && !pauses.mayBePaused(item.queue(), event)) {
                     violations.add("not ready again: " + event + " did not get item " + value + ", of which "
                             + item.since() + " was the last that happened");
                 }

@@ -5,34 +5,44 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Reason;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.Retry;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /**
  * Ready items come in the order in which they were pushed, and from the first queue that has any. Looks only at items that
- * were ready for certain: pushed without a delay or released at once, and given to somebody later.
+ * were ready for certain: pushed without a delay, released at once or retried, and given to somebody later. A dead letter
+ * that is retried counts as pushed then. A take passes over paused queues.
  */
 final class ReadyOrderCheck {
     private final Leases leases;
+    private final Records records;
+    private final Pauses pauses;
     private final Map<Integer, Place> places = new HashMap<>();
     private final Map<Integer, TreeMap<Long, Integer>> ready = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
+    private long arrivals;
 
     /** @param number smaller ones were pushed earlier */
     private record Place(int queue, long number) {}
 
-    private ReadyOrderCheck(Leases leases) {
+    private ReadyOrderCheck(Leases leases, Records records, Pauses pauses) {
         this.leases = leases;
+        this.records = records;
+        this.pauses = pauses;
     }
 
-    static List<String> violations(WorkHistory history, Leases leases) {
-        ReadyOrderCheck check = new ReadyOrderCheck(leases);
+    static List<String> violations(WorkHistory history, Leases leases, Records records, Pauses pauses) {
+        ReadyOrderCheck check = new ReadyOrderCheck(leases, records, pauses);
         for (WorkEvent event : history.inOrderOfPosition()) {
             if (event.operation() instanceof Take take) {
                 check.taken(event, take);
+            } else if (event.operation() instanceof Retry) {
+                records.retried(event).forEach(row -> check.retried(event, row));
             } else if (event.isApplied()) {
                 event.operation().steps().forEach(check::applied);
             }
@@ -43,7 +53,7 @@ final class ReadyOrderCheck {
     private void applied(WorkOperation step) {
         if (step instanceof Push push) {
             for (int value : push.values()) {
-                places.put(value, new Place(push.queue(), places.size()));
+                arrive(push.queue(), value);
                 if (push.delayMillis() == 0 && leases.first(push.queue(), value).isPresent()) {
                     setReady(push.queue(), value);
                 }
@@ -52,6 +62,25 @@ final class ReadyOrderCheck {
                 && release.delayMillis() == 0
                 && leases.next(release.lease()).isPresent()) {
             setReady(release.lease().queueId(), leases.valueOf(release.lease()));
+        }
+    }
+
+    private void retried(WorkEvent event, Result.Row row) {
+        int home = records.home(row.value());
+        if (row.state() == ItemState.DEAD) {
+            arrive(home, row.value());
+        }
+        if (leases.firstAfter(row.value(), event)
+                .filter(lease -> lease.queueId() == home)
+                .isPresent()) {
+            setReady(home, row.value());
+        }
+    }
+
+    /** An item has no known place if a retry with an unknown outcome may have given it another. */
+    private void arrive(int queue, int value) {
+        if (!records.isMaybeRetried(value)) {
+            places.put(value, new Place(queue, arrivals++));
         }
     }
 
@@ -87,7 +116,7 @@ final class ReadyOrderCheck {
         for (int queue : take.queues()) {
             TreeMap<Long, Integer> left = ready(queue);
             boolean here = queue == from;
-            if (!left.isEmpty() && (!here || left.firstKey() < last)) {
+            if (!left.isEmpty() && (here ? left.firstKey() < last : !pauses.mayBePaused(queue, event))) {
                 violations.add("order: " + event + " passed over item "
                         + left.firstEntry().getValue() + ", which was ready");
             }

@@ -11,22 +11,26 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
 
 /**
  * Of a transaction everything is seen or nothing: all if it was applied, nothing if it was refused. What it pushed is seen if
- * somebody gets it, and what it acknowledged if nobody gets it any more. Needs a history in which at the end no item was left.
+ * somebody gets or lists it, and what it acknowledged if nobody gets or deletes it any more.
+ * Needs a history in which at the end no item was left.
  */
 final class TransactionCheck {
     private final Leases leases;
-    private final Map<Integer, WorkEvent> acknowledged = new HashMap<>();
+    private final Records records;
+    private final Map<Integer, WorkEvent> removed = new HashMap<>();
 
-    private TransactionCheck(Leases leases) {
+    private TransactionCheck(Leases leases, Records records) {
         this.leases = leases;
+        this.records = records;
     }
 
-    static List<String> violations(WorkHistory history, Leases leases) {
-        TransactionCheck check = new TransactionCheck(leases);
+    static List<String> violations(WorkHistory history, Leases leases, Records records) {
+        TransactionCheck check = new TransactionCheck(leases, records);
         history.events().stream()
                 .filter(WorkEvent::isApplied)
                 .forEach(event -> event.steps(Acknowledge.class)
-                        .forEach(step -> check.acknowledged.put(leases.valueOf(step.lease()), event)));
+                        .forEach(step -> check.removed.put(leases.valueOf(step.lease()), event)));
+        history.events().forEach(event -> records.deleted(event).forEach(value -> check.removed.put(value, event)));
         return history.events().stream()
                 .filter(event -> event.operation() instanceof Transaction)
                 .flatMap(event -> check.look(event).stream())
@@ -39,7 +43,7 @@ final class TransactionCheck {
         event.operation().steps().forEach(step -> {
             if (step instanceof Push push) {
                 boolean there = push.values().stream()
-                        .anyMatch(value -> !leases.of(value).isEmpty());
+                        .anyMatch(value -> !leases.of(value).isEmpty() || records.hasId(value));
                 (there ? seen : notSeen).add(step);
             } else if (step instanceof Acknowledge acknowledge && isTelling(event, acknowledge.lease())) {
                 (isSeen(event, acknowledge.lease()) ? seen : notSeen).add(step);
@@ -55,14 +59,14 @@ final class TransactionCheck {
 
     /** Not where another request may have taken the item away, of which nobody knows the outcome. */
     private boolean isTelling(WorkEvent event, Lease lease) {
-        return event.isUnknown() || !leases.isMaybeSettled(lease);
+        return (event.isUnknown() || !leases.isMaybeSettled(lease)) && !records.isMaybeDeleted(leases.valueOf(lease));
     }
 
-    /** Whether the item is gone, and nobody else has acknowledged it. */
+    /** Whether the item is gone, and nobody else has acknowledged or deleted it. */
     private boolean isSeen(WorkEvent event, Lease lease) {
         int value = leases.valueOf(lease);
         List<Lease> all = leases.of(value);
-        WorkEvent by = acknowledged.get(value);
+        WorkEvent by = removed.get(value);
         return all.get(all.size() - 1).equals(lease) && (by == null || by == event);
     }
 }

@@ -13,7 +13,7 @@ public final class WorkChecks {
     private WorkChecks() {}
 
     /**
-     * Each claim, and whether it held.
+     * Each claim, and whether it held. The claims about deletions, retries, pauses and ids are left out if the history has none.
      *
      * @param history must end with queues of which everything was taken, and which were purged then
      */
@@ -27,19 +27,36 @@ public final class WorkChecks {
         }
         Leases leases = new Leases(history);
         Outages outages = new Outages(history);
-        Verdict items = ItemsCheck.verdict(history, leases);
-        verdicts.put("No item was acknowledged twice", of(AcknowledgedOnceCheck.violations(history, leases)));
+        Records records = new Records(history);
+        Pauses pauses = new Pauses(history);
+        Verdict items = ItemsCheck.verdict(history, leases, records);
+        verdicts.put("No item was acknowledged twice", of(AcknowledgedOnceCheck.violations(history, leases, records)));
         verdicts.put("At most one lease of an item was good", of(OneLeaseCheck.violations(history)));
-        verdicts.put("No lease and no delay ended early", of(LeaseLengthCheck.violations(history, leases, outages)));
-        verdicts.put("Ready items came in their order", of(ReadyOrderCheck.violations(history, leases)));
-        verdicts.put("Every item was acknowledged, popped or purged in the end", items);
+        verdicts.put(
+                "No lease and no delay ended early",
+                of(LeaseLengthCheck.violations(history, leases, records, outages)));
+        verdicts.put(
+                "Ready items came in their order", of(ReadyOrderCheck.violations(history, leases, records, pauses)));
+        verdicts.put("Every item was acknowledged, popped, deleted or purged in the end", items);
         verdicts.put("Repeated and late settlements changed nothing", of(SettlementCheck.violations(history, leases)));
         verdicts.put(
                 "Items of dead workers were ready again in time",
-                of(ReadyAgainCheck.violations(history, leases, outages)));
+                of(ReadyAgainCheck.violations(history, leases, records, pauses, outages)));
         verdicts.put(
                 "Each transaction was seen whole or not at all",
-                items instanceof Verdict.Undecided ? items : of(TransactionCheck.violations(history, leases)));
+                items instanceof Verdict.Undecided ? items : of(TransactionCheck.violations(history, leases, records)));
+        if (history.events().stream().anyMatch(event -> !records.deleted(event).isEmpty())) {
+            verdicts.put("No deleted item came again", of(DeletedCheck.violations(history, leases, records)));
+        }
+        if (history.events().stream().anyMatch(event -> !records.returned(event).isEmpty())) {
+            verdicts.put("Each retried dead letter came once", of(RetriedCheck.violations(history, records)));
+        }
+        if (!pauses.isEmpty()) {
+            verdicts.put("No paused queue delivered an item", of(PausedCheck.violations(history, pauses)));
+        }
+        if (!records.isEmpty()) {
+            verdicts.put("No id was given twice, and each item kept its id", of(IdCheck.violations(history)));
+        }
         return verdicts;
     }
 

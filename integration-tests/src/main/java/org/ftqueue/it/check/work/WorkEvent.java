@@ -17,7 +17,7 @@ public record WorkEvent(int client, long id, long invoked, WorkOperation operati
 
     @Override
     public boolean isCommand() {
-        return true;
+        return !(operation instanceof WorkOperation.ListItems);
     }
 
     /** It happened for certain. */
@@ -44,6 +44,9 @@ public record WorkEvent(int client, long id, long invoked, WorkOperation operati
 
     /** How many items a purge threw away, or were ready after a push; 0 if it was not applied. */
     long number() {
+        if (ending instanceof Ending.Answered answered && answered.result() instanceof Result.Stored stored) {
+            return stored.ready();
+        }
         return ending instanceof Ending.Answered answered && answered.result() instanceof Result.Number number
                 ? number.value()
                 : 0;

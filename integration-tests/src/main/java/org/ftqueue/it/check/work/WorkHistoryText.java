@@ -11,11 +11,16 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Lease;
 import org.ftqueue.it.check.EventLine;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
+import org.ftqueue.it.check.work.WorkOperation.Delete;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
+import org.ftqueue.it.check.work.WorkOperation.Form;
+import org.ftqueue.it.check.work.WorkOperation.ListItems;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
+import org.ftqueue.it.check.work.WorkOperation.Retry;
+import org.ftqueue.it.check.work.WorkOperation.SetPaused;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
 
@@ -30,6 +35,17 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
  * c2#2  31..40  release 1-0-1 0 = 0              @4-0
  * c2#3  41..50  all ack 1-1-1 + push 2 8 = 0     @5-0   # a transaction
  * outage 60..90
+ * </pre>
+ *
+ * From level 3 on:
+ *
+ * <pre>
+ * c1#1   0..10  push 1 5,6 ids = 2 ids 1-0,1-1        @1-0
+ * c2#1  21..30  take 1 1 1000 ids = [1-0-1:5:1-0]     @2-0   # lease, value and id
+ * c2#2  31..40  reject 1-0-1 reason = 0               @3-0
+ * c3#1  41..50  list 1 9 = {1-1:6:ready,1-0:5:dead}   @4-0   # id, value and state
+ * c3#2  51..60  retry 1 1-0,1-7 = found dead,none     @5-0
+ * c3#3  61..70  pause 1 = 1                           @6-0
  * </pre>
  */
 public final class WorkHistoryText {
@@ -65,19 +81,33 @@ public final class WorkHistoryText {
 
     private static WorkOperation operation(String text) {
         String[] words = text.split(" ");
+        boolean forIds = text.endsWith(" ids");
+        Form form =
+                text.endsWith(" uncounted") ? Form.UNCOUNTED : text.endsWith(" reason") ? Form.WITH_REASON : Form.PLAIN;
         return switch (words[0]) {
             case "push" ->
                 new Push(
                         Integer.parseInt(words[1]),
                         EventLine.numbers(words[2]),
                         option(words, "delay").map(Long::valueOf).orElse(0L),
-                        option(words, "key"));
-            case "take" -> new Take(EventLine.numbers(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]));
+                        option(words, "key"),
+                        forIds);
+            case "take" ->
+                new Take(EventLine.numbers(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]), forIds);
             case "ack" -> new Acknowledge(Lease.parse(words[1]));
-            case "release" -> new Release(Lease.parse(words[1]), Long.parseLong(words[2]));
+            case "release" -> new Release(Lease.parse(words[1]), Long.parseLong(words[2]), form);
             case "extend" -> new Extend(Lease.parse(words[1]), Long.parseLong(words[2]));
-            case "reject" -> new Reject(Lease.parse(words[1]));
+            case "reject" -> new Reject(Lease.parse(words[1]), form);
             case "purge" -> new Purge(Integer.parseInt(words[1]));
+            case "delete" -> new Delete(Integer.parseInt(words[1]), EventLine.ids(words[2]));
+            case "retry" -> new Retry(Integer.parseInt(words[1]), EventLine.ids(words[2]));
+            case "pause" -> new SetPaused(Integer.parseInt(words[1]), true);
+            case "resume" -> new SetPaused(Integer.parseInt(words[1]), false);
+            case "list" ->
+                new ListItems(
+                        Integer.parseInt(words[1]),
+                        Integer.parseInt(words[2]),
+                        option(words, "state").map(EventLine::state));
             case "all" ->
                 new Transaction(Arrays.stream(text.substring("all ".length()).split(" \\+ "))
                         .map(WorkHistoryText::operation)

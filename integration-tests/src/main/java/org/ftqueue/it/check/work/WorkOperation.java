@@ -5,6 +5,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
 
 /** What a worker, or who has work for one, asks of the queues. How each reads as text: {@link WorkHistoryText}. */
@@ -20,8 +22,10 @@ public sealed interface WorkOperation {
      *
      * @param values each pushed once in the life of a history
      * @param key    for ever, as long as a history lasts
+     * @param forIds whether it also answers the ids of the items; from level 3 on
      */
-    record Push(int queue, List<Integer> values, long delayMillis, Optional<String> key) implements WorkOperation {
+    record Push(int queue, List<Integer> values, long delayMillis, Optional<String> key, boolean forIds)
+            implements WorkOperation {
         public Push {
             values = List.copyOf(values);
             Objects.requireNonNull(key, "key");
@@ -30,7 +34,7 @@ public sealed interface WorkOperation {
         @Override
         public String toString() {
             return "push " + queue + " " + joined(values) + (delayMillis > 0 ? " delay " + delayMillis : "")
-                    + key.map(name -> " key " + name).orElse("");
+                    + key.map(name -> " key " + name).orElse("") + (forIds ? " ids" : "");
         }
     }
 
@@ -38,15 +42,16 @@ public sealed interface WorkOperation {
      * Answers with leased items of the first of these queues that has any.
      *
      * @param leaseMillis 0 to remove them at once
+     * @param forIds      whether the items come with their records; from level 3 on
      */
-    record Take(List<Integer> queues, int count, long leaseMillis) implements WorkOperation {
+    record Take(List<Integer> queues, int count, long leaseMillis, boolean forIds) implements WorkOperation {
         public Take {
             queues = List.copyOf(queues);
         }
 
         @Override
         public String toString() {
-            return "take " + joined(queues) + " " + count + " " + leaseMillis;
+            return "take " + joined(queues) + " " + count + " " + leaseMillis + (forIds ? " ids" : "");
         }
     }
 
@@ -62,10 +67,24 @@ public sealed interface WorkOperation {
         }
     }
 
-    record Release(Lease lease, long delayMillis) implements Settlement {
+    /** Whether a release or a rejection is sent with its own opcode, or as a {@code GiveBack} of level 3. */
+    enum Form {
+        PLAIN(""),
+        WITH_REASON(" reason"),
+        /** Only of a release. */
+        UNCOUNTED(" uncounted");
+
+        private final String suffix;
+
+        Form(String suffix) {
+            this.suffix = suffix;
+        }
+    }
+
+    record Release(Lease lease, long delayMillis, Form form) implements Settlement {
         @Override
         public String toString() {
-            return "release " + lease + " " + delayMillis;
+            return "release " + lease + " " + delayMillis + form.suffix;
         }
     }
 
@@ -76,10 +95,10 @@ public sealed interface WorkOperation {
         }
     }
 
-    record Reject(Lease lease) implements Settlement {
+    record Reject(Lease lease, Form form) implements Settlement {
         @Override
         public String toString() {
-            return "reject " + lease;
+            return "reject " + lease + form.suffix;
         }
     }
 
@@ -108,7 +127,61 @@ public sealed interface WorkOperation {
         }
     }
 
-    private static String joined(List<Integer> numbers) {
-        return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
+    // ---- from level 3 on
+
+    /** Names items by their ids, and answers the state in which it found each. */
+    sealed interface ById extends WorkOperation {
+        int queue();
+
+        List<ItemId> ids();
+    }
+
+    /** Removes items of the queue, and dead letters of it. */
+    record Delete(int queue, List<ItemId> ids) implements ById {
+        public Delete {
+            ids = List.copyOf(ids);
+        }
+
+        @Override
+        public String toString() {
+            return "delete " + queue + " " + joined(ids);
+        }
+    }
+
+    /** Returns the items that it finds dead to their queue, and makes those ready that it finds delayed. */
+    record Retry(int queue, List<ItemId> ids) implements ById {
+        public Retry {
+            ids = List.copyOf(ids);
+        }
+
+        @Override
+        public String toString() {
+            return "retry " + queue + " " + joined(ids);
+        }
+    }
+
+    /** Pauses or resumes a queue. Answers 1, or 0 if that changed nothing. */
+    record SetPaused(int queue, boolean paused) implements WorkOperation {
+        @Override
+        public String toString() {
+            return (paused ? "pause " : "resume ") + queue;
+        }
+    }
+
+    /**
+     * Reads the first page of the items of a queue.
+     *
+     * @param state empty for all states
+     */
+    record ListItems(int queue, int count, Optional<ItemState> state) implements WorkOperation {
+        @Override
+        public String toString() {
+            return "list " + queue + " " + count
+                    + state.map(only -> " state " + only.word()).orElse("");
+        }
+    }
+
+    private static String joined(List<?> elements) {
+        return elements.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -18,12 +18,14 @@ final class Pusher implements UserThreads.User {
     private final WorkClient client;
     private final WorkRecorder recorder;
     private final int queue;
+    private final Opcodes opcodes;
     private long ready;
 
-    Pusher(ClientOptions options, WorkRecorder recorder, int queue) {
+    Pusher(ClientOptions options, WorkRecorder recorder, int queue, Opcodes opcodes) {
         this.client = new WorkClient(options, recorder);
         this.recorder = recorder;
         this.queue = queue;
+        this.opcodes = opcodes;
     }
 
     @Override
@@ -36,19 +38,25 @@ final class Pusher implements UserThreads.User {
         int die = random.nextInt(10);
         if (die == 0) {
             Optional<String> key = Optional.of("key-" + recorder.nextValue());
-            push(1, 0, key);
-            push(1, 0, key);
+            push(1, 0, key, random);
+            push(1, 0, key, random);
         } else {
-            push(1 + random.nextInt(3), die < 3 ? 1 + random.nextInt(LONGEST_DELAY_MILLIS) : 0, Optional.empty());
+            push(
+                    1 + random.nextInt(3),
+                    die < 3 ? 1 + random.nextInt(LONGEST_DELAY_MILLIS) : 0,
+                    Optional.empty(),
+                    random);
         }
     }
 
-    private void push(int count, long delayMillis, Optional<String> key) {
+    private void push(int count, long delayMillis, Optional<String> key, SplittableRandom random) {
         List<Integer> values =
                 IntStream.range(0, count).mapToObj(i -> recorder.nextValue()).toList();
-        Ending ending = client.perform(new Push(queue, values, delayMillis, key));
+        Ending ending = client.perform(new Push(queue, values, delayMillis, key, opcodes.nextIsNew(random)));
         if (ending instanceof Ending.Answered answered && answered.result() instanceof Result.Number number) {
             ready = number.value();
+        } else if (ending instanceof Ending.Answered answered && answered.result() instanceof Result.Stored stored) {
+            ready = stored.ready();
         }
     }
 

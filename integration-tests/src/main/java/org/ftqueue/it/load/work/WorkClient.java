@@ -3,6 +3,7 @@ package org.ftqueue.it.load.work;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
@@ -42,17 +43,36 @@ final class WorkClient implements AutoCloseable {
     /** What there was to take; waits so long for something. Attempts on the way that found nothing are not in the history. */
     List<Result.Delivery> take(WorkOperation.Take take, Duration wait) {
         long invoked = recorder.now();
-        QueueCommand.Take command = (QueueCommand.Take) WorkTranslation.command(take);
-        Ending ending = record(take, invoked, client.takeWaiting(command, wait)).join();
+        QueueCommand command = WorkTranslation.command(take);
+        CompletableFuture<Answer> submitted = command instanceof QueueCommand.TakeItems withRecords
+                ? client.takeWaiting(withRecords, wait)
+                : client.takeWaiting((QueueCommand.Take) command, wait);
+        Ending ending = record(take, invoked, submitted).join();
         return ending instanceof Ending.Answered answered && answered.result() instanceof Result.Given given
                 ? given.deliveries()
                 : List.of();
     }
 
+    /** Returns the listed items; none if the listing got no answer. */
+    List<Result.Row> list(WorkOperation.ListItems list) {
+        long invoked = recorder.now();
+        CompletableFuture<Outcome> outcome =
+                client.read(WorkTranslation.query(list)).thenApply(Answer::outcome);
+        Ending ending = recordOutcome(list, invoked, outcome).join();
+        return ending instanceof Ending.Answered answered && answered.result() instanceof Result.Listed listed
+                ? listed.rows()
+                : List.of();
+    }
+
     private CompletableFuture<Ending> record(
             WorkOperation operation, long invoked, CompletableFuture<Answer> submitted) {
+        return recordOutcome(operation, invoked, outcomes.of(WorkTranslation.command(operation), submitted));
+    }
+
+    private CompletableFuture<Ending> recordOutcome(
+            WorkOperation operation, long invoked, CompletableFuture<Outcome> known) {
         long id = ++operations;
-        return outcomes.of(WorkTranslation.command(operation), submitted).thenApply(outcome -> {
+        return known.thenApply(outcome -> {
             Ending ending = Ending.of(outcome, recorder.now(), reply -> WorkTranslation.result(operation, reply));
             recorder.record(new WorkEvent(number, id, invoked, operation, ending));
             return ending;

@@ -8,6 +8,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
+import org.ftqueue.it.check.work.WorkOperation.SetPaused;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /** Takes everything that is left, so that what was lost can be told from what was only not done yet. */
@@ -21,15 +22,16 @@ public final class WorkDrain {
     private WorkDrain() {}
 
     /**
-     * Takes also what is leased or delayed, as soon as it is ready. Then purges the queues of the history, which answers that
+     * Resumes the queues that the history paused. Takes also what is leased or delayed, as soon as it is ready. Then purges the queues of the history, which answers that
      * nothing was left, or how much.
      */
     public static void all(ClientOptions options, WorkRecorder recorder) throws InterruptedException {
         List<Integer> queues = recorder.queueIds();
         try (WorkClient client = new WorkClient(options, recorder)) {
+            recorder.everPaused().forEach(queue -> client.perform(new SetPaused(queue, false)));
             long end = recorder.now() + PATIENCE.toNanos();
             while (!queues.stream().allMatch(queue -> isEmpty(client, queue)) && recorder.now() < end) {
-                client.perform(new Take(queues, ITEMS_AT_ONCE, 0));
+                client.perform(new Take(queues, ITEMS_AT_ONCE, 0, false));
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
             for (int queue : queues) {

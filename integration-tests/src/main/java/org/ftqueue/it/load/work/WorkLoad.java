@@ -7,7 +7,10 @@ import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.UserThreads;
 
-/** Workers, and one client who has work for every four of them, in the background until {@link #finish}. Leases may run on then. */
+/**
+ * Workers, and one client who has work for every four of them, in the background until {@link #finish}. With all opcodes, operators
+ * also list, delete and retry items, and pause queues. Leases and pauses may run on at the end.
+ */
 public final class WorkLoad extends UserThreads {
     private static final int WORKERS_OF_A_PUSHER = 4;
 
@@ -21,15 +24,24 @@ public final class WorkLoad extends UserThreads {
      * @param queues writes down that they were created
      */
     public static WorkLoad start(
-            int workers, ClientOptions options, WorkRecorder recorder, Recorder queues, long seed) {
+            int workers, Opcodes opcodes, ClientOptions options, WorkRecorder recorder, Recorder queues, long seed) {
         try (RecordingClient creator = new RecordingClient(options, queues)) {
-            WorkQueues work = WorkQueues.create(creator);
+            WorkQueues work = WorkQueues.create(creator, opcodes);
             List<User> all = new ArrayList<>();
             for (int i = 0; i < workers; i++) {
-                all.add(new Worker(options, recorder, work));
+                all.add(new Worker(options, recorder, work, opcodes));
                 if (i % WORKERS_OF_A_PUSHER == 0) {
-                    all.add(new Pusher(options, recorder, work.tasks()));
+                    all.add(new Pusher(options, recorder, work.tasks(), opcodes));
                 }
+            }
+            if (workers > 0 && opcodes == Opcodes.ALL) {
+                int mostlyPaused = work.mostlyPaused().orElseThrow();
+                all.add(new Pusher(options, recorder, mostlyPaused, opcodes));
+                all.add(new ItemOperator(options, recorder, work));
+                all.add(new Pauser(options, recorder, mostlyPaused, Pauser.MOSTLY));
+                // Otherwise workers take nearly every dead letter before an operator can retry it.
+                all.add(new Pauser(options, recorder, work.deadLetters(), Pauser.HALF_OF_THE_TIME));
+                all.add(new Pauser(options, recorder, work.tasks(), Pauser.RARELY));
             }
             return new WorkLoad(all, seed);
         }

@@ -44,6 +44,16 @@ public final class WorkRecorder extends ClientRecorder<WorkEvent> {
                 .toList();
     }
 
+    /** Returns the queues that a client has asked to pause. */
+    List<Integer> everPaused() {
+        return events().stream()
+                .flatMap(event -> event.operation() instanceof WorkOperation.SetPaused change
+                        ? Stream.of(change.queue())
+                        : Stream.empty())
+                .distinct()
+                .toList();
+    }
+
     public WorkHistory history() {
         return new WorkHistory(events(), List.copyOf(outages));
     }

@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation;
+import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** Between the operations of a history and what the client library takes and gives. */
@@ -17,22 +22,42 @@ final class WorkTranslation {
     /** Longer than any history. */
     private static final long KEY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
+    /** Items with and without attributes are stored differently, so a queue gets both. */
+    private static final int PUSHES_PER_ATTRIBUTE = 3;
+
+    private static final String WORKER = "fault run";
+    private static final String REASON = "failed on purpose";
+
     private WorkTranslation() {}
 
     static QueueCommand command(WorkOperation operation) {
         if (operation instanceof WorkOperation.Push push) {
-            return push(push);
+            return push.forIds() ? new QueueCommand.PushForIds(push(push)) : push(push);
         } else if (operation instanceof WorkOperation.Take take) {
-            return new QueueCommand.Take(
+            QueueCommand.Take plain = new QueueCommand.Take(
                     take.queues().stream().map(QueueRef::of).toList(), take.count(), take.leaseMillis());
+            return take.forIds() ? new QueueCommand.TakeItems(plain, WORKER) : plain;
         } else if (operation instanceof WorkOperation.Acknowledge acknowledge) {
             return new QueueCommand.Acknowledge(acknowledge.lease());
         } else if (operation instanceof WorkOperation.Release release) {
-            return new QueueCommand.Release(release.lease(), release.delayMillis());
+            return switch (release.form()) {
+                case PLAIN -> new QueueCommand.Release(release.lease(), release.delayMillis());
+                case WITH_REASON -> new GiveBack(release.lease(), How.RELEASE, release.delayMillis(), REASON);
+                case UNCOUNTED -> new GiveBack(release.lease(), How.UNCOUNTED, release.delayMillis(), "");
+            };
         } else if (operation instanceof WorkOperation.Extend extend) {
             return new QueueCommand.Extend(extend.lease(), extend.leaseMillis());
         } else if (operation instanceof WorkOperation.Reject reject) {
-            return new QueueCommand.Reject(reject.lease());
+            return reject.form() == WorkOperation.Form.PLAIN
+                    ? new QueueCommand.Reject(reject.lease())
+                    : new GiveBack(reject.lease(), How.REJECT, 0, REASON);
+        } else if (operation instanceof WorkOperation.Delete delete) {
+            return new QueueCommand.DeleteItems(QueueRef.of(delete.queue()), delete.ids());
+        } else if (operation instanceof WorkOperation.Retry retry) {
+            return new QueueCommand.RetryItems(QueueRef.of(retry.queue()), retry.ids());
+        } else if (operation instanceof WorkOperation.SetPaused change) {
+            QueueRef queue = QueueRef.of(change.queue());
+            return change.paused() ? new QueueCommand.Pause(queue) : new QueueCommand.Resume(queue);
         } else if (operation instanceof WorkOperation.Transaction transaction) {
             return new QueueCommand.Transaction(transaction.operations().stream()
                     .map(WorkTranslation::command)
@@ -41,23 +66,61 @@ final class WorkTranslation {
         return new QueueCommand.Purge(QueueRef.of(((WorkOperation.Purge) operation).queue()));
     }
 
-    private static QueueCommand push(WorkOperation.Push push) {
+    static QueueCommand.Query query(WorkOperation.ListItems list) {
+        ItemFilter filter = list.state().map(ItemFilter.ALL::in).orElse(ItemFilter.ALL);
+        return new QueueCommand.Query.Items(
+                QueueRef.of(list.queue()), filter, Optional.empty(), list.count(), Item.MAX_BYTES);
+    }
+
+    private static QueueCommand.Push push(WorkOperation.Push push) {
         List<byte[]> items = push.values().stream().map(Item::of).toList();
         Optional<Label> key = push.key().map(Label::of);
         PushOptions options = new PushOptions(push.delayMillis(), key, key.isPresent() ? KEY_MILLIS : 0);
+        if (push.forIds() && push.values().get(0) % PUSHES_PER_ATTRIBUTE == 0) {
+            options = options.withAttribute("first", push.values().get(0).toString());
+        }
         return new QueueCommand.Push(QueueRef.of(push.queue()), items, options);
     }
 
     /** What the reply to an applied operation says: the number 0 where it says nothing. */
     static Result result(WorkOperation operation, byte[] reply) {
-        if (operation instanceof WorkOperation.Take) {
-            return new Result.Given(QueueReplies.decodeLeasedItems(reply).stream()
-                    .map(item -> new Result.Delivery(
-                            item.lease(), Item.asInt(item.item()).orElseThrow()))
-                    .toList());
-        } else if (operation instanceof WorkOperation.Push || operation instanceof WorkOperation.Purge) {
+        if (operation instanceof WorkOperation.Take take) {
+            return new Result.Given(deliveries(take, reply));
+        } else if (operation instanceof WorkOperation.Push push && push.forIds()) {
+            Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(reply);
+            return pushed.ready() == QueueCommand.STORED_BEFORE
+                    ? new Result.Number(pushed.ready())
+                    : new Result.Stored(pushed.ready(), pushed.ids());
+        } else if (operation instanceof WorkOperation.Push
+                || operation instanceof WorkOperation.Purge
+                || operation instanceof WorkOperation.SetPaused) {
             return new Result.Number(QueueReplies.decodeNumber(reply));
+        } else if (operation instanceof WorkOperation.ById) {
+            return new Result.Found(QueueOps.DELETE.decodeReply(reply));
+        } else if (operation instanceof WorkOperation.ListItems) {
+            return new Result.Listed(QueueOps.ITEMS.decodeReply(reply).items().stream()
+                    .map(item -> new Result.Row(item.id(), value(item.body()), item.state()))
+                    .toList());
         }
         return new Result.Number(0);
+    }
+
+    private static List<Result.Delivery> deliveries(WorkOperation.Take take, byte[] reply) {
+        if (take.forIds()) {
+            return QueueOps.TAKE_ITEMS.decodeReply(reply).stream()
+                    .map(taken -> new Result.Delivery(
+                            taken.lease(),
+                            value(taken.item().body()),
+                            Optional.of(taken.item().id())))
+                    .toList();
+        }
+        return QueueReplies.decodeLeasedItems(reply).stream()
+                .map(item -> new Result.Delivery(item.lease(), value(item.item()), Optional.empty()))
+                .toList();
+    }
+
+    /** A damaged body gets a value that nobody pushes, so the history keeps the answer and the checks report it. */
+    private static int value(byte[] body) {
+        return Item.asInt(body).orElse(0);
     }
 }

@@ -15,6 +15,7 @@ import org.ftqueue.it.check.Result;
 import org.ftqueue.it.check.work.WorkOperation;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
 import org.ftqueue.it.check.work.WorkOperation.Extend;
+import org.ftqueue.it.check.work.WorkOperation.Form;
 import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
@@ -39,6 +40,7 @@ final class Worker implements UserThreads.User {
     private final ClientOptions options;
     private final WorkRecorder recorder;
     private final WorkQueues queues;
+    private final Opcodes opcodes;
     private final Deque<Late> late = new ArrayDeque<>();
     private volatile WorkClient client;
     private volatile boolean closed;
@@ -46,10 +48,11 @@ final class Worker implements UserThreads.User {
     /** A lease that is to be settled after its end. */
     private record Late(Lease lease, long atNanos) {}
 
-    Worker(ClientOptions options, WorkRecorder recorder, WorkQueues queues) {
+    Worker(ClientOptions options, WorkRecorder recorder, WorkQueues queues, Opcodes opcodes) {
         this.options = options;
         this.recorder = recorder;
         this.queues = queues;
+        this.opcodes = opcodes;
         this.client = new WorkClient(options, recorder);
     }
 
@@ -60,7 +63,7 @@ final class Worker implements UserThreads.User {
         }
         int leaseMillis = random.nextInt(5) == 0 ? LONG_LEASE_MILLIS : shortLease(random);
         List<Result.Delivery> taken = client.take(
-                new Take(queues.any(random), 1 + random.nextInt(3), leaseMillis),
+                new Take(queues.any(random), 1 + random.nextInt(3), leaseMillis, opcodes.nextIsNew(random)),
                 Duration.ofMillis(random.nextInt(LONGEST_WAIT_MILLIS)));
         if (random.nextInt(STEPS_OF_A_LIFE) == 0) {
             die(taken, random);
@@ -91,12 +94,14 @@ final class Worker implements UserThreads.User {
     }
 
     private WorkOperation anySettlement(Lease lease, SplittableRandom random) {
+        Form counted = opcodes.nextIsNew(random) ? Form.WITH_REASON : Form.PLAIN;
+        Form any = counted == Form.WITH_REASON && random.nextBoolean() ? Form.UNCOUNTED : counted;
         return switch (random.nextInt(6)) {
-            case 0 -> new Release(lease, 0);
-            case 1 -> new Release(lease, random.nextInt(LONGEST_LEASE_MILLIS));
+            case 0 -> new Release(lease, 0, any);
+            case 1 -> new Release(lease, random.nextInt(LONGEST_LEASE_MILLIS), any);
             case 2 -> new Extend(lease, shortLease(random));
             // A rejected dead letter has nowhere to go, and would wait for longer than a run lasts.
-            case 3 -> lease.queueId() == queues.deadLetters() ? new Release(lease, 0) : new Reject(lease);
+            case 3 -> lease.queueId() == queues.deadLetters() ? new Release(lease, 0, any) : new Reject(lease, counted);
             default -> done(lease, random);
         };
     }
@@ -107,7 +112,7 @@ final class Worker implements UserThreads.User {
         if (lease.queueId() != queues.tasks() || random.nextInt(3) == 0) {
             return acknowledge;
         }
-        Push result = new Push(queues.results(), List.of(recorder.nextValue()), 0, Optional.empty());
+        Push result = new Push(queues.results(), List.of(recorder.nextValue()), 0, Optional.empty(), false);
         return new Transaction(random.nextBoolean() ? List.of(acknowledge, result) : List.of(result, acknowledge));
     }
 

@@ -1,9 +1,9 @@
 package org.ftqueue.it.check.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.it.check.work.WorkClaims.assertBroken;
+import static org.ftqueue.it.check.work.WorkClaims.assertHolds;
 
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ftqueue.it.check.Verdict;
@@ -105,7 +105,7 @@ class WorkChecksTest {
 
     @Test
     void nothingIsLostOrInvented() {
-        String claim = "Every item was acknowledged, popped or purged in the end";
+        String claim = "Every item was acknowledged, popped, deleted or purged in the end";
         assertBroken(claim, "lost: of 1 items", PUSHED + """
                 c2#1   20..30    take 1 1 0 = [1-0-1:5]       @2-0
                 """ + END);
@@ -180,7 +180,7 @@ class WorkChecksTest {
                 claim,
                 "only [push 2 7]",
                 taken + "c2#2 40..50 all push 2 7 + ack 1-0-1 = LEASE_LOST @3-0\n" + again + result + END,
-                "Every item was acknowledged, popped or purged in the end",
+                "Every item was acknowledged, popped, deleted or purged in the end",
                 "Repeated and late settlements changed nothing");
     }
 
@@ -188,7 +188,7 @@ class WorkChecksTest {
     void aQueueThatWasNotPurgedSaysNothingOfWhatIsLeft() {
         assertThat(WorkChecks.verdicts(WorkHistoryText.read(PUSHED)))
                 .containsEntry(
-                        "Every item was acknowledged, popped or purged in the end",
+                        "Every item was acknowledged, popped, deleted or purged in the end",
                         new Verdict.Undecided("queue 1 was not purged at the end"));
     }
 
@@ -201,25 +201,5 @@ class WorkChecksTest {
                 outage 60..90
                 """ + END);
         assertThat(WorkHistoryText.read(WorkHistoryText.write(history))).isEqualTo(history);
-    }
-
-    private static Map<String, Verdict> broken(String history) {
-        WorkHistory millis = WorkHistoryText.read(history.replaceAll("(\\d+)\\.\\.(\\d+)", "$1000000..$2000000")
-                .replaceAll("(\\d+)\\.\\. ", "$1000000.. "));
-        return WorkChecks.verdicts(millis).entrySet().stream()
-                .filter(entry -> !(entry.getValue() instanceof Verdict.Passed))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    private static void assertHolds(String history) {
-        assertThat(broken(history)).isEmpty();
-    }
-
-    /** @param also other claims that cannot hold then */
-    private static void assertBroken(String claim, String reason, String history, String... also) {
-        Map<String, Verdict> broken = broken(history);
-        assertThat(broken.getOrDefault(claim, new Verdict.Passed()).toString()).contains(reason);
-        broken.keySet().removeAll(List.of(also));
-        assertThat(broken).containsOnlyKeys(claim);
     }
 }
