@@ -19,6 +19,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -27,6 +28,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Take;
@@ -122,6 +124,43 @@ class HeldBytesTest {
             test.push(JOBS, MANY, 100);
             test.apply(new Take(List.of(JOBS), MANY, HOUR));
             times(MANY, i -> test.apply(new QueueCommand.Reject(new Lease(1, i, 1))));
+        });
+        for (int length : new int[] {1, 1_000}) {
+            PushOptions attribute = PushOptions.NONE.withAttribute("a", "x".repeat(length));
+            all.put(
+                    "attributes of " + length,
+                    test -> times(
+                            MANY,
+                            i -> test.apply(new Push(JOBS, items(1, 1), i % 2 == 0 ? attribute : PushOptions.NONE))));
+            for (GiveBack.How how : GiveBack.How.values()) {
+                all.put(how + " with reasons of " + length, test -> {
+                    test.push(JOBS, MANY, 1);
+                    test.apply(new QueueCommand.TakeItems(new Take(List.of(JOBS), MANY, HOUR), "w".repeat(length)));
+                    times(MANY, i -> test.apply(new GiveBack(new Lease(1, i, 1), how, HOUR, name(i, length))));
+                });
+            }
+        }
+        all.put(
+                "items with a time to live",
+                test -> test.apply(new Push(JOBS, items(MANY, 1), PushOptions.NONE.expiringAfter(HOUR))));
+        all.put("expired items", test -> {
+            times(
+                    MANY,
+                    i -> test.apply(new Push(
+                            JOBS,
+                            items(1, 1),
+                            PushOptions.NONE.expiringAfter(HOUR).withAttribute("a", "x".repeat(i % 2)))));
+            test.rig.after(Duration.ofMillis(HOUR)).deliver();
+        });
+        all.put("moved items between deleted ones", test -> {
+            QueueRef other = test.create("other");
+            test.push(JOBS, MANY, 1);
+            test.apply(new QueueCommand.Move(JOBS, other, MANY));
+            test.apply(new QueueCommand.DeleteItems(
+                    other,
+                    IntStream.range(1, MANY / 3)
+                            .mapToObj(i -> new ItemId(1, 3L * i, 0))
+                            .toList()));
         });
         all.put("a few items after many queues were destroyed", test -> {
             test.push(JOBS, 200, 100);

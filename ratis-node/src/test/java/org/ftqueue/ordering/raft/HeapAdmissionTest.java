@@ -29,6 +29,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
@@ -101,6 +102,28 @@ class HeapAdmissionTest extends BatcherRig {
         applyAll();
 
         assertThat(new Client().send(push)).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void reasonsOfFailuresDoNotFillTheHeapAndStopNoWorker() {
+        begin(3);
+        Client client = new Client();
+        int leased = 30_000;
+        for (int i = 0; i < leased; i += 10_000) {
+            client.send(new QueueCommand.Push(JOBS, Collections.nCopies(10_000, new byte[8])));
+        }
+        for (int i = 0; i < leased; i += 10_000) {
+            assertThat(client.send(new QueueCommand.Take(List.of(JOBS), 10_000, MINUTE_MILLIS)))
+                    .isInstanceOf(Outcome.Applied.class);
+        }
+        String reason = "x".repeat(1_024);
+        for (int first = 0; first < leased; first += 100) {
+            List<QueueCommand> steps = IntStream.range(first, first + 100)
+                    .<QueueCommand>mapToObj(i -> new GiveBack(new Lease(1, i, 1), GiveBack.How.RELEASE, 0, reason))
+                    .toList();
+            assertThat(client.send(new QueueCommand.Transaction(steps))).isInstanceOf(Outcome.Applied.class);
+        }
+        assertThat(mostHeld).isGreaterThan(HEAP.secondLimitBytes());
     }
 
     @Test

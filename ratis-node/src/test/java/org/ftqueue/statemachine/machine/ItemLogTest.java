@@ -74,6 +74,38 @@ class ItemLogTest {
         }
     }
 
+    @Test
+    void anyItemIsFoundByItsIndexInAFrozenLog() {
+        Random random = new Random(7);
+        ItemLog live = new ItemLog();
+        List<byte[]> all = new ArrayList<>();
+        List<Frozen> frozen = new ArrayList<>();
+        int first = 0;
+        for (int step = 1; step <= 6_000; step++) {
+            byte[] item = Arrays.copyOf(Item.of(step), random.nextInt(3) == 0 ? 5_000 : random.nextInt(300));
+            live.push(item);
+            all.add(item);
+            if (random.nextInt(3) == 0) {
+                live.drop();
+                first++;
+            }
+            if (step % 1_000 == 0) {
+                frozen.add(new Frozen(live, List.copyOf(all.subList(first, all.size())), 0));
+                live = live.copy();
+            }
+        }
+        for (Frozen each : frozen) {
+            for (int index = 0; index < each.expected().size(); index++) {
+                ItemLog.Cursor cursor = each.log().cursorAt(index);
+                assertThat(cursor.next())
+                        .as("index %s", index)
+                        .isEqualTo(each.expected().get(index));
+                assertThat(cursor.hasNext())
+                        .isEqualTo(index + 1 < each.expected().size());
+            }
+        }
+    }
+
     private static ItemLog writtenAndRead(ItemLog log) throws IOException {
         return ItemLog.read(new DataInputStream(new ByteArrayInputStream(written(log))), Item.MAX_BYTES);
     }
