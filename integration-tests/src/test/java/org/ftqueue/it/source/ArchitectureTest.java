@@ -208,13 +208,13 @@ class ArchitectureTest {
 
     /** A store on disk cannot give a body while a command runs. */
     @Test
-    void onlyRepliesAndSnapshotsReadTheBodiesOfItems() {
+    void onlyRepliesSearchesAndSnapshotsReadTheBodiesOfItems() {
         check(
                 noClasses()
                         .that()
                         .resideInAPackage("org.ftqueue.statemachine.queue")
                         .and()
-                        .haveNameNotMatching(".*[.](Result[$].*|TrackedItems|QueueSnapshot)")
+                        .haveNameNotMatching(".*[.](Result[$].*|RecordFormat|QueueSnapshot|TextSearch)")
                         .should()
                         .accessTargetWhere(
                                 DescribedPredicate.describe(
@@ -222,7 +222,7 @@ class ArchitectureTest {
                                         access -> access.getTarget()
                                                 .getFullName()
                                                 .matches(
-                                                        ".*(ItemStore[.](copy|write)|BodyList[.]writeTo|QueueReplies[.](items|leasedItems))[(].*"))));
+                                                        ".*(ItemStore[.](copy|write)|BodyList[.]writeTo|ItemCodec[.]items|QueueReplies[.](items|leasedItems))[(].*"))));
     }
 
     @Test

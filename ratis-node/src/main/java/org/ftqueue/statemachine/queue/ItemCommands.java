@@ -10,6 +10,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.DeleteItems;
 import org.ftqueue.api.QueueCommand.RetryItems;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
@@ -156,7 +157,11 @@ final class ItemCommands {
                 states.add(Optional.of(target == null ? found.stateInItsQueue() : ItemState.DEAD));
                 Result refusal = target == null ? readyNow(stampNanos, found) : revive(stampNanos, found, target);
                 if (refusal != null) {
-                    return refusal;
+                    return refusal instanceof Result.Rejected full && full.reason() == Reason.LIMIT_EXCEEDED && i > 0
+                            ? new Result.Rejected(
+                                    full.reason(),
+                                    "nothing was retried: with the items before " + ids.get(i) + ", " + full.hint())
+                            : refusal;
                 }
             }
             return new Result.Bytes(ItemCodec.states(states));

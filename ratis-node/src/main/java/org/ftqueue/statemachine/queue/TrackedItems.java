@@ -216,10 +216,8 @@ final class TrackedItems {
     }
 
     private void count(StoredItem item, int sign) {
-        long holderBytes = item.holder().length == 0 ? 0 : HeapSize.bytes(item.holder().length);
         bytes += (long) sign * item.body().length();
-        heapBytes +=
-                sign * (item.body().heldBytes() + holderBytes + item.extras().heldBytes());
+        heapBytes += sign * item.partsHeldBytes();
         withTtl += item.extras().expires() ? sign : 0;
     }
 

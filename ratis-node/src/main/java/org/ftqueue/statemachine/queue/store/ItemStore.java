@@ -6,8 +6,8 @@ import java.io.IOException;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /**
- * Holds the bodies of all items of a replica. Commands add, move and drop bodies; they never read one. Bytes come out in two places
- * only: into a reply after its command has run, and into a snapshot.
+ * Holds the bodies of all items of a replica. Commands add, move and drop bodies; they never read one. Bytes come out in three
+ * places only: into a reply after its command has run, into a search of a frozen state, and into a snapshot.
  *
  * <p>The same calls must give the same snapshot on every node. The methods that take a body may be called by any thread; the
  * others by the thread that applies entries.

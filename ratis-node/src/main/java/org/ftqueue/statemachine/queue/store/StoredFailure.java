@@ -1,8 +1,12 @@
 package org.ftqueue.statemachine.queue.store;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,27 @@ import org.jspecify.annotations.Nullable;
 public record StoredFailure(byte[] reason, long atMillis, byte[] holder, Label queue, int deliveries, boolean dead) {
     private static final int OBJECT_BYTES = 40;
 
+    /** Most failures have one of these. Sharing them bounds what expiring leases add to a full heap. */
+    private static final List<byte[]> STANDARD_REASONS = Stream.of(
+                    Failure.RELEASED, Failure.REJECTED, Failure.LEASE_EXPIRED, Failure.EXPIRED)
+            .map(reason -> reason.getBytes(StandardCharsets.UTF_8))
+            .toList();
+
+    /** Replaces a standard reason by its shared array. */
+    public StoredFailure {
+        byte[] shared = standard(reason);
+        reason = shared == null ? reason : shared;
+    }
+
+    private static byte @Nullable [] standard(byte[] reason) {
+        for (byte[] standard : STANDARD_REASONS) {
+            if (Arrays.equals(standard, reason)) {
+                return standard;
+            }
+        }
+        return null;
+    }
+
     /** Returns it for an item that is a dead letter now, or no longer. */
     public StoredFailure asDead(boolean now) {
         return now == dead ? this : new StoredFailure(reason, atMillis, holder, queue, deliveries, now);
@@ -32,7 +57,9 @@ public record StoredFailure(byte[] reason, long atMillis, byte[] holder, Label q
 
     /** Returns the bytes of heap that it takes. */
     public long heldBytes() {
-        return OBJECT_BYTES + HeapSize.bytes(reason.length) + (holder.length == 0 ? 0 : HeapSize.bytes(holder.length));
+        return OBJECT_BYTES
+                + (standard(reason) == null ? HeapSize.bytes(reason.length) : 0)
+                + (holder.length == 0 ? 0 : HeapSize.bytes(holder.length));
     }
 
     @Override

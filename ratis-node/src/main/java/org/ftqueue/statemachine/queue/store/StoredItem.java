@@ -1,6 +1,9 @@
 package org.ftqueue.statemachine.queue.store;
 
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
+import org.ftqueue.statemachine.machine.HeapSize;
 
 /**
  * An item with its record. A queue keeps one for each item that is delayed, has a time to live or was delivered. Other items are in a
@@ -39,6 +42,24 @@ public record StoredItem(
     /** The order in which ready items expire. */
     public static final Comparator<StoredItem> BY_EXPIRY =
             Comparator.comparingLong(StoredItem::expiresAtNanos).thenComparingLong(StoredItem::number);
+
+    /** Shares the holder with the failure if it is the same, as after a lease has expired. */
+    public StoredItem {
+        if (failedWith(extras, holder)) {
+            holder = Objects.requireNonNull(extras.failure()).holder();
+        }
+    }
+
+    private static boolean failedWith(ItemExtras extras, byte[] holder) {
+        StoredFailure failure = extras.failure();
+        return failure != null && Arrays.equals(failure.holder(), holder);
+    }
+
+    /** Returns the bytes of heap that its body, its holder and its extras take. */
+    public long partsHeldBytes() {
+        long holderBytes = holder.length == 0 || failedWith(extras, holder) ? 0 : HeapSize.bytes(holder.length);
+        return body.heldBytes() + holderBytes + extras.heldBytes();
+    }
 
     /** Returns an item that was never delivered from its queue. */
     public static StoredItem of(long number, Body body, long readyAtNanos, long pushedAtMillis, ItemExtras extras) {
