@@ -454,6 +454,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         clusterId = new UUID(in.readLong(), in.readLong());
         sessions.restore(in, level);
         queues.restore(in);
+        queues.restoreTime(stampNanos);
         chat.restore(in);
         if (level.isAtLeast(Level.SECOND)) {
             access.restore(in, level);

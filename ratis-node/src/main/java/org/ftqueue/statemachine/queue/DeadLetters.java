@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
@@ -89,17 +91,20 @@ final class DeadLetters {
         if (failure == null || !failure.dead()) {
             return false;
         }
-        return queue.options().deadLetters().isEmpty() ? isNamedAfter(queue.label(), failure.queue()) : isInRing(queue);
+        return (queue.options().deadLetters().isEmpty() && isNamedAfter(queue.label(), failure.queue()))
+                || isInRing(queue);
     }
 
     private boolean isInRing(Queue queue) {
+        List<Integer> passed = new ArrayList<>();
         Queue next = queue;
-        for (int i = 0; i < LONGEST_CHAIN; i++) {
-            next = of(next, label -> queues.read(QueueRef.of(label)));
-            if (next == null || next.id() == queue.id()) {
-                return next != null;
+        while (next != null && !passed.contains(next.id())) {
+            if (passed.size() == LONGEST_CHAIN) {
+                return true;
             }
+            passed.add(next.id());
+            next = of(next, label -> queues.read(QueueRef.of(label)));
         }
-        return true;
+        return next != null && next.id() == queue.id();
     }
 }

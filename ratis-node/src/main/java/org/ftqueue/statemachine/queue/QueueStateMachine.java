@@ -295,4 +295,9 @@ public final class QueueStateMachine implements StateMachine {
         });
         queues.restore(header);
     }
+
+    /** Sets the replicated time of the snapshot's last entry, by which reads and timers go until the next entry. */
+    public void restoreTime(long stampNanos) {
+        nowNanos = stampNanos;
+    }
 }
