@@ -5,19 +5,29 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.ItemCodec;
 
 /** Seeded sequences of queue commands whose counts, sizes and answers are as large as they may be. */
-record CommandsAtLimits(Random random) {
+final class CommandsAtLimits {
     private static final Label LONGEST = Label.of("l".repeat(Label.MAX_BYTES));
     private static final QueueRef QUEUE = QueueRef.of(LONGEST);
     private static final Label OTHER = Label.of("other");
@@ -25,20 +35,93 @@ record CommandsAtLimits(Random random) {
     /** How many items share the bytes of one batch. */
     private static final int[] COUNTS = {1, 2, 256, 2_051, 2_052, 9_000, QueueCommand.MAX_BATCH};
 
-    /** Fills a queue, takes as much from it as one command may, and destroys it. */
-    List<QueueCommand> sequence(boolean workQueues) {
-        List<QueueCommand> commands = new ArrayList<>();
-        commands.add(new QueueCommand.SetLimits(QueueLimits.DEFAULT));
-        commands.add(new QueueCommand.Create(LONGEST));
-        commands.add(new QueueCommand.Create(OTHER));
-        commands.add(new Push(QUEUE, batch()));
-        commands.add(new Push(QUEUE, batch()));
-        for (int i = 0; i < 2; i++) {
-            commands.add(workQueues ? workCommand() : pop(QueueCommand.MAX_BATCH));
+    private static final Attributes LARGEST_ATTRIBUTES = new Attributes(IntStream.range(0, Attributes.MAX_COUNT)
+            .boxed()
+            .collect(Collectors.toMap(
+                    i -> String.format("%0" + Attributes.MAX_NAME_LENGTH + "d", i),
+                    i -> "v".repeat(Attributes.MAX_BYTES / Attributes.MAX_COUNT - Attributes.MAX_NAME_LENGTH))));
+
+    private final Random random;
+
+    /** Of the last take with records. */
+    private List<TakenItem> taken = List.of();
+
+    CommandsAtLimits(Random random) {
+        this.random = random;
+    }
+
+    /** Lets the later commands of a sequence use the leases and ids of a reply. */
+    void answered(QueueCommand command, byte[] reply) {
+        if (command instanceof QueueCommand.TakeItems) {
+            taken = ItemCodec.decodeTaken(reply);
         }
-        commands.add(new QueueCommand.Destroy(QUEUE, false));
-        commands.add(new QueueCommand.Destroy(QueueRef.of(OTHER), false));
+    }
+
+    /** Fills a queue, takes as much from it as one command may, and destroys it. Each command is made when its turn comes. */
+    List<Supplier<?>> sequence(Level level) {
+        List<Supplier<?>> commands = new ArrayList<>();
+        commands.add(() -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
+        commands.add(() -> new QueueCommand.Create(LONGEST));
+        commands.add(() -> new QueueCommand.Create(OTHER));
+        if (level.isAtLeast(Level.THIRD) && random.nextBoolean()) {
+            commands.addAll(withRecords());
+        } else {
+            commands.addAll(Collections.nCopies(2, () -> new Push(QUEUE, batch())));
+        }
+        commands.addAll(
+                Collections.nCopies(2, () -> level.isAbove(Level.FIRST) ? workCommand() : pop(QueueCommand.MAX_BATCH)));
+        commands.add(() -> new QueueCommand.Destroy(QUEUE, false));
+        commands.add(() -> new QueueCommand.Destroy(QueueRef.of(OTHER), false));
         return commands;
+    }
+
+    /** Items fail with the longest reason, some become dead letters, and all are retried or deleted and taken again. */
+    private List<Supplier<?>> withRecords() {
+        return List.of(
+                () -> new QueueCommand.SetOptions(QUEUE, new QueueOptions(2, Optional.of(OTHER))),
+                this::pushWithAttributes,
+                this::takeWithRecords,
+                this::giveAllBack,
+                () -> random.nextInt(4) == 0
+                        ? new QueueCommand.DeleteItems(QUEUE, mostIds())
+                        : new QueueCommand.RetryItems(QUEUE, mostIds()),
+                () -> random.nextBoolean() ? takeWithRecords() : new Transaction(List.of(takeWithRecords(), take(1))));
+    }
+
+    private QueueCommand pushWithAttributes() {
+        PushOptions largest = PushOptions.NONE.withAttributes(LARGEST_ATTRIBUTES);
+        return new QueueCommand.PushForIds(
+                switch (random.nextInt(3)) {
+                    case 0 -> new Push(QUEUE, List.of(new byte[Item.MAX_BYTES]), largest);
+                    case 1 -> new Push(QUEUE, Collections.nCopies(64, new byte[0]), largest);
+                    default ->
+                        new Push(
+                                QUEUE,
+                                Collections.nCopies(QueueCommand.MAX_BATCH, new byte[99]),
+                                PushOptions.NONE.withAttribute("a", "").expiringAfter(PushOptions.MAX_MILLIS));
+                });
+    }
+
+    private QueueCommand takeWithRecords() {
+        return new QueueCommand.TakeItems(
+                new Take(List.of(QUEUE), QueueCommand.MAX_BATCH, Lease.MAX_MILLIS),
+                "w".repeat(QueueCommand.TakeItems.MAX_WORKER_BYTES));
+    }
+
+    private QueueCommand giveAllBack() {
+        String reason = "r".repeat(QueuedItem.Failure.MAX_REASON_BYTES);
+        List<QueueCommand> steps = taken.stream()
+                .limit(Transaction.MAX_OPERATIONS)
+                .<QueueCommand>map(item -> new QueueCommand.GiveBack(
+                        item.lease(), QueueCommand.GiveBack.How.values()[random.nextInt(3)], 0, reason))
+                .toList();
+        return steps.isEmpty() ? pop(1) : new Transaction(steps);
+    }
+
+    private List<ItemId> mostIds() {
+        ItemId first =
+                taken.isEmpty() ? new ItemId(1, 0, 0) : taken.get(0).item().id();
+        return IntStream.range(0, QueueCommand.MAX_IDS).mapToObj(first::plus).toList();
     }
 
     private List<byte[]> batch() {

@@ -83,7 +83,8 @@ class DeterminismTest {
 
     @Test
     void oneOtherEntryMakesTheChainDifferEvenIfTheStateDoesNot() {
-        List<OrderedEntry> entries = new Workload(1).entries(200);
+        // Up to the restore, whose entry gives its checksum to the ids.
+        List<OrderedEntry> entries = new Workload(1).entries(300).subList(0, 200);
         Digest straight = digestAfter(entries);
         for (int changed = 0; changed < entries.size(); changed += 20) {
             List<OrderedEntry> others = new ArrayList<>(entries);
@@ -91,7 +92,7 @@ class DeterminismTest {
             byte[] query = QueueOps.encode(new QueueCommand.Query.Limits());
             List<Envelope> more = new ArrayList<>(entry.envelopes());
             more.add(Envelope.read(Machine.QUEUE, query));
-            others.set(changed, Rig.entry(entry.index(), entry.stampNanos(), more));
+            others.set(changed, Rig.entry(entry.index(), entry.stampNanos(), entry.dayMillis(), more));
             Digest other = digestAfter(others);
             assertThat(other.chain()).as("entry %s", changed).isNotEqualTo(straight.chain());
             assertThat(other.content()).as("entry %s", changed).isEqualTo(straight.content());

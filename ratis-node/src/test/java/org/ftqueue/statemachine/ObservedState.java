@@ -16,7 +16,7 @@ public final class ObservedState {
     private final Rig rig = new Rig();
 
     public ObservedState(Level level) {
-        rig.deliver(Rig.founding(), Rig.raiseLevel(level));
+        rig.withTimeOfDay().deliver(Rig.founding(), Rig.raiseLevel(level));
     }
 
     /** Applies the envelope as an entry of its own. */

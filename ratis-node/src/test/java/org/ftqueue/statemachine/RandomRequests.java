@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
@@ -14,8 +15,6 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.statemachine.chat.RandomChat;
 import org.ftqueue.statemachine.queue.RandomCommands;
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
 
 /**
  * Seeded commands of every state machine. Each seed makes some kinds of command frequent and the others rare, so that two rare
@@ -30,16 +29,18 @@ public final class RandomRequests {
     private final Random random;
     private final boolean atLimits;
     private final RandomCommands queues;
+    private final CommandsAtLimits limits;
     private final RandomChat chat;
     private final RandomAccessCommands access;
     private final Map<Class<?>, Double> frequencies = new HashMap<>();
-    private final Deque<Object> planned = new ArrayDeque<>();
+    private final Deque<Supplier<?>> planned = new ArrayDeque<>();
 
     /** @param atLimits whether commands and their answers also reach their size limits */
     public RandomRequests(Random random, boolean atLimits) {
         this.random = random;
         this.atLimits = atLimits;
         this.queues = new RandomCommands(random);
+        this.limits = new CommandsAtLimits(random);
         this.chat = new RandomChat(random);
         this.access = new RandomAccessCommands(random);
     }
@@ -49,11 +50,13 @@ public final class RandomRequests {
         if (planned.isEmpty() && atLimits && random.nextInt(LIMITS_EVERY) == 0) {
             planned.addAll(
                     random.nextInt(4) == 0
-                            ? chat.atLimits()
-                            : new CommandsAtLimits(random).sequence(level.isAbove(Level.FIRST)));
+                            ? chat.atLimits().stream()
+                                    .<Supplier<?>>map(command -> () -> command)
+                                    .toList()
+                            : limits.sequence(level));
         }
         if (!planned.isEmpty()) {
-            return planned.remove();
+            return planned.remove().get();
         }
         Object command;
         do {
@@ -66,14 +69,8 @@ public final class RandomRequests {
         int dice = random.nextInt(100);
         if (dice < 30) {
             return chat.command();
-        } else if (!level.isAbove(Level.FIRST)) {
-            return queues.command();
         }
-        if (dice < 35) {
-            return access.command(level);
-        }
-        QueueCommand command = queues.newCommand();
-        return QueueOps.of(command).level().isAbove(level) ? queues.command() : command;
+        return dice < 35 && level.isAbove(Level.FIRST) ? access.command(level) : queues.command(level);
     }
 
     /** Without queues, accounts and logins, nothing else happens. */
@@ -91,16 +88,22 @@ public final class RandomRequests {
     /** Lets later commands use the leases and logins of an answer. */
     public void answered(Object command, Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
-            if (command instanceof QueueCommand.Take) {
-                queues.taken(QueueReplies.decodeLeasedItems(applied.reply()));
+            if (command instanceof QueueCommand queue) {
+                queues.answered(queue, applied.reply());
+                limits.answered(queue, applied.reply());
             } else if (command instanceof ChatCommand.LogIn logIn) {
                 chat.loggedIn(logIn, applied.position());
             }
         }
     }
 
-    QueueCommand.Query queueQuery() {
-        return queues.query();
+    /** Returns the leader's time of day after so long. */
+    long dayMillisAfter(long nanos) {
+        return queues.dayMillisAfter(nanos);
+    }
+
+    QueueCommand.Query queueQuery(Level level) {
+        return level.isAtLeast(Level.THIRD) && random.nextBoolean() ? queues.listing() : queues.query();
     }
 
     ChatCommand.Query chatQuery() {

@@ -31,6 +31,7 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.chat.Unheard;
 import org.ftqueue.statemachine.queue.Ignored;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.RandomCommands;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;
@@ -47,6 +48,13 @@ public final class Rig {
 
     private long index;
     private long stampNanos;
+    private boolean hasTimeOfDay;
+
+    /** From level 3 on its entries have a time of day, which goes on like replicated time. */
+    Rig withTimeOfDay() {
+        hasTimeOfDay = true;
+        return this;
+    }
 
     /** Replicated time goes on. */
     Rig after(Duration time) {
@@ -55,7 +63,9 @@ public final class Rig {
     }
 
     List<Outcome> deliver(Envelope... envelopes) {
-        return deliver(entry(index + 1, stampNanos, List.of(envelopes)));
+        long dayMillis =
+                hasTimeOfDay && host.takesTimeOfDay() ? RandomCommands.FIRST_DAY_MILLIS + stampNanos / 1_000_000 : 0;
+        return deliver(entry(index + 1, stampNanos, dayMillis, List.of(envelopes)));
     }
 
     List<Outcome> deliver(OrderedEntry entry) {
@@ -142,12 +152,17 @@ public final class Rig {
         return new QueueCommand.Create(Label.of(label));
     }
 
-    /** An entry as it comes out of the log, with the CRC32C of its bytes. */
+    /** An entry without a time of day. */
     static OrderedEntry entry(long index, long stampNanos, List<Envelope> envelopes) {
-        LogEntryCodec.Builder builder = new LogEntryCodec.Builder().start(stampNanos);
+        return entry(index, stampNanos, 0, envelopes);
+    }
+
+    /** An entry as it comes out of the log, with the CRC32C of its bytes. */
+    static OrderedEntry entry(long index, long stampNanos, long dayMillis, List<Envelope> envelopes) {
+        LogEntryCodec.Builder builder = new LogEntryCodec.Builder().start(stampNanos, dayMillis);
         envelopes.forEach(builder::add);
         LogEntryCodec.LogEntry entry = LogEntryCodec.decode(builder.finish().bytes());
-        return new OrderedEntry(index, entry.stampNanos(), entry.envelopes(), entry.crc());
+        return new OrderedEntry(index, entry.stampNanos(), entry.dayMillis(), entry.envelopes(), entry.crc());
     }
 
     byte[] snapshot() {

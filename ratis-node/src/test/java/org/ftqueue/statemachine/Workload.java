@@ -32,6 +32,10 @@ final class Workload {
     static final int SEEDS = 10;
 
     private static final long MINUTE = 60_000_000_000L;
+
+    /** A restored cluster goes on so many indexes later. */
+    private static final long ERA = 1_000_000_000_000L;
+
     private static final List<Level> LEVELS = List.of(Level.FIRST, Level.SECOND, Level.THIRD);
 
     private final Random random;
@@ -48,6 +52,7 @@ final class Workload {
 
     private long index;
     private long stampNanos;
+    private long dayMillis;
 
     private static final class Open {
         private final SessionId id;
@@ -73,12 +78,17 @@ final class Workload {
         this.requests = new RandomRequests(random, atLimits);
     }
 
-    /** The level is raised after a tenth of the entries, and again after three tenths. */
+    /** The level is raised after a tenth of the entries, and again after three tenths. At level 3, two thirds end with a restore. */
     List<OrderedEntry> entries(int count) {
         List<OrderedEntry> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             index += 1 + random.nextInt(3);
-            stampNanos += random.nextInt(100) == 0 ? 800 * MINUTE : random.nextInt(1_000_000_000);
+            if (i == 2 * count / 3 && level().isAtLeast(Level.THIRD)) {
+                index += ERA;
+            }
+            long nanos = random.nextInt(100) == 0 ? 800 * MINUTE : random.nextInt(1_000_000_000);
+            stampNanos += nanos;
+            dayMillis = level().isAtLeast(Level.THIRD) ? requests.dayMillisAfter(nanos) : 0;
             Level due =
                     LEVELS.get(i < count / 10 ? 0 : i < 3 * count / 10 ? 1 : 2).orLower(highest);
             entries.add(entry(due.isAbove(level()) ? List.of(Rig.raiseLevel(due)) : envelopes()));
@@ -102,7 +112,7 @@ final class Workload {
     }
 
     private OrderedEntry entry(List<Envelope> envelopes) {
-        OrderedEntry entry = Rig.entry(index, stampNanos, envelopes);
+        OrderedEntry entry = Rig.entry(index, stampNanos, dayMillis, envelopes);
         List<Outcome> outcomes = state.deliver(entry);
         for (int i = 0; i < envelopes.size(); i++) {
             Envelope envelope = envelopes.get(i);
@@ -183,7 +193,8 @@ final class Workload {
         if (dice >= 84) {
             return Envelope.read(Machine.CHAT, ChatCodec.encode(requests.chatQuery()));
         }
-        QueueCommand.Query query = dice < 80 ? new QueueCommand.Query.ListQueues("*", 0, 10) : requests.queueQuery();
+        QueueCommand.Query query =
+                dice < 80 ? new QueueCommand.Query.ListQueues("*", 0, 10) : requests.queueQuery(level());
         return Envelope.read(Machine.QUEUE, QueueOps.encode(query));
     }
 

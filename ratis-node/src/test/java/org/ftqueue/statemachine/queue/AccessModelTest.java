@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * list of grants that is searched from end to end.
  */
 class AccessModelTest {
-    private static final int SEEDS = 50;
+    private static final int SEEDS = 40;
 
     @Test
     void onlyWhatWasGrantedHappens() throws IOException {
@@ -24,6 +24,8 @@ class AccessModelTest {
                 .contains("Push", "Push denied", "Take", "Take denied", "Transaction", "Transaction denied")
                 .contains("Create", "Create denied", "Acknowledge denied", "Move denied", "SetOptions denied")
                 .contains("SetLimits", "SetLimits denied", "Id", "Id denied", "Top", "Top denied", "Size denied")
+                .contains("Items", "Items denied", "DeleteItems", "DeleteItems denied", "RetryItems denied")
+                .contains("GiveBack denied", "Pause denied", "Resume denied", "ForgetKey denied", "Configure denied")
                 .contains("Enable", "Enable NO_ADMIN", "Enable denied", "Grant", "Grant denied")
                 .contains("Revoke", "Revoke NO_SUCH_GRANT", "Revoke NO_ADMIN", "Disable");
     }

@@ -6,9 +6,12 @@ import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -16,7 +19,12 @@ import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -24,12 +32,16 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.access.AccessStateMachine;
+import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -45,7 +57,7 @@ final class AccessRun {
             Identity.node("n1"),
             Identity.UNKNOWN);
 
-    /** Labels are 0 to 7, and those with .dead behind them. */
+    /** Labels are 0 to 5, and those with .dead behind them. */
     private static final List<String> PATTERNS = List.of("*", "?", "1", "2", "\\3", "4*", "*5", "x*", "\\*");
 
     private record Given(String name, Right right, String pattern) {}
@@ -57,13 +69,18 @@ final class AccessRun {
     private final QueueStateMachine open = machine();
     private final QueueStateMachine guarded = machine();
     private AccessStateMachine access = new AccessStateMachine();
+
+    /** Knows the callers' names, which items remember, and lets each of them do everything. */
+    private final AccessStateMachine lenient = lenient();
+
+    private final Map<Lease, Identity> holders = new HashMap<>();
     private boolean enabled;
     private Position at = Position.NONE;
 
     AccessRun(long seed) {
         this.seed = seed;
         this.random = new Random(seed);
-        this.commands = new RandomCommands(random);
+        this.commands = new RandomCommands(random, 6);
     }
 
     private static QueueStateMachine machine() {
@@ -72,29 +89,76 @@ final class AccessRun {
         return machine;
     }
 
+    private static AccessStateMachine lenient() {
+        AccessStateMachine all = new AccessStateMachine();
+        Stream.concat(
+                        CALLERS.stream()
+                                .filter(caller -> caller.kind() == Identity.Kind.CLIENT)
+                                .map(caller -> new AccessCommand.Grant(
+                                        new AccessGrant(caller.name(), Rights.of(Right.ADMIN), "*"))),
+                        Stream.of(new AccessCommand.Enable()))
+                .forEach(command ->
+                        all.apply(new Position(1, 0), 0, Optional.of(CALLERS.get(0)), AccessCodec.encode(command)));
+        return all;
+    }
+
     void run(Set<String> seen) throws IOException {
         long stampNanos = 0;
         for (int i = 1; i <= COMMANDS; i++) {
             at = new Position(i, 0);
-            stampNanos += random.nextInt(3) == 0 ? random.nextLong(1_000_000_000) : 0;
-            open.timePasses(stampNanos);
-            guarded.timePasses(stampNanos);
+            long nanos = random.nextInt(3) == 0 ? random.nextLong(1_000_000_000) : 0;
+            stampNanos += nanos;
+            long dayMillis = commands.dayMillisAfter(nanos);
+            for (QueueStateMachine machine : List.of(open, guarded)) {
+                machine.entryBegins(0, 0, dayMillis);
+                machine.timePasses(stampNanos);
+            }
             if (random.nextInt(5) == 0) {
                 changeRules(seen);
             }
             Identity caller = CALLERS.get(random.nextInt(CALLERS.size()));
-            QueueCommand command = commands.newCommand();
+            QueueCommand command = commands.command(Level.NEWEST);
             boolean allowed = may(caller, command);
             byte[] bytes = QueueOps.encode(command);
             Outcome outcome = guarded.apply(at, stampNanos, bytes, access.permissions(Optional.of(caller)));
-            check(caller, command, allowed, outcome, allowed ? open.apply(at, stampNanos, bytes) : null, seen);
-            if (command instanceof QueueCommand.Take && outcome instanceof Outcome.Applied taken) {
-                commands.taken(QueueReplies.decodeLeasedItems(taken.reply()));
+            Permissions named = enabled && !caller.equals(Identity.UNKNOWN)
+                    ? lenient.permissions(Optional.of(caller))
+                    : Permissions.ALL;
+            check(caller, command, allowed, outcome, allowed ? open.apply(at, stampNanos, bytes, named) : null, seen);
+            if (outcome instanceof Outcome.Applied applied) {
+                commands.answered(command, applied.reply());
+                RandomCommands.forEachStep(command, applied.reply(), (step, reply) -> noteHolder(caller, step, reply));
             }
+            list(caller, seen);
             Query query = commands.query();
             check(caller, query, may(caller, query), now(guarded, query, caller), now(open, query, null), seen);
         }
         assertThat(write(guarded.freeze())).as("seed %s", seed).isEqualTo(write(open.freeze()));
+    }
+
+    private void noteHolder(Identity caller, QueueCommand step, byte[] reply) {
+        if (enabled) {
+            RandomCommands.leasesIn(step, reply).forEach(lease -> holders.put(lease, caller));
+        }
+    }
+
+    /** A listing of all states has the dead letters only for a caller who may read their queue. */
+    private void list(Identity caller, Set<String> seen) {
+        Query.Items drawn = commands.listing();
+        Query.Items query = new Query.Items(drawn.queue(), drawn.filter(), Optional.empty(), Query.MAX_PAGE, 9);
+        boolean seesDead = deadLettersOf(query.queue()).stream().allMatch(dead -> has(caller, Right.READ, dead));
+        boolean allowed = has(caller, Right.READ, query.queue())
+                && (seesDead || !query.filter().state().equals(Optional.of(ItemState.DEAD)));
+        Outcome expected = now(open, query, null);
+        if (expected instanceof Outcome.Applied applied) {
+            List<QueuedItem> items = ItemCodec.decodePage(applied.reply()).items();
+            items.forEach(item -> commands.saw(query.queue(), item.id()));
+            List<QueuedItem> visible = items.stream()
+                    .filter(item -> seesDead || item.state() != ItemState.DEAD)
+                    .toList();
+            expected = new Outcome.Applied(at, ItemReplies.page(new ItemPage(visible, Optional.empty())));
+        }
+        check(caller, query, allowed, now(guarded, query, caller), expected, seen);
     }
 
     private Outcome now(QueueStateMachine machine, Query query, Identity caller) {
@@ -155,12 +219,68 @@ final class AccessRun {
         if (queue instanceof QueueRef.ByLabel named) {
             return Optional.of(named.label().toString());
         }
-        Outcome outcome = now(open, new Query.Details(queue), null);
-        return outcome instanceof Outcome.Applied applied
+        return details(queue).map(details -> details.summary().label().toString());
+    }
+
+    private Optional<QueueDetails> details(QueueRef queue) {
+        return now(open, new Query.Details(queue), null) instanceof Outcome.Applied applied
                 ? Optional.of(QueueReplies.decodeDetails(applied.reply()))
-                        .map(QueueDetails::summary)
-                        .map(summary -> summary.label().toString())
                 : Optional.empty();
+    }
+
+    private Optional<QueueRef> deadLettersOf(QueueRef queue) {
+        return details(queue)
+                .flatMap(details ->
+                        details.options().deadLettersOf(details.summary().label()))
+                .<QueueRef>map(QueueRef::of)
+                .filter(dead -> open.idOf(dead).isPresent());
+    }
+
+    /** Returns what the command would answer, and changes nothing. */
+    private Outcome tried(QueueCommand command) {
+        QueueStateMachine copy = machine();
+        try {
+            copy.restore(new DataInputStream(new ByteArrayInputStream(write(open.freeze()))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return copy.apply(at, 0, QueueOps.encode(command));
+    }
+
+    private Optional<QueuedItem> item(QueueRef queue, ItemId id) {
+        Query query = new Query.Items(queue, ItemFilter.ALL.withId(id), Optional.empty(), 1, 0);
+        return now(open, query, null) instanceof Outcome.Applied page
+                ? ItemCodec.decodePage(page.reply()).items().stream().findFirst()
+                : Optional.empty();
+    }
+
+    private boolean mayDelete(Identity caller, QueueRef queue, ItemId id) {
+        return item(queue, id).stream().allMatch(item -> has(caller, Right.MANAGE, QueueRef.of(item.queue())));
+    }
+
+    /** Whether an item is a dead letter that a retry would move shows when it is tried on a copy. */
+    private boolean mayRetry(Identity caller, QueueRef queue, ItemId id) {
+        QueuedItem item = item(queue, id).orElse(null);
+        if (item == null) {
+            return true;
+        }
+        boolean moves = !(tried(new QueueCommand.RetryItems(queue, List.of(id))) instanceof Outcome.Applied done)
+                || ItemCodec.decodeStates(done.reply()).contains(Optional.of(ItemState.DEAD));
+        if (!moves) {
+            return true;
+        }
+        QueueRef target = item.state() == ItemState.DEAD
+                ? queue
+                : QueueRef.of(item.failure().orElseThrow().queue());
+        return has(caller, Right.TAKE, QueueRef.of(item.queue())) && has(caller, Right.PUSH, target);
+    }
+
+    /** A holder is known by its name. */
+    private boolean onlyUndoes(Identity caller, QueueCommand.GiveBack back) {
+        return back.equals(new QueueCommand.GiveBack(back.lease(), QueueCommand.GiveBack.How.UNCOUNTED, 0, ""))
+                && holders.containsKey(back.lease())
+                && holders.get(back.lease()).name().equals(caller.name())
+                && tried(back) instanceof Outcome.Applied;
     }
 
     private boolean may(Identity caller, QueueCommand command) {
@@ -170,6 +290,28 @@ final class AccessRun {
             return has(caller, Right.TAKE, pop.queue());
         } else if (command instanceof QueueCommand.Take take) {
             return take.queues().stream().allMatch(queue -> has(caller, Right.TAKE, queue));
+        } else if (command instanceof QueueCommand.PushForIds push) {
+            return may(caller, push.push());
+        } else if (command instanceof QueueCommand.ForgetKey forget) {
+            return has(caller, Right.PUSH, forget.queue());
+        } else if (command instanceof QueueCommand.TakeItems take) {
+            return may(caller, take.take());
+        } else if (command instanceof QueueCommand.Pause pause) {
+            return has(caller, Right.MANAGE, pause.queue());
+        } else if (command instanceof QueueCommand.Resume resume) {
+            return has(caller, Right.MANAGE, resume.queue());
+        } else if (command instanceof QueueCommand.Configure change) {
+            return change.options()
+                    .map(options -> may(caller, new QueueCommand.SetOptions(change.queue(), options)))
+                    .orElse(has(caller, Right.MANAGE, change.queue()));
+        } else if (command instanceof QueueCommand.DeleteItems delete) {
+            return has(caller, Right.MANAGE, delete.queue())
+                    && delete.ids().stream().allMatch(id -> mayDelete(caller, delete.queue(), id));
+        } else if (command instanceof QueueCommand.RetryItems retry) {
+            return has(caller, Right.MANAGE, retry.queue())
+                    && retry.ids().stream().allMatch(id -> mayRetry(caller, retry.queue(), id));
+        } else if (command instanceof QueueCommand.GiveBack back && onlyUndoes(caller, back)) {
+            return true;
         } else if (command instanceof QueueCommand.Settlement settlement) {
             return has(caller, Right.TAKE, QueueRef.of(settlement.lease().queueId()));
         } else if (command instanceof QueueCommand.Move move) {
@@ -194,10 +336,10 @@ final class AccessRun {
     }
 
     private boolean redirects(QueueCommand.SetOptions set) {
-        if (!(now(open, new Query.Details(set.queue()), null) instanceof Outcome.Applied shown)) {
+        QueueDetails queue = details(set.queue()).orElse(null);
+        if (queue == null) {
             return false;
         }
-        QueueDetails queue = QueueReplies.decodeDetails(shown.reply());
         Label own = queue.summary().label();
         Optional<Label> target = set.options().deadLettersOf(own);
         return !target.equals(Optional.of(own))

@@ -1,104 +1,78 @@
 package org.ftqueue.statemachine.queue;
 
+import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
+
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
+import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
+import org.ftqueue.api.QueueCommand.DeleteItems;
 import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.Extend;
+import org.ftqueue.api.QueueCommand.ForgetKey;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Move;
+import org.ftqueue.api.QueueCommand.Pause;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Purge;
 import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.PushForIds;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Release;
+import org.ftqueue.api.QueueCommand.Resume;
+import org.ftqueue.api.QueueCommand.RetryItems;
 import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueCommand.Settlement;
 import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.QueueCommand.Transaction;
-import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
-import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.QueuedItem.Failure;
+import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueReplies;
 
-/** What the queue machine does, said in the dumbest way: lists of items that are searched from the start, and copies of all. */
+/**
+ * What the queue machine does at the newest level, said in the dumbest way: lists of items that are searched from the start, and
+ * copies of all. It follows the documents, not the machine.
+ */
 public final class QueueModel {
-    private TreeMap<Integer, Line> queues = new TreeMap<>();
-    private QueueLimits limits = QueueLimits.DEFAULT;
-    private int created;
-    private long now;
+    final ModelState state = new ModelState();
+    final ModelRecords records = new ModelRecords(state);
 
-    /** One queue. */
-    private static final class Line {
-        private final Label label;
-        private QueueOptions options;
-        private List<Entry> items = new ArrayList<>();
-        private TreeMap<Label, Long> keys = new TreeMap<>();
-        private long pushed;
-        private long popped;
-
-        private Line(Label label, QueueOptions options) {
-            this.label = label;
-            this.options = options;
-        }
-
-        private List<Entry> ready() {
-            return items.stream().filter(item -> item.ready).toList();
-        }
-
-        private void push(List<byte[]> added, boolean ready, long readyAt) {
-            added.forEach(bytes -> items.add(new Entry(pushed++, bytes, 0, false, ready, readyAt)));
-        }
-
-        private Line copy() {
-            Line copy = new Line(label, options);
-            items.forEach(item -> copy.items.add(
-                    new Entry(item.number, item.bytes, item.deliveries, item.leaseHolds, item.ready, item.readyAt)));
-            copy.keys = new TreeMap<>(keys);
-            copy.pushed = pushed;
-            copy.popped = popped;
-            return copy;
-        }
-    }
-
-    private static final class Entry {
-        private final long number;
-        private final byte[] bytes;
-        private int deliveries;
-        private boolean leaseHolds;
-        private boolean ready;
-        private long readyAt;
-
-        private Entry(long number, byte[] bytes, int deliveries, boolean leaseHolds, boolean ready, long readyAt) {
-            this.number = number;
-            this.bytes = bytes;
-            this.deliveries = deliveries;
-            this.leaseHolds = leaseHolds;
-            this.ready = ready;
-            this.readyAt = readyAt;
-        }
-    }
+    /** Of the ids that are given now. */
+    int era;
 
     /** An answer: the reply's bytes, or the reason of a refusal. */
     public record Expected(byte[] reply, Reason reason) {
         private static final Expected NOTHING = new Expected(new byte[0], null);
 
+        static Expected reply(byte[] bytes) {
+            return new Expected(bytes, null);
+        }
+
         static Expected number(long value) {
-            return new Expected(QueueReplies.number(value), null);
+            return reply(QueueReplies.number(value));
         }
 
         static Expected refusal(Reason reason) {
@@ -106,82 +80,10 @@ public final class QueueModel {
         }
     }
 
-    int queueCount() {
-        return queues.size();
-    }
-
     long itemCount() {
-        return queues.values().stream().mapToLong(queue -> queue.items.size()).sum();
-    }
-
-    List<QueueSummary> listing() {
-        return queues.entrySet().stream()
-                .map(each -> new QueueSummary(
-                        each.getKey(),
-                        each.getValue().label,
-                        each.getValue().ready().size(),
-                        bytes(each.getValue().items),
-                        each.getValue().pushed,
-                        each.getValue().popped))
-                .toList();
-    }
-
-    // ---- time
-
-    void timePasses(long stampNanos) {
-        now = stampNanos;
-        while (true) {
-            Line line = null;
-            Entry first = null;
-            for (Line queue : queues.values()) {
-                for (Entry item : queue.items) {
-                    if (!item.ready && item.readyAt <= now && (first == null || item.readyAt < first.readyAt)) {
-                        first = item;
-                        line = queue;
-                    }
-                }
-            }
-            if (first == null) {
-                return;
-            }
-            if (!isExhausted(line, first)) {
-                first.ready = true;
-            } else if (!die(line, first)) {
-                release(first, first.leaseHolds ? 60_000 : 0);
-            }
-        }
-    }
-
-    private static boolean isExhausted(Line queue, Entry item) {
-        return queue.options.maxDeliveries() > 0 && item.deliveries >= queue.options.maxDeliveries();
-    }
-
-    private void release(Entry item, long delayMillis) {
-        item.ready = delayMillis == 0;
-        item.leaseHolds = false;
-        item.readyAt = now + nanos(delayMillis);
-    }
-
-    private boolean die(Line queue, Entry item) {
-        Label label = queue.options.deadLettersOf(queue.label).orElseThrow();
-        Line dead = find(QueueRef.of(label));
-        if (dead == queue) {
-            return false;
-        }
-        if (dead == null) {
-            if (queues.size() >= limits.maxQueues()) {
-                return false;
-            }
-            dead = new Line(label, new QueueOptions(0, Optional.of(label)));
-            queues.put(++created, dead);
-        }
-        if (!fits(dead, List.of(item.bytes))) {
-            return false;
-        }
-        queue.items.remove(item);
-        queue.popped++;
-        dead.push(List.of(item.bytes), true, 0);
-        return true;
+        return state.queues.values().stream()
+                .mapToLong(queue -> queue.items.size())
+                .sum();
     }
 
     // ---- commands
@@ -190,90 +92,141 @@ public final class QueueModel {
         if (command instanceof Create create) {
             return create(create.label());
         } else if (command instanceof SetLimits set) {
-            limits = set.limits();
+            state.limits = set.limits();
             return Expected.NOTHING;
         } else if (command instanceof Push push) {
-            return push(push);
+            return on(push.queue(), queue -> push(queue, push, false));
+        } else if (command instanceof PushForIds push) {
+            return on(push.push().queue(), queue -> push(queue, push.push(), true));
         } else if (command instanceof Pop pop) {
-            return pop(pop);
+            return on(pop.queue(), queue -> pop(queue, pop));
         } else if (command instanceof Take take) {
-            return take(take);
+            return take(take, Optional.empty());
+        } else if (command instanceof TakeItems take) {
+            return take(take.take(), Optional.of(take.worker()));
         } else if (command instanceof Settlement settlement) {
             return settle(settlement);
         } else if (command instanceof Move move) {
-            return move(move);
+            return on(move.from(), from -> on(move.to(), to -> move(from, to, move.count())));
         } else if (command instanceof Transaction transaction) {
             return transaction(transaction);
         } else if (command instanceof Destroy destroy) {
-            Line queue = find(destroy.queue());
-            if (queue == null) {
-                return Expected.refusal(Reason.NO_SUCH_QUEUE);
-            }
-            if (destroy.onlyIfEmpty() && !queue.items.isEmpty()) {
-                return Expected.refusal(Reason.QUEUE_NOT_EMPTY);
-            }
-            queues.values().remove(queue);
-            return Expected.number(queue.items.size());
+            return on(destroy.queue(), queue -> destroy(queue, destroy.onlyIfEmpty()));
         } else if (command instanceof SetOptions set) {
-            Line queue = find(set.queue());
-            if (queue == null) {
-                return Expected.refusal(Reason.NO_SUCH_QUEUE);
-            }
-            queue.options = set.options();
-            return Expected.NOTHING;
+            return on(set.queue(), queue -> {
+                queue.options = set.options();
+                return Expected.NOTHING;
+            });
+        } else if (command instanceof Configure change) {
+            return on(change.queue(), queue -> configure(queue, change));
+        } else if (command instanceof Pause pause) {
+            return on(pause.queue(), queue -> setPaused(queue, true));
+        } else if (command instanceof Resume resume) {
+            return on(resume.queue(), queue -> setPaused(queue, false));
+        } else if (command instanceof ForgetKey forget) {
+            return on(forget.queue(), queue -> forget(queue, forget.key()));
+        } else if (command instanceof DeleteItems delete) {
+            return on(delete.queue(), queue -> delete(queue, delete.ids()));
+        } else if (command instanceof RetryItems retry) {
+            return on(retry.queue(), queue -> retry(queue, retry.ids()));
         }
-        Line queue = find(((Purge) command).queue());
-        if (queue == null) {
-            return Expected.refusal(Reason.NO_SUCH_QUEUE);
-        }
-        int size = queue.items.size();
-        queue.items.clear();
-        return Expected.number(size);
+        return on(((Purge) command).queue(), queue -> {
+            int size = queue.items.size();
+            queue.items.clear();
+            return Expected.number(size);
+        });
+    }
+
+    private Expected on(QueueRef ref, Function<ModelQueue, Expected> rule) {
+        ModelQueue queue = state.find(ref);
+        return queue == null ? Expected.refusal(Reason.NO_SUCH_QUEUE) : rule.apply(queue);
     }
 
     private Expected create(Label label) {
-        for (int id : queues.keySet()) {
-            if (queues.get(id).label.equals(label)) {
-                return Expected.number(id);
+        ModelQueue queue = state.find(QueueRef.of(label));
+        queue = queue == null ? state.create(label, QueueOptions.DEFAULT) : queue;
+        return queue == null ? Expected.refusal(Reason.LIMIT_EXCEEDED) : Expected.number(queue.id);
+    }
+
+    private Expected destroy(ModelQueue queue, boolean onlyIfEmpty) {
+        if (onlyIfEmpty && !queue.items.isEmpty()) {
+            return Expected.refusal(Reason.QUEUE_NOT_EMPTY);
+        }
+        state.queues.remove(queue.id);
+        return Expected.number(queue.items.size());
+    }
+
+    private static Expected configure(ModelQueue queue, Configure change) {
+        QueueSettings old = queue.settings;
+        queue.options = change.options().orElse(queue.options);
+        queue.settings = new QueueSettings(
+                old.paused(),
+                change.dropExpired().orElse(old.dropExpired()),
+                change.maxItems().orElse(old.maxItems()),
+                change.maxBytes().orElse(old.maxBytes()));
+        return Expected.NOTHING;
+    }
+
+    private static Expected setPaused(ModelQueue queue, boolean paused) {
+        boolean changes = queue.settings.paused() != paused;
+        queue.settings = queue.settings.withPaused(paused);
+        return Expected.number(changes ? 1 : 0);
+    }
+
+    private boolean remembers(ModelQueue queue, Label key) {
+        return queue.keys.getOrDefault(key, 0L) > state.nowNanos;
+    }
+
+    private Expected forget(ModelQueue queue, Label key) {
+        boolean known = remembers(queue, key);
+        queue.keys.remove(key);
+        return Expected.number(known ? 1 : 0);
+    }
+
+    private Expected push(ModelQueue queue, Push push, boolean forIds) {
+        PushOptions options = push.options();
+        if (options.key().isPresent() && remembers(queue, options.key().get())) {
+            return pushed(QueueCommand.STORED_BEFORE, List.of(), forIds);
+        }
+        long dueDay = options.dueAt().map(Instant::toEpochMilli).orElse(0L);
+        List<ModelItem> added = new ArrayList<>();
+        for (byte[] body : push.items()) {
+            ItemId id = new ItemId(queue.id, queue.pushed + added.size(), era);
+            added.add(new ModelItem(id, body, options.attributes(), state.dayMillis));
+        }
+        if (!state.fits(queue, added)) {
+            return Expected.refusal(Reason.LIMIT_EXCEEDED);
+        } else if (dueDay > state.dayMillis + PushOptions.MAX_MILLIS) {
+            return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.LIMIT_EXCEEDED);
+        }
+        options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
+        for (ModelItem item : added) {
+            queue.add(item);
+            item.ttlMillis = options.ttlMillis();
+            if (dueDay > state.dayMillis) {
+                item.state = ItemState.DELAYED;
+                item.dueDayMillis = dueDay;
+            } else {
+                state.release(item, options.delayMillis());
             }
         }
-        if (queues.size() >= limits.maxQueues()) {
-            return Expected.refusal(Reason.LIMIT_EXCEEDED);
-        }
-        queues.put(++created, new Line(label, QueueOptions.DEFAULT));
-        return Expected.number(created);
+        return pushed(queue.ready().size(), added, forIds);
     }
 
-    private boolean fits(Line queue, List<byte[]> added) {
-        long bytes = added.stream().mapToLong(item -> item.length).sum();
-        return queue.items.size() + added.size() <= limits.maxItemsPerQueue()
-                && bytes(queue.items) + bytes <= limits.maxBytesPerQueue();
-    }
-
-    private Expected push(Push push) {
-        Line queue = find(push.queue());
-        if (queue == null) {
-            return Expected.refusal(Reason.NO_SUCH_QUEUE);
-        }
-        Optional<Label> key = push.options().key();
-        if (key.isPresent() && queue.keys.getOrDefault(key.get(), now) > now) {
-            return Expected.number(QueueCommand.STORED_BEFORE);
-        }
-        if (!fits(queue, push.items())) {
-            return Expected.refusal(Reason.LIMIT_EXCEEDED);
-        }
-        key.ifPresent(known -> queue.keys.put(known, now + nanos(push.options().keyMillis())));
-        long delay = push.options().delayMillis();
-        queue.push(push.items(), delay == 0, now + nanos(delay));
-        return Expected.number(queue.ready().size());
+    private static Expected pushed(long ready, List<ModelItem> added, boolean forIds) {
+        return forIds
+                ? Expected.reply(
+                        ItemCodec.pushed(ready, added.stream().findFirst().map(item -> item.id), added.size()))
+                : Expected.number(ready);
     }
 
     /** As many of the ready items as one answer carries. */
-    private static List<Entry> batch(Line queue, int count) {
-        List<Entry> taken = new ArrayList<>();
-        for (Entry item : queue.ready()) {
-            if (taken.size() == count
-                    || !taken.isEmpty() && bytes(taken) + item.bytes.length > QueueCommand.MAX_BATCH_BYTES) {
+    private static List<ModelItem> batch(ModelQueue queue, int count, boolean withAttributes) {
+        List<ModelItem> taken = new ArrayList<>();
+        long bytes = 0;
+        for (ModelItem item : queue.ready()) {
+            bytes += withAttributes ? item.bytes() : item.body.length;
+            if (taken.size() == count || (!taken.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES)) {
                 break;
             }
             taken.add(item);
@@ -281,176 +234,206 @@ public final class QueueModel {
         return taken;
     }
 
-    private static void remove(Line queue, List<Entry> items) {
-        queue.items.removeAll(items);
-        queue.popped += items.size();
-    }
-
-    private Expected pop(Pop pop) {
-        Line queue = find(pop.queue());
-        if (queue == null) {
-            return Expected.refusal(Reason.NO_SUCH_QUEUE);
-        }
-        List<Entry> ready = queue.ready();
-        if (ready.isEmpty()) {
+    private Expected pop(ModelQueue queue, Pop pop) {
+        if (!queue.delivers()) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
+        List<ModelItem> taken = batch(queue, pop.count(), false);
         if (pop.intOnly()
-                && ready.stream()
-                        .limit(pop.count())
-                        .anyMatch(item -> Item.asInt(item.bytes).isEmpty())) {
+                && taken.stream().anyMatch(item -> Item.asInt(item.body).isEmpty())) {
             return Expected.refusal(Reason.NOT_AN_INT);
         }
-        List<Entry> taken = batch(queue, pop.count());
-        remove(queue, taken);
-        return new Expected(
-                ItemReplies.items(taken.stream().map(item -> item.bytes).toList()), null);
+        queue.pop(taken);
+        return Expected.reply(
+                ItemReplies.items(taken.stream().map(item -> item.body).toList()));
     }
 
-    private Expected move(Move move) {
-        Line from = find(move.from());
-        Line to = find(move.to());
-        if (from == null || to == null) {
-            return Expected.refusal(Reason.NO_SUCH_QUEUE);
-        }
+    private Expected move(ModelQueue from, ModelQueue to, int count) {
         if (from == to) {
             return Expected.refusal(Reason.MALFORMED);
         }
-        List<Entry> taken = batch(from, move.count());
-        List<byte[]> items = taken.stream().map(item -> item.bytes).toList();
-        if (!fits(to, items)) {
-            return taken.isEmpty() ? Expected.number(0) : Expected.refusal(Reason.LIMIT_EXCEEDED);
+        List<ModelItem> taken = batch(from, count, true);
+        if (!taken.isEmpty() && !state.fits(to, taken)) {
+            return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
-        remove(from, taken);
-        to.push(items, true, 0);
-        return Expected.number(items.size());
+        from.pop(taken);
+        for (ModelItem item : taken) {
+            ModelItem moved = item.moved();
+            moved.expiresNanos = item.expiresNanos;
+            to.add(moved);
+        }
+        return Expected.number(taken.size());
     }
 
-    private Expected take(Take take) {
-        Line first = null;
-        for (QueueRef ref : take.queues()) {
-            Line queue = find(ref);
-            if (queue == null) {
-                return Expected.refusal(Reason.NO_SUCH_QUEUE);
-            }
-            first = first == null && !queue.ready().isEmpty() ? queue : first;
+    /** @param worker empty for the take that answers no records */
+    private Expected take(Take take, Optional<String> worker) {
+        List<ModelQueue> queues = take.queues().stream().map(state::find).toList();
+        if (queues.contains(null)) {
+            return Expected.refusal(Reason.NO_SUCH_QUEUE);
         }
-        if (first == null) {
+        ModelQueue queue =
+                queues.stream().filter(ModelQueue::delivers).findFirst().orElse(null);
+        if (queue == null) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
-        List<Entry> taken = batch(first, take.count());
-        List<LeasedItem> reply = new ArrayList<>();
-        for (Entry item : taken) {
-            item.deliveries++;
-            item.leaseHolds = true;
-            item.ready = false;
-            item.readyAt = now + nanos(take.leaseMillis());
-            reply.add(new LeasedItem(new Lease(id(first), item.number, item.deliveries), item.bytes));
+        List<ModelItem> taken = batch(queue, take.count(), false);
+        List<TakenItem> reply = new ArrayList<>();
+        for (ModelItem item : taken) {
+            item.delivery++;
+            item.countedDeliveries++;
+            item.holder = Optional.of(new Holder("", worker.orElse(""), ModelState.time(state.dayMillis)));
+            item.state = ItemState.LEASED;
+            item.dueNanos = state.after(take.leaseMillis());
+            item.expiresNanos = NEVER;
+            QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
+            reply.add(new TakenItem(new Lease(queue.id, item.number, item.delivery), record));
         }
         if (take.leaseMillis() == 0) {
-            remove(first, taken);
+            queue.pop(taken);
         }
-        return new Expected(ItemReplies.leasedItems(reply), null);
+        return Expected.reply(
+                worker.isPresent()
+                        ? ItemReplies.taken(reply)
+                        : ItemReplies.leasedItems(reply.stream()
+                                .map(each ->
+                                        new LeasedItem(each.lease(), each.item().body()))
+                                .toList()));
     }
 
     private Expected settle(Settlement settlement) {
         Lease lease = settlement.lease();
-        Line queue = queues.get(lease.queueId());
-        Entry item = queue == null
+        ModelQueue queue = state.queues.get(lease.queueId());
+        ModelItem item = queue == null
                 ? null
                 : queue.items.stream()
                         .filter(each -> each.number == lease.item())
                         .findFirst()
                         .orElse(null);
-        if (item == null || !item.leaseHolds || item.deliveries != lease.delivery()) {
+        if (item == null || item.holder.isEmpty() || item.delivery != lease.delivery()) {
             return Expected.refusal(Reason.LEASE_LOST);
         }
         if (settlement instanceof Acknowledge) {
-            remove(queue, List.of(item));
+            queue.pop(List.of(item));
         } else if (settlement instanceof Extend extend) {
-            item.ready = false;
-            item.readyAt = now + nanos(extend.leaseMillis());
+            item.state = ItemState.LEASED;
+            item.dueNanos = state.after(extend.leaseMillis());
+        } else if (settlement instanceof GiveBack back) {
+            return Expected.reply(ItemCodec.givenBack(giveBack(queue, item, back)));
         } else if (settlement instanceof Release release) {
-            if (!isExhausted(queue, item)) {
-                release(item, release.delayMillis());
-            } else if (!die(queue, item)) {
-                release(item, release.delayMillis() == 0 ? 60_000 : release.delayMillis());
-            }
-        } else if (!die(queue, item)) {
-            release(item, 60_000);
+            giveBack(queue, item, new GiveBack(lease, GiveBack.How.RELEASE, release.delayMillis(), ""));
+        } else {
+            giveBack(queue, item, new GiveBack(lease, GiveBack.How.REJECT, 0, ""));
         }
         return Expected.NOTHING;
     }
 
+    private GivenBack giveBack(ModelQueue queue, ModelItem item, GiveBack back) {
+        if (back.how() == GiveBack.How.REJECT) {
+            return state.giveUp(queue, item, back.reason(), Failure.REJECTED, back.delayMillis());
+        } else if (back.how() == GiveBack.How.UNCOUNTED) {
+            item.countedDeliveries--;
+        } else if (queue.isExhausted(item)) {
+            return state.giveUp(queue, item, back.reason(), Failure.RELEASED, back.delayMillis());
+        }
+        if (back.how() == GiveBack.How.RELEASE || !back.reason().isEmpty()) {
+            state.fail(queue, item, back.reason(), Failure.RELEASED);
+        }
+        return state.release(item, back.delayMillis());
+    }
+
+    /** An item, the queue that holds it, and its state as seen from the queue that was named. */
+    private record Found(ModelQueue queue, ModelItem item, ItemState state) {}
+
+    private Optional<Found> find(ModelQueue queue, ItemId id) {
+        return queue.item(id)
+                .map(item -> new Found(queue, item, item.state))
+                .or(() -> state.deadLettersOf(queue)
+                        .flatMap(dead ->
+                                dead.item(id).filter(queue::owns).map(item -> new Found(dead, item, ItemState.DEAD))));
+    }
+
+    private Expected delete(ModelQueue queue, List<ItemId> ids) {
+        List<Optional<ItemState>> states = new ArrayList<>();
+        for (ItemId id : ids) {
+            Optional<Found> found = find(queue, id);
+            found.ifPresent(each -> each.queue().items.remove(each.item()));
+            states.add(found.map(Found::state));
+        }
+        return Expected.reply(ItemCodec.states(states));
+    }
+
+    private Expected retry(ModelQueue queue, List<ItemId> ids) {
+        Runnable undo = state.undo();
+        List<Optional<ItemState>> states = new ArrayList<>();
+        for (ItemId id : ids) {
+            if (ids.indexOf(id) < states.size()) {
+                states.add(states.get(ids.indexOf(id)));
+                continue;
+            }
+            Found found = find(queue, id).orElse(null);
+            if (found == null) {
+                states.add(Optional.empty());
+                continue;
+            }
+            ModelItem item = found.item();
+            if (item.state == ItemState.LEASED || (item.origin.isEmpty() && found.state() != ItemState.DEAD)) {
+                states.add(Optional.of(item.state));
+                if (item.state == ItemState.DELAYED) {
+                    item.expiresNanos = NEVER;
+                    state.makeReady(item);
+                }
+                continue;
+            }
+            ModelQueue origin = state.find(QueueRef.of(item.origin.orElse(queue.label)));
+            if (origin == null || !state.fits(origin, List.of(item))) {
+                undo.run();
+                return Expected.refusal(origin == null ? Reason.NO_SUCH_QUEUE : Reason.LIMIT_EXCEEDED);
+            }
+            found.queue().pop(List.of(item));
+            origin.add(item.moved());
+            states.add(Optional.of(ItemState.DEAD));
+        }
+        return Expected.reply(ItemCodec.states(states));
+    }
+
     private Expected transaction(Transaction transaction) {
-        TreeMap<Integer, Line> before = new TreeMap<>();
-        queues.forEach((id, queue) -> before.put(id, queue.copy()));
-        int createdBefore = created;
+        Runnable undo = state.undo();
         List<byte[]> replies = new ArrayList<>();
         for (QueueCommand operation : transaction.operations()) {
             Expected answer = apply(operation);
-            if (operation instanceof Take && answer.reason() == Reason.QUEUE_EMPTY) {
-                answer = new Expected(ItemReplies.leasedItems(List.of()), null);
+            if (answer.reason() == Reason.QUEUE_EMPTY && !(operation instanceof Pop)) {
+                answer = Expected.reply(ItemReplies.leasedItems(List.of()));
             }
             if (answer.reason() != null) {
-                queues = before;
-                created = createdBefore;
+                undo.run();
                 return answer;
             }
             replies.add(answer.reply());
         }
-        return new Expected(QueueReplies.replies(replies), null);
+        return Expected.reply(QueueReplies.replies(replies));
     }
 
     // ---- queries
 
+    /** Answers the queries of the first level, but for the list of queues. */
     public Expected read(Query query) {
         if (query instanceof Query.Id id) {
-            Line found = find(QueueRef.of(id.label()));
-            return Expected.number(found == null ? -1 : id(found));
+            ModelQueue found = state.find(QueueRef.of(id.label()));
+            return Expected.number(found == null ? -1 : found.id);
         } else if (query instanceof Query.Limits) {
-            return new Expected(QueueReplies.limitsReply(limits), null);
+            return Expected.reply(QueueReplies.limitsReply(state.limits));
         } else if (query instanceof Query.Size size) {
-            Line queue = find(size.queue());
-            return queue == null
-                    ? Expected.refusal(Reason.NO_SUCH_QUEUE)
-                    : Expected.number(queue.ready().size());
+            return on(size.queue(), queue -> Expected.number(queue.ready().size()));
         }
         Query.Top top = (Query.Top) query;
-        Line queue = find(top.queue());
-        if (queue == null) {
-            return Expected.refusal(Reason.NO_SUCH_QUEUE);
-        }
-        if (queue.ready().isEmpty()) {
-            return Expected.refusal(Reason.QUEUE_EMPTY);
-        }
-        byte[] head = queue.ready().get(0).bytes;
-        return top.intOnly() && Item.asInt(head).isEmpty()
-                ? Expected.refusal(Reason.NOT_AN_INT)
-                : new Expected(ItemReplies.items(List.of(head)), null);
-    }
-
-    private Line find(QueueRef ref) {
-        return queues.entrySet().stream()
-                .filter(each ->
-                        ref.equals(QueueRef.of(each.getKey())) || ref.equals(QueueRef.of(each.getValue().label)))
-                .min(Comparator.comparing(Map.Entry::getKey))
-                .map(Map.Entry::getValue)
-                .orElse(null);
-    }
-
-    private int id(Line queue) {
-        return queues.keySet().stream()
-                .filter(id -> queues.get(id) == queue)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static long nanos(long millis) {
-        return TimeUnit.MILLISECONDS.toNanos(millis);
-    }
-
-    private static long bytes(List<Entry> items) {
-        return items.stream().mapToLong(item -> item.bytes.length).sum();
+        return on(top.queue(), queue -> {
+            if (queue.ready().isEmpty()) {
+                return Expected.refusal(Reason.QUEUE_EMPTY);
+            }
+            byte[] head = queue.ready().get(0).body;
+            return top.intOnly() && Item.asInt(head).isEmpty()
+                    ? Expected.refusal(Reason.NOT_AN_INT)
+                    : Expected.reply(ItemReplies.items(List.of(head)));
+        });
     }
 }

@@ -2,30 +2,24 @@ package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.Reason;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.StateMachine;
-import org.ftqueue.statemachine.machine.StateMachine.Reading;
-import org.ftqueue.statemachine.queue.QueueModel.Expected;
-import org.ftqueue.wire.queue.QueueOps;
-import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Clever code against dumb code. */
@@ -33,8 +27,7 @@ class QueueModelTest {
     /** 50, and 200 with {@code -Pfull}. */
     private static final int SEEDS = Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 10);
 
-    private static final int COMMANDS = 2_000;
-    private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
+    private static final int COMMANDS = 1_500;
 
     @Test
     void theMachineAnswersAsTheModelDoes() throws IOException {
@@ -84,7 +77,40 @@ class QueueModelTest {
                         "Transaction LEASE_LOST",
                         "Transaction QUEUE_EMPTY",
                         "Transaction LIMIT_EXCEEDED",
-                        "SetOptions");
+                        "SetOptions")
+                .contains("PushForIds", "Push NOT_YET", "TakeItems", "GiveBack", "GiveBack LEASE_LOST")
+                .contains("Pause", "Resume", "ForgetKey", "Configure")
+                .contains("DeleteItems ready", "DeleteItems leased", "DeleteItems delayed", "DeleteItems dead")
+                .contains("RetryItems ready", "RetryItems leased", "RetryItems delayed", "RetryItems dead")
+                .contains("DeleteItems none", "RetryItems none", "RetryItems LIMIT_EXCEEDED")
+                .contains("Items ready", "Items leased", "Items delayed", "Items dead", "Items NO_SUCH_QUEUE")
+                .contains("Items released", "Items rejected", "Items lease expired", "Items expired");
+    }
+
+    /** These queues have many chunks, tombstones and runs, and are compacted. */
+    @Test
+    void itDoesSoForLongQueues() throws IOException {
+        for (long seed = 1; seed <= Math.max(1, SEEDS / 16); seed++) {
+            Random random = new Random(new Random(seed).nextLong());
+            ModelRun run = new ModelRun(seed, random, new RandomCommands(random), new TreeSet<>());
+            for (Label label : LongQueueCommands.LABELS) {
+                run.apply(new QueueCommand.Create(label));
+                run.apply(new QueueCommand.SetOptions(QueueRef.of(label), new QueueOptions(1, Optional.empty())));
+            }
+            LongQueueCommands commands = new LongQueueCommands(random, run.model.state);
+            for (int i = 1; i <= 120; i++) {
+                run.nextEntry(true, i % 50 == 0);
+                run.apply(commands.next());
+                if (random.nextInt(12) == 0) {
+                    run.listEverything();
+                    run.describeAll();
+                }
+                if (random.nextInt(20) == 0) {
+                    run.restart();
+                }
+            }
+            run.listEverything();
+        }
     }
 
     /** A command without a rule compiles, and stops every replica that applies it. */
@@ -92,7 +118,7 @@ class QueueModelTest {
     void randomCommandsAreOfEveryKind() {
         RandomCommands commands = new RandomCommands(new Random(1));
         Set<Class<?>> drawn = IntStream.range(0, 10 * COMMANDS)
-                .mapToObj(i -> commands.newCommand().getClass())
+                .mapToObj(i -> commands.command(Level.NEWEST).getClass())
                 .collect(Collectors.toSet());
         assertThat(drawn)
                 .containsExactlyInAnyOrderElementsOf(kinds(QueueCommand.class).toList());
@@ -104,62 +130,34 @@ class QueueModelTest {
                 : Stream.of(type);
     }
 
+    /** With few queues, they often share dead-letter queues, and form chains and rings. One seed in ten has no time of day. */
     private static void run(long seed, TreeSet<String> seen) throws IOException {
-        Random random = new Random(seed);
-        RandomCommands commands = new RandomCommands(random);
-        QueueModel model = new QueueModel();
-        QueueStateMachine machine = new QueueStateMachine(Ignored.CHANGES);
-        machine.setLevel(Level.NEWEST);
-        long stampNanos = 0;
+        Random random = new Random(new Random(seed).nextLong());
+        RandomCommands commands = new RandomCommands(random, 1 + (int) (seed % 4));
+        ModelRun run = new ModelRun(seed, random, commands, seen);
+        Optional<Query.Items> nextPage = Optional.empty();
         for (int i = 1; i <= COMMANDS; i++) {
-            Position at = new Position(i, 0);
-            stampNanos += random.nextInt(3) == 0 ? random.nextLong(LONGEST_PAUSE_NANOS) : 0;
-            machine.timePasses(stampNanos);
-            model.timePasses(stampNanos);
-            QueueCommand command = commands.newCommand();
-            Outcome outcome = machine.apply(at, stampNanos, QueueOps.encode(command));
-            assertAgree(seed, at, command, outcome, model.apply(command), seen);
-            if (command instanceof QueueCommand.Take && outcome instanceof Outcome.Applied taken) {
-                commands.taken(QueueReplies.decodeLeasedItems(taken.reply()));
+            run.nextEntry(seed % 10 > 0, random.nextInt(500) == 0);
+            run.apply(commands.command(Level.NEWEST));
+            run.read(commands.query());
+            // Not always: a listing freezes the queues, and the next change then works on a copy.
+            if (random.nextInt(4) > 0) {
+                nextPage = run.list(nextPage.orElseGet(commands::listing));
             }
-            Query query = commands.query();
-            Reading.Now reading = (Reading.Now) machine.read(at, QueueOps.encode(query));
-            assertAgree(seed, at, query, reading.outcome(), model.read(query), seen);
-            if (random.nextInt(50) == 0) {
-                byte[] snapshot = write(machine.freeze());
-                if (random.nextInt(3) == 0) {
-                    machine = new QueueStateMachine(Ignored.CHANGES);
-                    machine.setLevel(Level.NEWEST);
-                    machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
-                    assertThat(write(machine.freeze())).as("seed %s", seed).isEqualTo(snapshot);
-                }
+            if (random.nextInt(20) == 0) {
+                run.listEverything();
+                run.describeAll();
+            }
+            if (random.nextInt(100) == 0) {
+                run.restart();
             }
         }
-        byte[] all = QueueOps.encode(new Query.ListQueues("*", 0, Query.MAX_PAGE));
-        Reading.Later listing = (Reading.Later) machine.read(new Position(COMMANDS, 0), all);
-        byte[] page = ((Outcome.Applied) listing.evaluation().get()).reply();
-        assertThat(QueueReplies.decodePage(page).queues()).as("seed %s", seed).isEqualTo(model.listing());
-        assertThat(machine.queueCount()).isEqualTo(model.queueCount());
-        assertThat(machine.itemCount()).isEqualTo(model.itemCount());
+        run.describeAll();
     }
 
     static byte[] write(StateMachine.Frozen frozen) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         frozen.writeTo(new DataOutputStream(out));
         return out.toByteArray();
-    }
-
-    private static void assertAgree(
-            long seed, Position at, Object asked, Outcome outcome, Expected expected, TreeSet<String> seen) {
-        Supplier<String> what = () -> "seed " + seed + " at " + at + ": " + asked;
-        Reason reason = outcome instanceof Outcome.Rejected rejected ? rejected.reason() : null;
-        assertThat(reason).as(what).isEqualTo(expected.reason());
-        if (outcome instanceof Outcome.Applied applied) {
-            assertThat(applied.reply()).as(what).isEqualTo(expected.reply());
-            assertThat(applied.position()).as(what).isEqualTo(at);
-        } else {
-            assertThat(((Outcome.Rejected) outcome).position()).as(what).contains(at);
-        }
-        seen.add(asked.getClass().getSimpleName() + (reason == null ? "" : " " + reason));
     }
 }

@@ -1,99 +1,160 @@
 package org.ftqueue.statemachine.queue;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
 
 /** Seeded commands and queries over a few queues, so that they meet each other. */
 public final class RandomCommands {
-    private static final int LABELS = 8;
+    /** The time of day at which a random load begins, in milliseconds since 1970. */
+    public static final long FIRST_DAY_MILLIS = 1_800_000_000_000L;
 
+    private static final int LABELS = 8;
     private static final int LEASES_KNOWN = 20;
+    private static final int IDS_KNOWN = 30;
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    /** Texts of attributes, reasons and workers, and what listings search for. */
+    private static final List<String> WORDS = List.of("", "", "a", "aab", "ab", "größe", "re", "1", "#");
 
     private final Random random;
+    private final int labels;
     private final List<Lease> leases = new ArrayList<>();
+    private final List<Known> known = new ArrayList<>();
     private int lastItem;
+    private long dayMillis = FIRST_DAY_MILLIS;
+
+    /** An item, and a queue through which it could once be reached. */
+    private record Known(QueueRef queue, ItemId id) {}
 
     public RandomCommands(Random random) {
-        this.random = random;
+        this(random, LABELS);
     }
 
-    /** Remembers leases to settle. */
-    public void taken(List<LeasedItem> items) {
-        items.forEach(item -> leases.add(item.lease()));
-        while (leases.size() > LEASES_KNOWN) {
-            leases.remove(0);
+    /** @param labels how many queues there are, beside their dead-letter queues */
+    RandomCommands(Random random, int labels) {
+        this.random = random;
+        this.labels = labels;
+    }
+
+    /** Returns a leader's time of day after so long. Now and then it is another leader, whose clock is a little or far off. */
+    public long dayMillisAfter(long nanos) {
+        dayMillis += TimeUnit.NANOSECONDS.toMillis(nanos);
+        int dice = random.nextInt(200);
+        if (dice < 6) {
+            dayMillis += random.nextInt(4_000) - 2_000;
+        } else if (dice == 6) {
+            dayMillis += random.nextBoolean() ? 2 * HOUR_MILLIS : -2 * HOUR_MILLIS;
+        }
+        return dayMillis;
+    }
+
+    /** Remembers the leases and ids of a reply, for later commands. */
+    public void answered(QueueCommand command, byte[] reply) {
+        forEachStep(command, reply, (step, bytes) -> {
+            leasesIn(step, bytes).forEach(lease -> remember(leases, lease, LEASES_KNOWN));
+            if (step instanceof QueueCommand.TakeItems) {
+                ItemCodec.decodeTaken(bytes)
+                        .forEach(taken -> saw(
+                                QueueRef.of(taken.item().queue()), taken.item().id()));
+            } else if (step instanceof QueueCommand.PushForIds push) {
+                ItemCodec.decodePushed(bytes)
+                        .ids()
+                        .forEach(id -> saw(push.push().queue(), id));
+            }
+        });
+    }
+
+    /** Passes each step of a command with its reply. */
+    static void forEachStep(QueueCommand command, byte[] reply, BiConsumer<QueueCommand, byte[]> action) {
+        List<QueueCommand> steps = QueueOps.steps(command);
+        List<byte[]> replies =
+                command instanceof QueueCommand.Transaction ? QueueReplies.decodeReplies(reply) : List.of(reply);
+        for (int i = 0; i < steps.size(); i++) {
+            action.accept(steps.get(i), replies.get(i));
         }
     }
 
-    /** Any command of the newest level. */
-    public QueueCommand newCommand() {
-        int dice = random.nextInt(100);
-        if (dice < 55) {
-            return command();
+    static List<Lease> leasesIn(QueueCommand step, byte[] reply) {
+        if (step instanceof QueueCommand.TakeItems) {
+            return ItemCodec.decodeTaken(reply).stream().map(TakenItem::lease).toList();
+        }
+        return step instanceof QueueCommand.Take
+                ? QueueReplies.decodeLeasedItems(reply).stream()
+                        .map(LeasedItem::lease)
+                        .toList()
+                : List.of();
+    }
+
+    /** Remembers an item to delete or retry. */
+    void saw(QueueRef queue, ItemId id) {
+        remember(known, new Known(queue, id), IDS_KNOWN);
+    }
+
+    private static <T> void remember(List<T> list, T element, int most) {
+        list.add(element);
+        if (list.size() > most) {
+            list.remove(0);
+        }
+    }
+
+    // ---- commands
+
+    /** Any command that a cluster at this level knows. */
+    public QueueCommand command(Level level) {
+        if (!level.isAbove(Level.FIRST)) {
+            return ofFirstLevel();
+        }
+        boolean records = level.isAtLeast(Level.THIRD);
+        int dice = random.nextInt(records ? 120 : 100);
+        if (dice >= 100) {
+            return steering();
+        } else if (dice < (records ? 35 : 55)) {
+            return ofFirstLevel();
+        } else if (dice < 55) {
+            return taggedPush();
         } else if (dice < 72) {
-            return take();
+            return take(records);
         } else if (dice < 88) {
-            return settlement();
+            return settlement(records);
         } else if (dice < 92) {
             return new QueueCommand.Push(queue(), items(), options());
         } else if (dice < 94) {
             return new QueueCommand.Move(queue(), queue(), 1 + random.nextInt(3));
         } else if (dice < 96) {
-            Optional<Label> deadLetters = random.nextBoolean() ? Optional.empty() : Optional.of(label());
-            return new QueueCommand.SetOptions(queue(), new QueueOptions(random.nextInt(4), deadLetters));
+            return new QueueCommand.SetOptions(queue(), queueOptions());
         }
         return new QueueCommand.Transaction(IntStream.rangeClosed(0, random.nextInt(4))
-                .mapToObj(i -> operation())
+                .mapToObj(i -> operation(records))
                 .toList());
     }
 
-    private QueueCommand take() {
-        List<QueueRef> queues = random.nextInt(4) == 0 ? List.of(queue(), queue()) : List.of(queue());
-        return new QueueCommand.Take(queues, 1 + random.nextInt(3), random.nextInt(4) * 1_000L);
-    }
-
-    private QueueCommand operation() {
-        return switch (random.nextInt(4)) {
-            case 0 -> new QueueCommand.Push(queue(), items(), random.nextBoolean() ? PushOptions.NONE : options());
-            case 1 -> new QueueCommand.Pop(queue(), 1, false);
-            case 2 -> take();
-            default -> settlement();
-        };
-    }
-
-    private PushOptions options() {
-        return random.nextBoolean()
-                ? PushOptions.NONE.delayedBy(1 + random.nextInt(3_000))
-                : PushOptions.NONE.onceFor(label(), 1 + random.nextInt(3_000));
-    }
-
-    private QueueCommand settlement() {
-        Lease lease = leases.isEmpty() || random.nextInt(20) == 0
-                ? new Lease(1 + random.nextInt(LABELS), random.nextInt(100), 1 + random.nextInt(3))
-                : leases.get(random.nextInt(leases.size()));
-        return switch (random.nextInt(6)) {
-            case 0, 1 -> new QueueCommand.Release(lease, random.nextInt(3) * 1_000L);
-            case 2 -> new QueueCommand.Extend(lease, 1 + random.nextInt(3_000));
-            case 3 -> new QueueCommand.Reject(lease);
-            default -> new QueueCommand.Acknowledge(lease);
-        };
-    }
-
-    /** Any command of the first level. */
-    public QueueCommand command() {
+    private QueueCommand ofFirstLevel() {
         int dice = random.nextInt(100);
         if (dice < 8) {
             return new QueueCommand.Create(label());
@@ -110,6 +171,95 @@ public final class RandomCommands {
                 new QueueLimits(1 + random.nextInt(LABELS + 1), 1 + random.nextInt(100), 1 + random.nextInt(1_000)));
     }
 
+    private QueueCommand take(boolean records) {
+        List<QueueRef> queues = random.nextInt(4) == 0 ? List.of(queue(), queue()) : List.of(queue());
+        QueueCommand.Take take = new QueueCommand.Take(queues, 1 + random.nextInt(3), random.nextInt(4) * 1_000L);
+        return records && random.nextBoolean() ? new QueueCommand.TakeItems(take, word()) : take;
+    }
+
+    private QueueCommand operation(boolean records) {
+        return switch (random.nextInt(records ? 5 : 4)) {
+            case 0 -> new QueueCommand.Push(queue(), items(), random.nextBoolean() ? PushOptions.NONE : options());
+            case 1 -> new QueueCommand.Pop(queue(), 1, false);
+            case 2 -> take(records);
+            case 3 -> settlement(records);
+            default -> taggedPush();
+        };
+    }
+
+    private PushOptions options() {
+        return random.nextBoolean() ? PushOptions.NONE.delayedBy(millis()) : PushOptions.NONE.onceFor(key(), millis());
+    }
+
+    private QueueCommand taggedPush() {
+        PushOptions options = random.nextInt(3) == 0 ? options() : PushOptions.NONE;
+        for (int left = random.nextInt(3); left > 0; left--) {
+            options = options.withAttribute(random.nextBoolean() ? "a" : "b.re", word());
+        }
+        if (random.nextInt(3) == 0) {
+            options = options.expiringAfter(millis());
+        }
+        if (random.nextInt(4) == 0) {
+            long ahead = random.nextInt(10) == 0 ? PushOptions.MAX_MILLIS + random.nextInt(2) : millis() - 500;
+            options = options.delayedBy(0).at(Instant.ofEpochMilli(dayMillis + ahead));
+        }
+        QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
+        return random.nextBoolean() ? push : new QueueCommand.PushForIds(push);
+    }
+
+    private QueueCommand settlement(boolean records) {
+        // The newest leases are the most likely to be valid.
+        Lease lease = leases.isEmpty() || random.nextInt(20) == 0
+                ? new Lease(1 + random.nextInt(LABELS), random.nextInt(100), 1 + random.nextInt(3))
+                : leases.get(leases.size() - 1 - random.nextInt(1 + random.nextInt(leases.size())));
+        return switch (random.nextInt(records ? 10 : 6)) {
+            case 0, 1 -> new QueueCommand.Release(lease, random.nextInt(3) * 1_000L);
+            case 2 -> new QueueCommand.Extend(lease, millis());
+            case 3 -> new QueueCommand.Reject(lease);
+            case 4, 5 -> new QueueCommand.Acknowledge(lease);
+            default ->
+                new GiveBack(
+                        lease,
+                        oneOf(List.of(GiveBack.How.values())),
+                        random.nextInt(2) * 1_000L,
+                        random.nextBoolean() ? "" : word());
+        };
+    }
+
+    private QueueCommand steering() {
+        int dice = random.nextInt(20);
+        if (dice < 11) {
+            Known first = known();
+            List<ItemId> ids = new ArrayList<>(List.of(first.id()));
+            for (int left = random.nextInt(3); left > 0; left--) {
+                ids.add(random.nextBoolean() ? known().id() : first.id().plus(random.nextInt(3)));
+            }
+            QueueRef queue = random.nextInt(5) == 0 ? queue() : first.queue();
+            return dice < 4 ? new QueueCommand.DeleteItems(queue, ids) : new QueueCommand.RetryItems(queue, ids);
+        } else if (dice < 12) {
+            return new QueueCommand.Pause(queue());
+        } else if (dice < 15) {
+            return new QueueCommand.Resume(queue());
+        } else if (dice < 17) {
+            return new QueueCommand.ForgetKey(queue(), key());
+        }
+        return new QueueCommand.Configure(
+                queue(), sometimes(queueOptions()), sometimes(random.nextInt(3) == 0), limit(20), limit(200));
+    }
+
+    private OptionalLong limit(int most) {
+        return random.nextBoolean()
+                ? OptionalLong.empty()
+                : OptionalLong.of(random.nextBoolean() ? 0 : random.nextInt(most));
+    }
+
+    private QueueOptions queueOptions() {
+        return new QueueOptions(random.nextInt(4), sometimes(label()));
+    }
+
+    // ---- queries
+
+    /** Any query of the first level, but for the list of queues. */
     public Query query() {
         return switch (random.nextInt(4)) {
             case 0 -> new Query.Id(label());
@@ -119,12 +269,59 @@ public final class RandomCommands {
         };
     }
 
-    private Label label() {
-        return Label.of(random.nextInt(LABELS));
+    /** The first page of any listing of items. */
+    public Query.Items listing() {
+        Known one = known();
+        boolean byId = random.nextInt(6) == 0;
+        ItemFilter filter = new ItemFilter(
+                sometimes(oneOf(List.of(ItemState.values()))),
+                random.nextInt(3) == 0 ? word() : "",
+                byId ? Optional.of(one.id()) : Optional.empty());
+        return new Query.Items(
+                byId ? one.queue() : queue(),
+                filter,
+                Optional.empty(),
+                1 + random.nextInt(8),
+                random.nextBoolean() ? Item.MAX_BYTES : random.nextInt(3));
     }
 
-    private QueueRef queue() {
-        return random.nextBoolean() ? QueueRef.of(label()) : QueueRef.of(random.nextInt(3 * LABELS));
+    // ---- parts
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private <T> Optional<T> sometimes(T value) {
+        return random.nextBoolean() ? Optional.of(value) : Optional.empty();
+    }
+
+    private String word() {
+        return oneOf(WORDS);
+    }
+
+    /** Often the same, so that times meet. */
+    private long millis() {
+        return random.nextBoolean() ? 1_000 : 1 + random.nextInt(3_000);
+    }
+
+    private Known known() {
+        if (known.isEmpty() || random.nextInt(10) == 0) {
+            int queueId = 1 + random.nextInt(labels);
+            return new Known(QueueRef.of(queueId), new ItemId(queueId, random.nextInt(20), 0));
+        }
+        return oneOf(known);
+    }
+
+    private Label key() {
+        return Label.of(random.nextInt(3));
+    }
+
+    private Label label() {
+        return Label.of(random.nextInt(labels) + (random.nextInt(5) == 0 ? ".dead" : ""));
+    }
+
+    QueueRef queue() {
+        return random.nextInt(4) > 0 ? QueueRef.of(label()) : QueueRef.of(random.nextInt(3 * labels));
     }
 
     private List<byte[]> items() {

@@ -30,6 +30,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.access.AccessStateMachine;
@@ -38,6 +39,7 @@ import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
@@ -61,7 +63,7 @@ class RightsPropertyTest {
         Set<String> seen = new TreeSet<>();
         List<String> violations = violations(Level.NEWEST, seen);
         assertThat(violations).isEmpty();
-        assertThat(seen).containsExactly("adds", "dead-letters", "moves", "reads", "redirects", "removes");
+        assertThat(seen).containsExactly("adds", "dead-letters", "lists", "moves", "reads", "redirects", "removes");
     }
 
     /** Level 2 must answer as FTQueue 0.2.0 does, and so shows that this test finds both of its ways round the rights. */
@@ -116,11 +118,16 @@ class RightsPropertyTest {
             long stampNanos = 0;
             for (int i = 2; i <= COMMANDS; i++) {
                 at = new Position(i, 0);
-                stampNanos += random.nextLong(100_000_000);
+                long nanos = random.nextLong(100_000_000);
+                stampNanos += nanos;
+                queues.entryBegins(0, 0, commands.dayMillisAfter(nanos));
                 queues.timePasses(stampNanos);
                 name = NAMES.get(random.nextInt(NAMES.size()));
                 Contents before = contents();
                 query(before);
+                if (level.isAtLeast(Level.THIRD)) {
+                    list(before);
+                }
                 command(before, stampNanos);
             }
         }
@@ -157,6 +164,23 @@ class RightsPropertyTest {
             }
         }
 
+        private void list(Contents contents) {
+            Query.Items drawn = commands.listing();
+            Query.Items query =
+                    new Query.Items(drawn.queue(), drawn.filter(), drawn.from(), drawn.count(), Item.MAX_BYTES);
+            asked = query;
+            if (queues.read(at, QueueOps.encode(query), access.permissions(Optional.of(Identity.client(name))))
+                    instanceof Reading.Later later) {
+                for (QueuedItem item : ItemCodec.decodePage(
+                                ((Outcome.Applied) later.evaluation().get()).reply())
+                        .items()) {
+                    commands.saw(query.queue(), item.id());
+                    String queue = contents.queueOfItem().get(Item.text(item.body()));
+                    require("lists", queue, has(Right.READ, queue));
+                }
+            }
+        }
+
         private void command(Contents before, long stampNanos) throws IOException {
             QueueCommand command = nextCommand(before);
             asked = command;
@@ -164,11 +188,15 @@ class RightsPropertyTest {
                     at, stampNanos, QueueOps.encode(command), access.permissions(Optional.of(Identity.client(name))));
             Contents after = contents();
             if (outcome instanceof Outcome.Applied applied) {
-                for (byte[] item : itemsIn(command, applied.reply())) {
-                    // An item that this very command pushed is no secret.
-                    String queue = before.queueOfItem().get(Item.text(item));
-                    require("reads", queue, queue == null || has(Right.TAKE, queue));
-                }
+                commands.answered(command, applied.reply());
+                RandomCommands.forEachStep(command, applied.reply(), (step, reply) -> {
+                    leases.addAll(RandomCommands.leasesIn(step, reply));
+                    for (byte[] item : itemsIn(step, reply)) {
+                        // An item that this very command pushed is no secret.
+                        String queue = before.queueOfItem().get(Item.text(item));
+                        require("reads", queue, queue == null || has(Right.TAKE, queue));
+                    }
+                });
             }
             compare(before, after);
         }
@@ -189,26 +217,22 @@ class RightsPropertyTest {
                         QueueRef.of(1 + random.nextInt(now.lastId())),
                         new QueueOptions(random.nextInt(3), dead.filter(label -> random.nextBoolean())));
             }
-            return commands.newCommand();
+            return commands.command(level);
         }
 
-        private List<byte[]> itemsIn(QueueCommand command, byte[] reply) {
-            if (command instanceof QueueCommand.Pop) {
+        private static List<byte[]> itemsIn(QueueCommand step, byte[] reply) {
+            if (step instanceof QueueCommand.Pop) {
                 return QueueReplies.decodeItems(reply);
-            } else if (command instanceof QueueCommand.Take) {
-                List<LeasedItem> taken = QueueReplies.decodeLeasedItems(reply);
-                commands.taken(taken);
-                taken.forEach(item -> leases.add(item.lease()));
-                return taken.stream().map(LeasedItem::item).toList();
+            } else if (step instanceof QueueCommand.Take) {
+                return QueueReplies.decodeLeasedItems(reply).stream()
+                        .map(LeasedItem::item)
+                        .toList();
             }
-            List<byte[]> items = new ArrayList<>();
-            if (command instanceof QueueCommand.Transaction transaction) {
-                List<byte[]> replies = QueueReplies.decodeReplies(reply);
-                for (int i = 0; i < replies.size(); i++) {
-                    items.addAll(itemsIn(transaction.operations().get(i), replies.get(i)));
-                }
-            }
-            return items;
+            return step instanceof QueueCommand.TakeItems
+                    ? ItemCodec.decodeTaken(reply).stream()
+                            .map(taken -> taken.item().body())
+                            .toList()
+                    : List.of();
         }
 
         private void compare(Contents before, Contents after) {

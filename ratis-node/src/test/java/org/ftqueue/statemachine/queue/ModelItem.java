@@ -1,0 +1,78 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.Optional;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueuedItem.Failure;
+import org.ftqueue.api.QueuedItem.Holder;
+
+/** An item of the {@link QueueModel}. It stores its whole record. Times of day are 0 where they are unknown. */
+final class ModelItem {
+    static final long NEVER = Long.MAX_VALUE;
+
+    final ItemId id;
+    final byte[] body;
+    final Attributes attributes;
+    final long pushedAtMillis;
+
+    long number;
+    ItemState state = ItemState.READY;
+
+    /** The number in its last lease. */
+    int delivery;
+
+    int countedDeliveries;
+
+    /** Present while the last lease is valid, also after it has expired. */
+    Optional<Holder> holder = Optional.empty();
+
+    /** When its lease or delay ends. */
+    long dueNanos = NEVER;
+
+    /** The time of day for which it was pushed, until then. */
+    long dueDayMillis = NEVER;
+
+    /** The time to live that begins when it is ready. */
+    long ttlMillis;
+
+    long expiresNanos = NEVER;
+    Optional<Failure> failure = Optional.empty();
+
+    /** The queue whose dead letter it is. */
+    Optional<Label> origin = Optional.empty();
+
+    ModelItem(ItemId id, byte[] body, Attributes attributes, long pushedAtMillis) {
+        this.id = id;
+        this.body = body;
+        this.attributes = attributes;
+        this.pushedAtMillis = pushedAtMillis;
+    }
+
+    long bytes() {
+        return (long) body.length + attributes.storedBytes();
+    }
+
+    /** Returns the item as it arrives in another queue. */
+    ModelItem moved() {
+        ModelItem moved = new ModelItem(id, body, attributes, pushedAtMillis);
+        moved.failure = failure;
+        return moved;
+    }
+
+    ModelItem copy() {
+        ModelItem copy = moved();
+        copy.number = number;
+        copy.state = state;
+        copy.delivery = delivery;
+        copy.countedDeliveries = countedDeliveries;
+        copy.holder = holder;
+        copy.dueNanos = dueNanos;
+        copy.dueDayMillis = dueDayMillis;
+        copy.ttlMillis = ttlMillis;
+        copy.expiresNanos = expiresNanos;
+        copy.origin = origin;
+        return copy;
+    }
+}

@@ -1,0 +1,246 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.statemachine.queue.QueueModelTest.write;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.statemachine.machine.StateMachine.Reading;
+import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+
+/** Gives the same entries to a queue machine and to the {@link QueueModel}, and asserts that they answer alike. */
+final class ModelRun {
+    final QueueModel model = new QueueModel();
+
+    private final long seed;
+    private final Random random;
+    private final RandomCommands commands;
+    private final Set<String> seen;
+    private final Set<ItemId> givenIds = new HashSet<>();
+    private QueueStateMachine machine = machine();
+    private Position at = new Position(1, 0);
+    private long stampNanos;
+    private long logEra;
+
+    /** @param seen collects the kinds of requests with their answers */
+    ModelRun(long seed, Random random, RandomCommands commands, Set<String> seen) {
+        this.seed = seed;
+        this.random = random;
+        this.commands = commands;
+        this.seen = seen;
+    }
+
+    private static QueueStateMachine machine() {
+        QueueStateMachine machine = new QueueStateMachine(Ignored.CHANGES);
+        machine.setLevel(Level.NEWEST);
+        return machine;
+    }
+
+    /**
+     * Begins an entry after a random time.
+     *
+     * @param hasTimeOfDay false as in a sequencer group
+     * @param restored     whether it is the first entry of a restored cluster
+     */
+    void nextEntry(boolean hasTimeOfDay, boolean restored) {
+        int dice = random.nextInt(300);
+        long nanos = TimeUnit.MILLISECONDS.toNanos(dice == 0 ? 60_000 : dice < 60 ? 100L * random.nextInt(10) : 0);
+        at = new Position(at.index() + 1, 0);
+        stampNanos += nanos;
+        long dayMillis = hasTimeOfDay ? commands.dayMillisAfter(nanos) : 0;
+        int crc = random.nextInt() | 1;
+        if (restored) {
+            logEra++;
+            model.era = crc;
+        }
+        machine.entryBegins(logEra, crc, dayMillis);
+        machine.timePasses(stampNanos);
+        model.state.timePasses(stampNanos, dayMillis);
+    }
+
+    void apply(QueueCommand command) {
+        Outcome outcome = machine.apply(at, stampNanos, QueueOps.encode(command));
+        if (outcome instanceof Outcome.Applied applied) {
+            commands.answered(command, applied.reply());
+            RandomCommands.forEachStep(command, applied.reply(), this::learn);
+        }
+        assertAgree(command, outcome, model.apply(command));
+    }
+
+    private void learn(QueueCommand step, byte[] reply) {
+        if (step instanceof QueueCommand.TakeItems) {
+            ItemCodec.decodeTaken(reply).forEach(taken -> model.records.machineShowed(taken.item()));
+        } else if (step instanceof QueueCommand.PushForIds) {
+            assertThat(ItemCodec.decodePushed(reply).ids()).as(about(step)).allMatch(givenIds::add);
+        } else if (step instanceof QueueCommand.DeleteItems || step instanceof QueueCommand.RetryItems) {
+            ItemCodec.decodeStates(reply)
+                    .forEach(state -> seen.add(
+                            name(step) + " " + state.map(ItemState::word).orElse("none")));
+        }
+    }
+
+    void read(Query query) {
+        assertAgree(query, answer(query), model.read(query));
+    }
+
+    private Outcome answer(Query query) {
+        Reading reading = machine.read(at, QueueOps.encode(query));
+        return reading instanceof Reading.Later later ? later.evaluation().get() : ((Reading.Now) reading).outcome();
+    }
+
+    private byte[] reply(Query query) {
+        return ((Outcome.Applied) answer(query)).reply();
+    }
+
+    /** Compares one page, which may end anywhere as long as its cursor leads to the rest. Returns the query of the next page. */
+    Optional<Query.Items> list(Query.Items query) {
+        ModelQueue queue = model.state.find(query.queue());
+        if (queue == null) {
+            assertAgree(query, answer(query), Expected.refusal(Reason.NO_SUCH_QUEUE));
+            return Optional.empty();
+        }
+        ItemPage page = ItemCodec.decodePage(reply(query));
+        for (QueuedItem item : page.items()) {
+            model.records.machineShowed(item);
+            seen.add("Items " + item.state().word());
+            item.failure().ifPresent(failure -> seen.add("Items " + failure.reason()));
+            if (item.state() != ItemState.READY || item.failure().isPresent() || random.nextInt(4) == 0) {
+                commands.saw(query.queue(), item.id());
+            }
+        }
+        Optional<Query.Items> next = page.next().map(query::at);
+        List<Supplier<QueuedItem>> all = model.records.list(queue, query);
+        int rest = next.map(following -> model.records.list(queue, following).size())
+                .orElse(0);
+        assertSame(
+                query,
+                page.items(),
+                all.stream()
+                        .limit(Math.max(0, all.size() - rest))
+                        .map(Supplier::get)
+                        .toList());
+        assertThat(page.items().size()).as(about(query)).isLessThanOrEqualTo(query.count());
+        page.next().ifPresent(cursor -> {
+            assertThat(page.next()).as(about(query)).isNotEqualTo(query.from());
+            long end = query.from()
+                    .filter(from -> from.queueId() == cursor.queueId())
+                    .map(ItemPage.Cursor::end)
+                    .orElseGet(() -> Objects.requireNonNull(model.state.queues.get(cursor.queueId())).pushed);
+            assertThat(cursor.end()).as(about(query)).isEqualTo(end);
+        });
+        return next;
+    }
+
+    /** Compares all pages. */
+    void listAll(Query.Items query) {
+        Optional<Query.Items> next = list(query);
+        while (next.isPresent()) {
+            next = list(next.get());
+        }
+    }
+
+    /** Compares the counts and settings of all queues. */
+    void describeAll() {
+        List<QueueDetails> shown = QueueReplies.decodeDescriptions(
+                        reply(new Query.DescribeAll(new Query.ListQueues("*", 0, Query.MAX_PAGE))))
+                .queues();
+        assertThat(shown.stream()
+                        .map(queue -> List.of(
+                                queue.summary(), queue.leased(), queue.delayed(), queue.options(), queue.settings()))
+                        .toList())
+                .as(about("all queues"))
+                .isEqualTo(model.state.queues.values().stream()
+                        .map(queue -> List.of(
+                                queue.summary(),
+                                (long) queue.in(ItemState.LEASED).size(),
+                                (long) queue.in(ItemState.DELAYED).size(),
+                                queue.options,
+                                queue.settings))
+                        .toList());
+        assertThat(machine.queueCount()).isEqualTo(model.state.queues.size());
+        assertThat(machine.itemCount()).isEqualTo(model.itemCount());
+    }
+
+    /** Compares every item of every queue. */
+    void listEverything() {
+        for (int id : model.state.queues.keySet()) {
+            listAll(new Query.Items(QueueRef.of(id), ItemFilter.ALL, Optional.empty(), Query.MAX_PAGE, Item.MAX_BYTES));
+        }
+    }
+
+    /** Goes on with another machine that starts from a snapshot of this one. */
+    void restart() throws IOException {
+        byte[] snapshot = write(machine.freeze());
+        machine = machine();
+        machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
+        assertThat(Arrays.equals(write(machine.freeze()), snapshot))
+                .as(about("snapshot"))
+                .isTrue();
+    }
+
+    private Supplier<String> about(Object asked) {
+        return () -> "seed " + seed + " at " + at + ": " + asked;
+    }
+
+    private static String name(Object asked) {
+        return asked.getClass().getSimpleName();
+    }
+
+    private void assertSame(Object asked, List<QueuedItem> shown, List<QueuedItem> expected) {
+        if (!Arrays.equals(bytes(shown), bytes(expected))) {
+            assertThat(shown).as(about(asked)).usingRecursiveComparison().isEqualTo(expected);
+        }
+    }
+
+    private static byte[] bytes(List<QueuedItem> items) {
+        return ItemReplies.page(new ItemPage(items, Optional.empty()));
+    }
+
+    private static List<QueuedItem> taken(byte[] reply) {
+        return ItemCodec.decodeTaken(reply).stream().map(TakenItem::item).toList();
+    }
+
+    private void assertAgree(Object asked, Outcome outcome, Expected expected) {
+        Reason reason = outcome instanceof Outcome.Rejected rejected ? rejected.reason() : null;
+        assertThat(reason).as(about(asked)).isEqualTo(expected.reason());
+        if (outcome instanceof Outcome.Applied applied) {
+            if (asked instanceof QueueCommand.TakeItems) {
+                assertSame(asked, taken(applied.reply()), taken(expected.reply()));
+            }
+            assertThat(applied.reply()).as(about(asked)).isEqualTo(expected.reply());
+            assertThat(applied.position()).as(about(asked)).isEqualTo(at);
+        } else {
+            assertThat(((Outcome.Rejected) outcome).position()).as(about(asked)).contains(at);
+        }
+        seen.add(name(asked) + (reason == null ? "" : " " + reason));
+    }
+}

@@ -1,0 +1,215 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
+import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem.Failure;
+import org.jspecify.annotations.Nullable;
+
+/** The queues and clocks of the {@link QueueModel}, and what happens to items that fail or whose time comes. */
+final class ModelState {
+    private static final long MINUTE_MILLIS = 60_000;
+    private static final int MOST_DUE_IN_AN_ENTRY = 10_000;
+
+    final Map<Integer, ModelQueue> queues = new TreeMap<>();
+    QueueLimits limits = QueueLimits.DEFAULT;
+    int created;
+    long nowNanos;
+
+    /** 0 until an entry has a time of day. */
+    long dayMillis;
+
+    @Nullable
+    ModelQueue find(QueueRef ref) {
+        return queues.values().stream()
+                .filter(queue -> ref.equals(QueueRef.of(queue.id)) || ref.equals(QueueRef.of(queue.label)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the dead-letter queue, if it exists and is another one. */
+    Optional<ModelQueue> deadLettersOf(ModelQueue queue) {
+        return Optional.ofNullable(find(QueueRef.of(queue.deadLetters()))).filter(dead -> dead.id != queue.id);
+    }
+
+    /** Returns the new queue, or null if there are too many. */
+    @Nullable
+    ModelQueue create(Label label, QueueOptions options) {
+        if (queues.size() >= limits.maxQueues()) {
+            return null;
+        }
+        ModelQueue queue = new ModelQueue(++created, label, options);
+        queues.put(queue.id, queue);
+        return queue;
+    }
+
+    boolean fits(ModelQueue queue, List<ModelItem> added) {
+        return isWithin((long) queue.items.size() + added.size(), limits.maxItemsPerQueue(), queue.settings.maxItems())
+                && isWithin(
+                        ModelQueue.bytes(queue.items) + ModelQueue.bytes(added),
+                        limits.maxBytesPerQueue(),
+                        queue.settings.maxBytes());
+    }
+
+    private static boolean isWithin(long amount, long ofCluster, long ofQueue) {
+        return amount <= ofCluster && (ofQueue == 0 || amount <= ofQueue);
+    }
+
+    /** Returns an action that puts all queues back to how they are now. */
+    Runnable undo() {
+        List<ModelQueue> before = queues.values().stream().map(ModelQueue::copy).toList();
+        int createdBefore = created;
+        return () -> {
+            queues.clear();
+            before.forEach(queue -> queues.put(queue.id, queue));
+            created = createdBefore;
+        };
+    }
+
+    // ---- time
+
+    long after(long millis) {
+        return nowNanos + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    static Optional<Instant> time(long millis) {
+        return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
+    }
+
+    void timePasses(long stampNanos, long leaderMillis) {
+        nowNanos = stampNanos;
+        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > 60 * MINUTE_MILLIS)) {
+            dayMillis = leaderMillis;
+        }
+        forEachDue(item -> item.dueNanos, nowNanos, this::leaseOrDelayEnds);
+        forEachDue(item -> item.dueDayMillis, dayMillis, (queue, item) -> makeReady(item));
+        forEachDue(item -> item.expiresNanos, nowNanos, this::expire);
+    }
+
+    private void forEachDue(ToLongFunction<ModelItem> time, long until, BiConsumer<ModelQueue, ModelItem> action) {
+        List<Map.Entry<ModelQueue, ModelItem>> due = new ArrayList<>();
+        queues.values()
+                .forEach(queue -> queue.items.stream()
+                        .filter(item -> time.applyAsLong(item) <= until)
+                        .forEach(item -> due.add(Map.entry(queue, item))));
+        // The sort is stable, so equal times stay in the order of queue ids and numbers.
+        due.sort(Comparator.comparingLong(each -> time.applyAsLong(each.getValue())));
+        due.stream().limit(MOST_DUE_IN_AN_ENTRY).forEach(each -> action.accept(each.getKey(), each.getValue()));
+    }
+
+    private void leaseOrDelayEnds(ModelQueue queue, ModelItem item) {
+        boolean leased = item.state == ItemState.LEASED;
+        if (queue.isExhausted(item) && leased) {
+            giveUp(queue, item, "", Failure.LEASE_EXPIRED, 0);
+        } else if (leased) {
+            fail(queue, item, "", Failure.LEASE_EXPIRED);
+            makeReady(item);
+        } else if (!queue.isExhausted(item) || !die(queue, item)) {
+            makeReady(item);
+        }
+    }
+
+    private void expire(ModelQueue queue, ModelItem item) {
+        if (queue.settings.dropExpired()) {
+            queue.items.remove(item);
+        } else if (giveUp(queue, item, "", Failure.EXPIRED, 0).deadLetters().isEmpty()) {
+            item.expiresNanos = item.dueNanos;
+        }
+    }
+
+    void makeReady(ModelItem item) {
+        if (item.ttlMillis > 0) {
+            item.expiresNanos = Math.min(item.dueNanos, nowNanos) + TimeUnit.MILLISECONDS.toNanos(item.ttlMillis);
+            item.ttlMillis = 0;
+        }
+        item.state = ItemState.READY;
+        item.dueNanos = NEVER;
+        item.dueDayMillis = NEVER;
+    }
+
+    /** Ends the lease of an item, if it has one, and makes it ready after the delay. */
+    GivenBack release(ModelItem item, long delayMillis) {
+        item.holder = Optional.empty();
+        item.state = ItemState.DELAYED;
+        item.dueNanos = after(delayMillis);
+        if (delayMillis == 0) {
+            makeReady(item);
+        }
+        return new GivenBack(Optional.empty(), delayMillis);
+    }
+
+    // ---- failures
+
+    /** Stores the failure of an item. {@code given} is the worker's reason, and may be empty. */
+    void fail(ModelQueue queue, ModelItem item, String given, String otherwise) {
+        if (item.origin.isEmpty()) {
+            item.failure = Optional.of(new Failure(
+                    given.isEmpty() ? otherwise : given,
+                    time(dayMillis),
+                    item.holder,
+                    queue.label,
+                    item.countedDeliveries));
+        } else if (!given.isEmpty()) {
+            int deliveries = item.failure.orElseThrow().deliveries();
+            item.failure = Optional.of(new Failure(given, time(dayMillis), item.holder, item.origin.get(), deliveries));
+        }
+    }
+
+    /** Makes a dead letter of an item, or delays it if that cannot be. */
+    GivenBack giveUp(ModelQueue queue, ModelItem item, String given, String otherwise, long delayMillis) {
+        fail(queue, item, given, otherwise);
+        return die(queue, item)
+                ? new GivenBack(Optional.of(queue.deadLetters()), 0)
+                : release(item, delayMillis == 0 ? MINUTE_MILLIS : delayMillis);
+    }
+
+    private boolean die(ModelQueue queue, ModelItem item) {
+        Label label = queue.deadLetters();
+        if (label.equals(queue.label) || (item.origin.isPresent() && keepsDeadLetters(queue, item.origin.get()))) {
+            return false;
+        }
+        ModelQueue dead = find(QueueRef.of(label));
+        if (dead == null) {
+            dead = create(label, new QueueOptions(0, Optional.of(label)));
+        }
+        if (dead == null || !fits(dead, List.of(item))) {
+            return false;
+        }
+        ModelItem letter = item.moved();
+        letter.origin = Optional.of(queue.label);
+        letter.failure = item.failure.map(
+                last -> new Failure(last.reason(), last.at(), last.worker(), queue.label, item.countedDeliveries));
+        queue.pop(List.of(item));
+        dead.add(letter);
+        return true;
+    }
+
+    private boolean keepsDeadLetters(ModelQueue queue, Label origin) {
+        if (queue.options.deadLetters().isEmpty() && queue.label.equals(Label.of(origin + ".dead"))) {
+            return true;
+        }
+        ModelQueue next = queue;
+        for (int i = 0; i < queues.size() && next != null; i++) {
+            if (next.deadLetters().equals(queue.label)) {
+                return true;
+            }
+            next = find(QueueRef.of(next.deadLetters()));
+        }
+        return false;
+    }
+}
