@@ -116,7 +116,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
             context.close();
             return;
         }
-        SslHandler handler = new SslHandler(engine(channel));
+        SslHandler handler = new SslHandler(engine(channel, bytes));
         handler.setHandshakeTimeoutMillis(ChannelBridge.HANDSHAKE_MILLIS);
         handler.setCloseNotifyFlushTimeoutMillis(ChannelBridge.CLOSE_MILLIS);
         security = Optional.of(handler);
@@ -125,9 +125,9 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
         context.pipeline().fireChannelRead(bytes);
     }
 
-    private SSLEngine engine(Channel channel) {
+    private SSLEngine engine(Channel channel, ByteBuf hello) {
         boolean halfOpen = channel.config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
-        if (certified && protocols.length == 0 && !halfOpen) {
+        if (certified && protocols.length == 0 && !halfOpen && !TlsEngines.asksForJdk(hello)) {
             return TlsEngines.toCaller(tls, channel.alloc());
         }
         // BoringSSL ends both directions at once.

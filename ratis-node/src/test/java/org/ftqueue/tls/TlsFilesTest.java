@@ -104,11 +104,9 @@ class TlsFilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Ed25519, 255, Ed25519",
         "Ed448, 448, Ed448",
         "RSASSA-PSS, 1024, RSASSA-PSS",
         "DSA, 1024, DSA",
-        "EC, 521, EC P-521",
         "RSA, 512, RSA with only 512 bits"
     })
     void otherKeyTypesAreRefusedByName(String algorithm, int bits, String name) throws Exception {
@@ -272,5 +270,26 @@ class TlsFilesTest {
 
         node(TestCompany.write(directory, webServer, QUEUES));
         assertThat(warnings).singleElement().asString().contains("issued for another purpose");
+    }
+
+    /** Release 0.2.0 did not look at key usages. */
+    @ParameterizedTest
+    @CsvSource({"CN=ann, " + SERVER_AUTH, "'CN=n2,OU=nodes,O=test', " + CLIENT_AUTH})
+    void aMissingKeyUsageIsAWarningUntilAnAuthorityIsSet(String subject, String usage) throws Exception {
+        CertifiedKey own = TestCompany.node(QUEUES, "n1");
+        CertifiedKey other = issue(QUEUES, subject, VALID, usage);
+        X509Certificate[] chain = other.chain().toArray(X509Certificate[]::new);
+
+        assertThat(node(TlsFiles.of(PemSource.text("n1", own.pem())))
+                        .judge(chain)
+                        .name())
+                .isIn("ann", "n2");
+        assertThat(warnings).singleElement().asString().contains("another purpose", "tls.authority is not set");
+        assertThat(IdentityFile.read(TlsFiles.of(PemSource.text("other", other.pem())))
+                        .chainWarning())
+                .contains(warnings.get(0));
+
+        Tls strict = node(TestCompany.write(directory, own, ROOT));
+        assertThatThrownBy(() -> strict.judge(chain)).hasMessageContaining("another purpose");
     }
 }

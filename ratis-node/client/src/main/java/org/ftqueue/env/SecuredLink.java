@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.security.cert.CertificateException;
@@ -15,13 +16,18 @@ final class SecuredLink extends ChannelInboundHandlerAdapter {
     private final Tls tls;
     private final ChannelBridge bridge;
     private final Runnable withoutTls;
+    private final Runnable again;
     private SslHandler security;
 
-    /** @param withoutTls connects again, for the same handler, to a node that has no TLS yet */
-    SecuredLink(Tls tls, ChannelBridge bridge, Runnable withoutTls) {
+    /**
+     * @param withoutTls connects again, for the same handler, to a node that has no TLS yet
+     * @param again      connects again, for the same handler, with TLS
+     */
+    SecuredLink(Tls tls, ChannelBridge bridge, Runnable withoutTls, Runnable again) {
         this.tls = tls;
         this.bridge = bridge;
         this.withoutTls = withoutTls;
+        this.again = again;
     }
 
     void addTo(Channel channel) {
@@ -53,6 +59,10 @@ final class SecuredLink extends ChannelInboundHandlerAdapter {
             }
         } else if (tls.isOptional() && completion.cause() instanceof NotSslRecordException) {
             withoutTls.run();
+        } else if (security.engine() instanceof ReferenceCountedOpenSslEngine
+                && TlsFailure.isAlert(completion.cause())) {
+            tls.fallBackToJdk();
+            again.run();
         } else {
             bridge.fail(TlsFailure.seenByClient(completion.cause()));
         }

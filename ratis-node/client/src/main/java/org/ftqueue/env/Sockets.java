@@ -115,6 +115,7 @@ public class Sockets implements AutoCloseable {
             Connection.Handler handler,
             Optional<Tls> security) {
         Runnable withoutTls = () -> connect(loop, host, port, timeoutMillis, handler, Optional.empty());
+        Runnable again = () -> connect(loop, host, port, timeoutMillis, handler, security);
         Bootstrap connecting = new Bootstrap()
                 .group(loop)
                 .channel(clientType)
@@ -127,7 +128,7 @@ public class Sockets implements AutoCloseable {
                             .ifPresent(link -> channel.pipeline().addLast(new FaultyLink(link, Clock.system())));
                     ChannelBridge bridge = new ChannelBridge(channel, handler);
                     if (security.isPresent()) {
-                        new SecuredLink(security.get(), bridge, withoutTls).addTo(channel);
+                        new SecuredLink(security.get(), bridge, withoutTls, again).addTo(channel);
                     } else {
                         channel.pipeline().addLast(bridge);
                     }
@@ -147,7 +148,7 @@ public class Sockets implements AutoCloseable {
         Channel channel = ((ChannelBridge) outer).detach();
         ChannelBridge bridge = new ChannelBridge(channel, handler);
         if (tls.isPresent()) {
-            new SecuredLink(tls.get(), bridge, handler::closed).addTo(channel);
+            new SecuredLink(tls.get(), bridge, handler::closed, handler::closed).addTo(channel);
         } else {
             channel.pipeline().addLast(bridge);
             bridge.channelActive(channel.pipeline().context(bridge));

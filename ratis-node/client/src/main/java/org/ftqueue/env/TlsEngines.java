@@ -1,21 +1,29 @@
 package org.ftqueue.env;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import org.ftqueue.tls.IdentityFile;
 import org.ftqueue.tls.Tls;
 
 /**
  * TLS by BoringSSL, where there is a library for the platform, and otherwise by the JDK. A handshake by the JDK costs a node more
  * than twice the processor time, and clients that all connect at once to a busy node feel that.
+ *
+ * <p>BoringSSL verifies no signature by a P-521 or Ed25519 key, so both sides of a connection use the JDK if either has one. A caller
+ * says so in its first message; it learns it of a node from that node's certificate, or from a refused handshake.
  *
  * @param server asks callers for a certificate; null for a client without one of its own
  */
@@ -26,8 +34,18 @@ record TlsEngines(SslContext client, SslContext server) {
     private static final AtomicInteger CONNECTIONS = new AtomicInteger();
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
+    /** Offered as an application protocol (ALPN), which no node selects. */
+    private static final String ASKS_FOR_JDK = "ftq-any-key";
+
     /** For a connection to a node. */
     static SSLEngine toNode(Tls tls, ByteBufAllocator memory) {
+        if (tls.needsJdk()) {
+            SSLEngine engine = tls.clientEngine();
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {ASKS_FOR_JDK});
+            engine.setSSLParameters(parameters);
+            return engine;
+        }
         return (tls.isNode() || CONNECTIONS.incrementAndGet() > FEW) && OpenSsl.isAvailable()
                 ? of(tls).client.newEngine(memory)
                 : tls.clientEngine();
@@ -35,7 +53,13 @@ record TlsEngines(SslContext client, SslContext server) {
 
     /** For a caller that is asked for a certificate. */
     static SSLEngine toCaller(Tls tls, ByteBufAllocator memory) {
-        return OpenSsl.isAvailable() ? of(tls).server.newEngine(memory) : tls.serverEngine(true);
+        return !tls.needsJdk() && OpenSsl.isAvailable() ? of(tls).server.newEngine(memory) : tls.serverEngine(true);
+    }
+
+    /** Returns whether the first bytes of a caller, which hold its ClientHello, ask for the JDK's TLS. Reads none of them. */
+    static boolean asksForJdk(ByteBuf hello) {
+        return ByteBufUtil.indexOf(Unpooled.wrappedBuffer(ASKS_FOR_JDK.getBytes(StandardCharsets.US_ASCII)), hello)
+                >= 0;
     }
 
     private static TlsEngines of(Tls tls) {

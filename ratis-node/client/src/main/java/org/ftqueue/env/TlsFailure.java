@@ -36,6 +36,11 @@ final class TlsFailure {
                 .orElseGet(() -> "the TLS handshake failed: " + cause.getMessage());
     }
 
+    /** Returns whether the other side ended the handshake and said why. */
+    static boolean isAlert(Throwable cause) {
+        return alert(cause).isPresent();
+    }
+
     private static Optional<String> alert(Throwable cause) {
         Matcher alert = ALERT.matcher(String.valueOf(cause.getMessage()));
         return cause instanceof SSLException && alert.find()

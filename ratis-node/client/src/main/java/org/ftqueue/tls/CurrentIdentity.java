@@ -53,7 +53,7 @@ final class CurrentIdentity {
      *
      * @param peers    judges the other side in handshakes
      * @param notices  gets a line for each renewal, on any thread
-     * @param warnings gets a line for each refused renewal, on any thread
+     * @param warnings gets a line for each refused renewal and each certificate that is only tolerated, on any thread
      */
     CurrentIdentity(
             TlsFiles files, Reader reader, TrustManager peers, Consumer<String> notices, Consumer<String> warnings)
@@ -73,8 +73,7 @@ final class CurrentIdentity {
             SSLContext context = SSLContext.getInstance("TLS");
             KeyManager[] own = identity.chain().isEmpty() ? new KeyManager[0] : new KeyManager[] {new OwnKey(identity)};
             context.init(own, new TrustManager[] {peers}, null);
-            // Release 0.2.0 took node certificates without clientAuth, and had no setting for the authority.
-            Trust trust = new Trust(identity.authorities(), files.authority().isPresent());
+            Trust trust = new Trust(identity.authorities(), files.authority().isPresent(), new RareLines(warnings));
             return new Loaded(identity, trust, context, new ConcurrentHashMap<>());
         } catch (GeneralSecurityException e) {
             throw new IOException(files + " cannot be used for TLS: " + e.getMessage(), e);

@@ -7,7 +7,6 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -16,9 +15,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Reads private keys in PKCS #8, PKCS #1 and SEC 1, of the types that both the JDK and BoringSSL use for TLS. */
+/** Reads private keys in PKCS #8, PKCS #1 and SEC 1, of the types that the JDK uses for TLS 1.3. */
 final class PrivateKeys {
-    private static final String SUPPORTED = "use RSA, or EC on the curve P-256 or P-384";
+    private static final String SUPPORTED = "use RSA, Ed25519, or EC on the curve P-256, P-384 or P-521";
     private static final int MIN_RSA_BITS = 1024;
 
     /** Object identifiers in DER. */
@@ -57,15 +56,23 @@ final class PrivateKeys {
                 .orElseThrow(() -> source.problem("its private key does not belong to " + owner));
     }
 
+    /** Returns whether BoringSSL, as Netty sets it up, both signs with such a key and accepts its signatures. */
+    static boolean suitsBoringSsl(PublicKey key) {
+        return key instanceof RSAPublicKey || isOnCurve(key, P256) || isOnCurve(key, P384);
+    }
+
+    private static boolean isOnCurve(PublicKey key, String curve) {
+        return key instanceof ECPublicKey
+                && HexFormat.of().formatHex(algorithm(key)).endsWith(curve);
+    }
+
     private static Optional<String> unsupportedType(PublicKey key) {
         if (key instanceof EdECPublicKey edwards) {
-            return Optional.of(edwards.getParams().getName());
+            return Optional.of(edwards.getParams().getName()).filter(name -> !name.equals("Ed25519"));
         } else if (key instanceof ECPublicKey curve) {
-            String algorithm = HexFormat.of().formatHex(algorithm(key));
-            if (algorithm.endsWith(P256) || algorithm.endsWith(P384)) {
-                return Optional.empty();
-            }
-            return Optional.of(algorithm.endsWith(P521) ? "EC P-521" : "EC " + curve.getParams());
+            return suitsBoringSsl(key) || isOnCurve(key, P521)
+                    ? Optional.empty()
+                    : Optional.of("EC " + curve.getParams());
         } else if (key instanceof RSAPublicKey rsa && key.getAlgorithm().equals("RSA")) {
             int bits = rsa.getModulus().bitLength();
             return bits < MIN_RSA_BITS ? Optional.of("RSA with only " + bits + " bits") : Optional.empty();
@@ -78,8 +85,12 @@ final class PrivateKeys {
             PrivateKey key =
                     KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             byte[] text = {1};
-            Signature signing =
-                    Signature.getInstance(key instanceof ECPrivateKey ? "SHA256withECDSA" : "SHA256withRSA");
+            Signature signing = Signature.getInstance(
+                    switch (publicKey.getAlgorithm()) {
+                        case "EC" -> "SHA256withECDSA";
+                        case "RSA" -> "SHA256withRSA";
+                        default -> publicKey.getAlgorithm();
+                    });
             signing.initSign(key);
             signing.update(text);
             byte[] signature = signing.sign();

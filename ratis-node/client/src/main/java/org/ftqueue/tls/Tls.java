@@ -51,6 +51,9 @@ public final class Tls {
     /** The cluster of the first node that passed; null until then. */
     private final AtomicReference<String> firstCluster = new AtomicReference<>();
 
+    /** A node has a key that only the JDK's TLS can verify. */
+    private volatile boolean nodeNeedsJdk;
+
     private Tls(
             TlsFiles named,
             Optional<CertificateName> node,
@@ -246,6 +249,19 @@ public final class Tls {
         return type.cast(now.made().computeIfAbsent(type, none -> maker.apply(now.identity())));
     }
 
+    /** Returns whether only the JDK's TLS can use the own key, or that of a node that was met: P-521 or Ed25519. */
+    public boolean needsJdk() {
+        IdentityFile own = identity();
+        return nodeNeedsJdk
+                || (!own.chain().isEmpty()
+                        && !PrivateKeys.suitsBoringSsl(own.certificate().getPublicKey()));
+    }
+
+    /** Makes {@link #needsJdk} true, because a node has refused a handshake by BoringSSL. Any thread. */
+    public void fallBackToJdk() {
+        nodeNeedsJdk = true;
+    }
+
     /** Judges nodes for a client, and lets a server take every certificate. */
     public X509TrustManager trust() {
         return trust;
@@ -340,6 +356,9 @@ public final class Tls {
             return Caller.client(name.name());
         }
         requireExpectedCluster(subject, name);
+        if (!PrivateKeys.suitsBoringSsl(chain.get(0).getPublicKey())) {
+            nodeNeedsJdk = true;
+        }
         return Caller.node(name.name());
     }
 

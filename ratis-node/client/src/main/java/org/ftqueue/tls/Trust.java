@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,7 +25,8 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * Checks certificate chains against trust anchors, with the JDK's PKIX trust manager (RFC 5280). A client's certificate must
- * allow TLS client authentication, a node's TLS server authentication. Thread-safe.
+ * allow TLS client authentication, a node's TLS server authentication. Where the CAs are not named by {@code tls.authority}, which
+ * release 0.2.0 did not have, a chain that that release accepted passes with a warning. Thread-safe.
  */
 final class Trust {
     private static final int MAX_REMEMBERED = 1_000;
@@ -37,7 +39,8 @@ final class Trust {
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
     private final List<X509Certificate> anchors;
-    private final boolean nodesNeedBothUsages;
+    private final boolean strict;
+    private final Consumer<String> warnings;
 
     /** Chains that passed. To check signatures takes as long as the rest of a handshake. */
     private final Set<List<X509Certificate>> passed = ConcurrentHashMap.newKeySet();
@@ -45,12 +48,14 @@ final class Trust {
     /**
      * Creates the check.
      *
-     * @param anchors             at least one; they need not be self-signed
-     * @param nodesNeedBothUsages whether a node's certificate must also allow client authentication
+     * @param anchors  at least one; they need not be self-signed
+     * @param strict   whether all key usages are required; a node's certificate must then also allow client authentication
+     * @param warnings gets a line for a chain that passes only because the check is not strict, on any thread
      */
-    Trust(List<X509Certificate> anchors, boolean nodesNeedBothUsages) {
+    Trust(List<X509Certificate> anchors, boolean strict, Consumer<String> warnings) {
         this.anchors = anchors;
-        this.nodesNeedBothUsages = nodesNeedBothUsages;
+        this.strict = strict;
+        this.warnings = warnings;
     }
 
     /** Returns one line that says why the chain, which begins with the holder's certificate, is refused; empty if it is valid. */
@@ -103,39 +108,34 @@ final class Trust {
             if (node) {
                 pkix.checkServerTrusted(path, KEY_EXCHANGE);
             }
-            if (!node || nodesNeedBothUsages) {
+            if (!node || strict) {
                 pkix.checkClientTrusted(path, KEY_EXCHANGE);
             }
             return Optional.empty();
         } catch (CertificateException e) {
-            if (!nodesNeedBothUsages && leadsToRootThatIsNoCa(chain)) {
-                return Optional.empty();
-            }
             Throwable cause = e.getCause();
-            return cause == null
-                    ? Optional.of(usageFault(chain, node, e))
-                    : dateFault(chain).or(() -> Optional.of(issuerFault(chain, cause)));
+            String fault = cause == null
+                    ? usageFault(chain, node, e)
+                    : dateFault(chain).orElseGet(() -> issuerFault(chain, cause));
+            if (strict || !isValidPath(chain)) {
+                return Optional.of(fault);
+            }
+            warnings.accept(fault + "; it is accepted only while tls.authority is not set");
+            return Optional.empty();
         } catch (GeneralSecurityException e) {
             return Optional.of(subject(chain) + " cannot be checked: " + e.getMessage());
         }
     }
 
-    /**
-     * The trust manager refuses a root of version 3 without the basic constraint CA. FTQueue 0.2.0 accepted it, so without
-     * {@code tls.authority} the path to such a root is checked as it was then: by PKIX, but without key usages.
-     */
-    private boolean leadsToRootThatIsNoCa(List<X509Certificate> chain) {
-        Set<TrustAnchor> roots = anchors.stream()
-                .filter(anchor -> anchor.getVersion() >= 3 && anchor.getBasicConstraints() < 0)
-                .map(anchor -> new TrustAnchor(anchor, null))
-                .collect(Collectors.toSet());
+    /** The check of release 0.2.0: PKIX, but neither the holder's key usages nor the extensions of the root count. */
+    private boolean isValidPath(List<X509Certificate> chain) {
         List<X509Certificate> path =
                 chain.stream().takeWhile(each -> !anchors.contains(each)).toList();
-        if (roots.isEmpty() || path.isEmpty()) {
+        if (path.isEmpty()) {
             return false;
         }
         try {
-            PKIXParameters parameters = new PKIXParameters(roots);
+            PKIXParameters parameters = new PKIXParameters(trustAnchors());
             parameters.setRevocationEnabled(false);
             CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
@@ -145,9 +145,12 @@ final class Trust {
         }
     }
 
+    private Set<TrustAnchor> trustAnchors() {
+        return anchors.stream().map(anchor -> new TrustAnchor(anchor, null)).collect(Collectors.toSet());
+    }
+
     private X509TrustManager pkix() throws GeneralSecurityException {
-        PKIXBuilderParameters parameters = new PKIXBuilderParameters(
-                anchors.stream().map(anchor -> new TrustAnchor(anchor, null)).collect(Collectors.toSet()), null);
+        PKIXBuilderParameters parameters = new PKIXBuilderParameters(trustAnchors(), null);
         parameters.setRevocationEnabled(false);
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(new CertPathTrustManagerParameters(parameters));
