@@ -13,8 +13,11 @@ import java.util.function.BiConsumer;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.text.ShellWord;
+import org.ftqueue.tls.Admission;
 import org.ftqueue.tls.CallerRules;
 import org.ftqueue.tls.Tls;
 
@@ -34,6 +37,8 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
     private final RaftEngine engine;
     private final Replica replica;
     private final OwnIdentity identity;
+    private final KnownMembers known;
+    private final Reinstatements reinstatements;
     private final EventThread timer;
     private final Executor background;
     private final BiConsumer<String, Throwable> halt;
@@ -42,6 +47,9 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
     private volatile long logEndAtStart = Long.MAX_VALUE;
 
     private volatile boolean caughtUp;
+
+    /** The index of the members whose admission files were deleted last. Confined to the timer. */
+    private long tidiedIndex = -1;
 
     /**
      * Creates the guard and applies its rules, before any port is open.
@@ -54,10 +62,13 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
             RaftEngine engine,
             Replica replica,
             OwnIdentity identity,
+            KnownMembers known,
+            Reinstatements reinstatements,
             EventThread timer,
             Executor background,
             BiConsumer<String, Throwable> halt) {
-        CertificateGuard guard = new CertificateGuard(tls, engine, replica, identity, timer, background, halt);
+        CertificateGuard guard =
+                new CertificateGuard(tls, engine, replica, identity, known, reinstatements, timer, background, halt);
         tls.admission().enforce(guard, connectionsPerClient());
         replica.guard(guard, guard::revocationsChanged);
         return guard;
@@ -68,6 +79,8 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
             RaftEngine engine,
             Replica replica,
             OwnIdentity identity,
+            KnownMembers known,
+            Reinstatements reinstatements,
             EventThread timer,
             Executor background,
             BiConsumer<String, Throwable> halt) {
@@ -75,6 +88,8 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
         this.engine = engine;
         this.replica = replica;
         this.identity = identity;
+        this.known = known;
+        this.reinstatements = reinstatements;
         this.timer = timer;
         this.background = background;
         this.halt = halt;
@@ -99,6 +114,25 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
         // Notices the end of the restart also while nobody asks.
         isBehind();
         revocationsChanged();
+        Membership members = engine.membership();
+        if (members.index() != tidiedIndex) {
+            tidiedIndex = members.index();
+            deleteAdmissionFiles(members);
+        }
+    }
+
+    private void deleteAdmissionFiles(Membership members) {
+        try {
+            background.execute(() -> {
+                try {
+                    known.deleteAdmissionFiles(members);
+                } catch (IOException e) {
+                    tls.report("delete this file, which admits a node also after its removal: " + FileErrors.line(e));
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            // The next start deletes them.
+        }
     }
 
     /** Also called on the thread that applies entries, so it does not ask the engine. */
@@ -122,9 +156,9 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
     }
 
     private Set<String> revoked() {
-        boolean known = caughtUp;
+        boolean complete = caughtUp;
         Set<String> all = new HashSet<>(replica.revokedCertificates());
-        if (!known) {
+        if (!complete) {
             all.addAll(identity.get().revoked());
         }
         return all;
@@ -133,13 +167,14 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
     /** A new leader may cut off the end of the log, but nothing that was applied. */
     @Override
     public boolean isBehind() {
-        if (!caughtUp) {
-            long end = Math.min(logEndAtStart, engine.lastLogIndex().orElse(Long.MAX_VALUE));
-            if (engine.status().appliedIndex() >= end) {
-                caughtUp = true;
-            }
+        if (!caughtUp && engine.status().appliedIndex() >= endOfOldLog()) {
+            caughtUp = true;
         }
         return !caughtUp;
+    }
+
+    private long endOfOldLog() {
+        return Math.min(logEndAtStart, engine.lastLogIndex().orElse(Long.MAX_VALUE));
     }
 
     @Override
@@ -150,8 +185,11 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
     @Override
     public boolean isRevoked(BigInteger serialNumber) {
         String serial = serialNumber.toString(16);
-        return (identity.get().revoked().contains(serial) && isBehind())
+        boolean listed = (identity.get().revoked().contains(serial) && isBehind())
                 || replica.revokedCertificates().contains(serial);
+        return listed
+                && !reinstatements.isReinstated(
+                        serial, Math.max(endOfOldLog(), engine.status().appliedIndex()));
     }
 
     @Override
@@ -160,17 +198,27 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
                 .anyMatch(member -> member.id().value().equals(node));
     }
 
-    /**
-     * A node that missed a change of members has to hear a leader or candidate that it does not know (Ongaro's dissertation,
-     * 4.1), so only a member with a leader refuses. A leader that removes itself leads until that is committed.
-     */
+    /** A leader was admitted before it was followed, and one that removes itself leads until that is committed. */
     @Override
-    public boolean mayCallRaftPort(String node) {
+    public Optional<String> refusalAtRaftPort(String node) {
+        NodeId id;
+        try {
+            id = new NodeId(node);
+        } catch (IllegalArgumentException noId) {
+            return Optional.of(Admission.noMember(node));
+        }
         Optional<NodeId> leader = engine.leadership().leader();
-        Membership members = engine.membership();
-        return isMember(node)
-                || leader.isEmpty()
-                || leader.get().value().equals(node)
-                || !identity.get().isNamedBy(members);
+        if (known.contains(id) || leader.equals(Optional.of(id))) {
+            return Optional.empty();
+        }
+        if (leader.isPresent()) {
+            return Optional.of(Admission.noMember(node));
+        }
+        NodeId self = identity.get().id();
+        return Optional.of(
+                Admission.noMember(node) + ", as far as " + self + " and the members that it reaches know; if "
+                        + id + " was added while " + self + " was away, and " + self
+                        + " stays without a leader, run on its machine: touch "
+                        + ShellWord.of(known.admissionFile(id).toString()));
     }
 }

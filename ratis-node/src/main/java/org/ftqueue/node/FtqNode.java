@@ -84,6 +84,8 @@ public final class FtqNode implements AutoCloseable {
     private final ExecutorService background = Executors.newSingleThreadExecutor(DaemonThreads.named("background"));
     private final PasswordThread passwords = new PasswordThread(new PasswordHashing(Randomness.system()));
     private final RaftEngine engine;
+    private final KnownMembers known;
+    private final Reinstatements reinstatements;
     private final Optional<CertificateGuard> guard;
     private final StateCopies copies;
     private final NodeView view;
@@ -207,8 +209,11 @@ public final class FtqNode implements AutoCloseable {
                 this::halt,
                 metrics.raft(),
                 events);
+        this.known = new KnownMembers(config, identity, engine::membership);
+        this.reinstatements = new Reinstatements(sockets);
         this.guard = sockets.tls()
-                .map(tls -> CertificateGuard.install(tls, engine, replica, identity, timer, background, this::halt));
+                .map(tls -> CertificateGuard.install(
+                        tls, engine, replica, identity, known, reinstatements, timer, background, this::halt));
         this.copies = new StateCopies(directory, replica::freeze);
         this.view = new NodeView(config, self, engine, replica, copies, identity, clock);
         LeaderLinks links = new LeaderLinks(sockets, view::binaryAddress, view);
@@ -288,6 +293,8 @@ public final class FtqNode implements AutoCloseable {
                         engine,
                         view,
                         identity,
+                        known,
+                        reinstatements,
                         events,
                         new End(),
                         () -> guard.map(CertificateGuard::isBehind).orElse(false))

@@ -28,7 +28,7 @@ import org.ftqueue.ordering.raft.RaftStatus;
  * What a running node finds out about its place in the cluster, and writes into its {@code node.json}. The log says which
  * cluster this is and who belongs to it. Every other member is asked once who it is, and all of them again while nobody
  * leads: to remember whom this node has met, to name a stranger at a member's address, and to hear that this node was removed
- * while it was away, which Raft tells nobody. Confined to one thread.
+ * while it was away, which Raft tells nobody. Their answers also feed {@link KnownMembers}. Confined to one thread.
  */
 final class MembershipMonitor {
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
@@ -41,6 +41,8 @@ final class MembershipMonitor {
     private final RaftEngine engine;
     private final NodeView view;
     private final OwnIdentity identity;
+    private final KnownMembers members;
+    private final Reinstatements reinstatements;
     private final EventLog events;
     private final End end;
     private final BooleanSupplier behind;
@@ -74,6 +76,8 @@ final class MembershipMonitor {
             RaftEngine engine,
             NodeView view,
             OwnIdentity identity,
+            KnownMembers members,
+            Reinstatements reinstatements,
             EventLog events,
             End end,
             BooleanSupplier behind) {
@@ -84,6 +88,8 @@ final class MembershipMonitor {
         this.engine = engine;
         this.view = view;
         this.identity = identity;
+        this.members = members;
+        this.reinstatements = reinstatements;
         this.events = events;
         this.end = end;
         this.behind = behind;
@@ -112,10 +118,14 @@ final class MembershipMonitor {
                 .ifPresent(level ->
                         remember(who -> who.atLevel(level), "cluster " + view.cluster() + " is at level " + level));
         lookAtAccessControl();
-        boolean nobodyLeads = engine.leadership().leader().isEmpty();
-        Stream.concat(log.members().stream(), configuredBeside(log))
+        // A node that is being added keeps its leader's name even when that is gone.
+        boolean mayMissNews =
+                engine.leadership().leader().isEmpty() || !identity.get().member();
+        Stream.of(log.members().stream(), configuredBeside(log), members.beyondLog().stream())
+                .flatMap(some -> some)
+                .distinct()
                 .filter(member -> !member.id().equals(view.self()))
-                .filter(member -> nobodyLeads || !met.contains(member.id()))
+                .filter(member -> mayMissNews || !met.contains(member.id()))
                 .forEach(this::ask);
         thread.schedule(AGAIN_MILLIS, this::look);
     }
@@ -151,9 +161,13 @@ final class MembershipMonitor {
     }
 
     private void ask(Member member) {
-        HostAndPort address = HostAndPort.parse(member.endpoints().binary());
-        NodeProbe.introduction(sockets, new NodeAddress(address.host(), address.port()), ANSWER_TIME)
+        NodeProbe.introduction(sockets, addressOf(member), ANSWER_TIME)
                 .thenAccept(who -> thread.execute(() -> introduced(member, who)));
+    }
+
+    private static NodeAddress addressOf(Member member) {
+        HostAndPort address = HostAndPort.parse(member.endpoints().binary());
+        return new NodeAddress(address.host(), address.port());
     }
 
     private void introduced(Member expected, NodeInfo who) {
@@ -167,7 +181,15 @@ final class MembershipMonitor {
             if (told.add(line)) {
                 events.notice(line);
             }
-        } else if (who.membership().index() > engine.membership().index() && namesUsNoMore(who.membership())) {
+            return;
+        }
+        // Without TLS no answer proves who gave it, so all count alike.
+        boolean believed = sockets.tls().isEmpty() || members.believes(who.node());
+        members.report(who);
+        if (believed && engine.leadership().leader().isEmpty()) {
+            reinstatements.ask(who.node(), addressOf(expected));
+        }
+        if (believed && who.membership().index() > engine.membership().index() && namesUsNoMore(who.membership())) {
             end.removed();
         } else if (bothFounded && met.add(expected.id())) {
             remember(us -> us.met(expected.id()), "node " + view.self() + " has met " + expected.id());

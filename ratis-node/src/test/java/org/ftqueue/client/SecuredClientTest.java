@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,6 +60,17 @@ class SecuredClientTest extends ClientFixture {
         for (int item = 1; leader.received().isEmpty(); item++) {
             assertApplied(push(client, item));
         }
+    }
+
+    /** Nodes believe a probe's answer according to who gave it. */
+    @Test
+    void aProbeRefusesANodeThatAnswersUnderAnotherIdThanItsCertificateHas() throws Exception {
+        Tls tls = Tls.ofNode(TestIdentities.N1.in(directory), "jobs", "n1", false, line -> {});
+        NodeAddress address =
+                node(TestIdentities.N2, Optional.empty()).address().as(Optional.of(tls));
+
+        assertThatThrownBy(NodeProbe.status(address, PATIENCE)::join)
+                .hasMessageContaining("answers as n1, with the certificate of node n2");
     }
 
     /** A read changes nothing, so the attempt that went with the connection leaves nothing in doubt. */

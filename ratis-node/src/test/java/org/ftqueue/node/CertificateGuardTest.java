@@ -6,6 +6,7 @@ import static org.ftqueue.certificate.TestCompany.QUEUES;
 import static org.ftqueue.certificate.TestCompany.client;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rights;
 import org.ftqueue.certificate.CertifiedKey;
+import org.ftqueue.certificate.TestCompany;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.FtqClient;
@@ -43,6 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 class CertificateGuardTest {
     private static final NodeId N1 = new NodeId("n1");
+    private static final NodeId N2 = new NodeId("n2");
+    private static final NodeId N3 = new NodeId("n3");
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
 
     private final Map<NodeId, CertifiedKey> certificates = new HashMap<>();
@@ -142,7 +146,7 @@ class CertificateGuardTest {
         awaitApplied(stolen, index);
     }
 
-    /** The node that was down has to follow a leader that its own log does not name. */
+    /** The node that was down has to follow a leader that its own log does not name; n2 and n3 vouch for it. */
     @Test
     void aNodeHasTheRightsOfOneOnlyWhileItIsAMember() throws Exception {
         start(3);
@@ -169,6 +173,61 @@ class CertificateGuardTest {
         await().untilAsserted(() ->
                 assertThatThrownBy(() -> asMember.size(JOBS).join()).hasMessageContaining("'n4 (not a member)' needs"));
         assertThat(raftRefusal(N1, fourth)).contains("node n4 is not a member of this cluster");
+
+        cluster.stop(N2);
+        cluster.stop(N3);
+        await().until(() -> cluster.status(N1, ann).leader().isEmpty());
+        assertThat(raftRefusal(N1, fourth)).contains("node n4 is not a member of this cluster");
+    }
+
+    /** n4 and n5 replace n2 and n3 while n1 is down, so n1 knows no node that runs. */
+    @Test
+    void theOperatorAdmitsALeaderForWhichNobodyCanVouch() throws Exception {
+        start(3);
+        cluster.stop(N1);
+        for (NodeId leaving : List.of(N2, N3)) {
+            NodeId id = cluster.configureAnother();
+            certificates.put(id, cluster.certify(id));
+            ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
+            Membership before = members.members();
+            cluster.start(id, StartMode.JOIN);
+            Member newcomer = members.waitingAt(cluster.address(id, ann), before);
+            members.change(before, before.member(leaving), Optional.of(newcomer), true);
+            cluster.stop(leaving);
+        }
+        long index = SecuredNodes.change(cluster.client(ann), new AccessCommand.Enable());
+        NodeId n4 = new NodeId("n4");
+        assertThat(new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE).handOver(Optional.of(n4)))
+                .isEqualTo(n4);
+        cluster.start(N1, StartMode.REFUSE);
+
+        Path file = directory.resolve("data/n1/admit-n4");
+        assertThat(raftRefusal(N1, cluster.as(certificates.get(n4)))).contains("run on its machine: touch " + file);
+        Files.createFile(file);
+
+        awaitApplied(N1, index);
+        await().until(() -> Files.notExists(file));
+        assertThat(raftRefusal(N1, cluster.as(certificates.get(N3)))).contains("node n3 is not a member");
+    }
+
+    @Test
+    void aNodeThatMissedAReinstatementFollowsTheLeaderWithThatCertificate() throws Exception {
+        start(3);
+        ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
+        CertifiedKey mistaken = TestCompany.node(QUEUES, "n2");
+        awaitApplied(N1, SecuredNodes.revoke(admin, mistaken));
+        String serialNumber = mistaken.certificate().getSerialNumber().toString(16);
+        await().until(() ->
+                NodeIdentity.read(directory.resolve("data/n1")).revoked().contains(serialNumber));
+        cluster.stop(N1);
+        long index = SecuredNodes.change(admin, new AccessCommand.ReinstateCertificate(serialNumber));
+        awaitApplied(N3, index);
+        TestCompany.write(cluster.certificates().resolve("n2"), mistaken, QUEUES);
+        assertThat(members.handOver(Optional.of(N2))).isEqualTo(N2);
+
+        cluster.start(N1, StartMode.REFUSE);
+
+        awaitApplied(N1, index);
     }
 
     /** Nothing of this is in a snapshot, and one node of two cannot commit its log. */

@@ -12,6 +12,7 @@ import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.tls.Caller;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
@@ -169,6 +170,22 @@ final class NodeLink implements Connection.Handler {
     /** Whether the node belongs to the cluster that its address names; closes the link if that is not certain. */
     boolean requireCluster(NodeFrame.Welcome welcome) {
         ClusterCheck.mismatch(address, welcome, address.clusterId()).ifPresent(this::drop);
+        return !down;
+    }
+
+    /**
+     * Returns whether the node has the id that its certificate says; closes the link if not. Only nodes check it, since they believe
+     * members and no others.
+     */
+    boolean requireCertifiedId(NodeFrame.Welcome welcome) {
+        Caller certified = connection.caller();
+        boolean asNode = secured().tls().filter(Tls::isNode).isPresent();
+        if (asNode
+                && certified.isNode()
+                && !certified.name().equals(welcome.node().value())) {
+            denied = true;
+            drop(address + " answers as " + welcome.node() + ", with the certificate of " + certified);
+        }
         return !down;
     }
 

@@ -1,19 +1,25 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Digest;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.Sockets;
+import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.StatusCodec;
@@ -39,15 +45,15 @@ public final class NodeProbe {
                 node,
                 timeout,
                 new ClientFrame.AskStatus(CORRELATION),
-                (welcome, reply) -> StatusCodec.decodeStatus(reply));
+                (welcome, answer) -> StatusCodec.decodeStatus(answer.reply()));
     }
 
     /** @param clusterId from the welcome, which has it also while a restarted node has not applied its log */
     record Report(NodeAddress address, Optional<UUID> clusterId, NodeStatus status) {}
 
     static CompletableFuture<Report> report(NodeAddress node, Duration timeout) {
-        return ask(ClientThreads.SOCKETS, node, timeout, new ClientFrame.AskStatus(CORRELATION), (welcome, reply) -> {
-            NodeStatus status = StatusCodec.decodeStatus(reply);
+        return ask(ClientThreads.SOCKETS, node, timeout, new ClientFrame.AskStatus(CORRELATION), (welcome, answer) -> {
+            NodeStatus status = StatusCodec.decodeStatus(answer.reply());
             return new Report(node, welcome.clusterId().or(status::clusterId), status);
         });
     }
@@ -64,12 +70,33 @@ public final class NodeProbe {
                 node,
                 timeout,
                 new ClientFrame.AskMembers(CORRELATION),
-                (welcome, reply) -> new NodeInfo(
+                (welcome, answer) -> new NodeInfo(
                         welcome.node(),
                         welcome.cluster(),
                         welcome.clusterId(),
                         welcome.levels(),
-                        StatusCodec.decodeMembership(reply)));
+                        StatusCodec.decodeMembership(answer.reply())));
+    }
+
+    /**
+     * The certificates that are revoked in the replica of one node, which may be behind.
+     *
+     * @param index of the last log entry that the node had applied
+     */
+    public record Revocations(NodeId node, long index, List<RevokedCertificate> certificates) {}
+
+    /** Reads the revoked certificates without a leader; needs an admin or a member, and level 3. */
+    public static CompletableFuture<Revocations> revocations(Sockets sockets, NodeAddress node, Duration timeout) {
+        byte[] query = AccessCodec.encode(new AccessCommand.Query.RevokedCertificates());
+        return ask(
+                sockets,
+                node,
+                timeout,
+                new ClientFrame.StaleRead(CORRELATION, Machine.ACCESS, query),
+                (welcome, answer) -> new Revocations(
+                        welcome.node(),
+                        answer.position().index(),
+                        AccessCodec.decodeRevokedCertificates(answer.reply())));
     }
 
     /** The digests that the node took at this index; {@link RejectedException} while it has none. */
@@ -79,7 +106,7 @@ public final class NodeProbe {
                 node,
                 timeout,
                 new ClientFrame.AskDigest(CORRELATION, index),
-                (welcome, reply) -> StatusCodec.decodeDigest(reply));
+                (welcome, answer) -> StatusCodec.decodeDigest(answer.reply()));
     }
 
     private static <T> CompletableFuture<T> ask(
@@ -87,7 +114,7 @@ public final class NodeProbe {
             NodeAddress node,
             Duration timeout,
             ClientFrame question,
-            BiFunction<NodeFrame.Welcome, byte[], T> decode) {
+            BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode) {
         CompletableFuture<T> result = new CompletableFuture<>();
         EventThread thread = sockets.nextThread();
         thread.execute(() -> {
@@ -100,7 +127,7 @@ public final class NodeProbe {
 
     private static final class Asking<T> implements NodeLink.Listener {
         private final ClientFrame question;
-        private final BiFunction<NodeFrame.Welcome, byte[], T> decode;
+        private final BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode;
         private final CompletableFuture<T> result;
         private final EventThread thread;
         private final Duration timeout;
@@ -110,7 +137,7 @@ public final class NodeProbe {
 
         Asking(
                 ClientFrame question,
-                BiFunction<NodeFrame.Welcome, byte[], T> decode,
+                BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode,
                 CompletableFuture<T> result,
                 EventThread thread,
                 Duration timeout) {
@@ -138,11 +165,13 @@ public final class NodeProbe {
         public void frame(NodeFrame frame) {
             if (frame instanceof NodeFrame.Welcome first) {
                 welcome = first;
-                link.send(question);
+                if (link.requireCertifiedId(first)) {
+                    link.send(question);
+                }
             } else if (frame instanceof NodeFrame.Answer answer) {
                 try {
                     if (answer.outcome() instanceof Outcome.Applied applied) {
-                        result.complete(decode.apply(welcome, applied.reply()));
+                        result.complete(decode.apply(welcome, applied));
                     } else if (answer.outcome() instanceof Outcome.Rejected rejected) {
                         result.completeExceptionally(new RejectedException(rejected.reason(), rejected.hint()));
                     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -29,7 +29,7 @@ public final class Admission {
     public final class Ticket implements AutoCloseable {
         private final Caller caller;
         private final List<X509Certificate> chain;
-        private final Predicate<String> allowedNode;
+        private final Function<String, Optional<String>> nodeRefusal;
         private final Runnable disconnect;
 
         /** The CAs that were trusted when the chain was last checked. */
@@ -44,12 +44,12 @@ public final class Admission {
                 Caller caller,
                 List<X509Certificate> chain,
                 List<X509Certificate> anchors,
-                Predicate<String> allowedNode,
+                Function<String, Optional<String>> nodeRefusal,
                 Runnable disconnect) {
             this.caller = caller;
             this.chain = chain;
             this.anchors = anchors;
-            this.allowedNode = allowedNode;
+            this.nodeRefusal = nodeRefusal;
             this.disconnect = disconnect;
         }
 
@@ -91,9 +91,7 @@ public final class Admission {
             boolean anchorRemoved = !trusted.equals(anchors) && !trusted.containsAll(anchors);
             anchors = trusted;
             return revocation(chain)
-                    .or(() -> caller.isNode() && !allowedNode.test(caller.name())
-                            ? Optional.of(noMember(caller))
-                            : Optional.empty())
+                    .or(() -> caller.isNode() ? nodeRefusal.apply(caller.name()) : Optional.empty())
                     .or(() -> anchorRemoved ? now.trust().fault(chain) : Optional.empty());
         }
     }
@@ -125,7 +123,7 @@ public final class Admission {
         Caller caller = certified.isNode() && !rules.isMember(certified.name())
                 ? Caller.client(certified.name() + " (not a member)")
                 : certified;
-        Ticket ticket = new Ticket(caller, Tls.chain(session), anchors, node -> rules.isMember(node), disconnect);
+        Ticket ticket = new Ticket(caller, Tls.chain(session), anchors, this::unlessMember, disconnect);
         Optional<String> refusal =
                 caller.kind() == Caller.Kind.CLIENT ? ticket.countFor(caller.name()) : Optional.empty();
         if (refusal.isPresent()) {
@@ -136,25 +134,26 @@ public final class Admission {
 
     /** Admits a caller at the Raft port; otherwise as {@link #atClientPort}. */
     public Ticket atRaftPort(SSLSession session, Runnable disconnect) throws CertificateException {
-        return node(session, node -> rules.mayCallRaftPort(node), disconnect);
+        return node(session, node -> rules.refusalAtRaftPort(node), disconnect);
     }
 
     /** Admits the node that this one has called, which need not be a member yet; otherwise as {@link #atClientPort}. */
     public Ticket toNode(SSLSession session, Runnable disconnect) throws CertificateException {
-        return node(session, node -> true, disconnect);
+        return node(session, node -> Optional.empty(), disconnect);
     }
 
-    private Ticket node(SSLSession session, Predicate<String> allowed, Runnable disconnect)
+    private Ticket node(SSLSession session, Function<String, Optional<String>> nodeRefusal, Runnable disconnect)
             throws CertificateException {
         List<X509Certificate> anchors = tls.identity().authorities();
         Caller caller = tls.caller(session);
         if (!caller.isNode()) {
             throw new CertificateException(caller + " is no node, and this port is for nodes");
         }
-        if (!allowed.test(caller.name())) {
-            throw new CertificateException(noMember(caller));
+        Optional<String> refusal = nodeRefusal.apply(caller.name());
+        if (refusal.isPresent()) {
+            throw new CertificateException(refusal.get());
         }
-        return watched(new Ticket(caller, Tls.chain(session), anchors, allowed, disconnect));
+        return watched(new Ticket(caller, Tls.chain(session), anchors, nodeRefusal, disconnect));
     }
 
     private Ticket watched(Ticket ticket) {
@@ -164,8 +163,13 @@ public final class Admission {
         return ticket;
     }
 
-    private static String noMember(Caller node) {
-        return node + " is not a member of this cluster";
+    private Optional<String> unlessMember(String node) {
+        return rules.isMember(node) ? Optional.empty() : Optional.of(noMember(node));
+    }
+
+    /** Returns the line that refuses a node which is not a member. */
+    public static String noMember(String node) {
+        return Caller.node(node) + " is not a member of this cluster";
     }
 
     /** Returns the refusal if the holder's certificate, the first of the chain, is revoked. */

@@ -1,6 +1,7 @@
 package org.ftqueue.tls;
 
 import java.math.BigInteger;
+import java.util.Optional;
 
 /** What a node knows about certificates from its cluster. Called on any thread; must not block. */
 public interface CallerRules {
@@ -17,8 +18,8 @@ public interface CallerRules {
         return true;
     }
 
-    /** Returns whether the node may call the Raft port. A node that is behind must hear members that it does not know yet. */
-    default boolean mayCallRaftPort(String node) {
-        return true;
+    /** Returns why the node may not call the Raft port, in one line; empty if it may. May look at a file. */
+    default Optional<String> refusalAtRaftPort(String node) {
+        return Optional.empty();
     }
 }

@@ -1,0 +1,83 @@
+package org.ftqueue.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ftqueue.api.Member;
+import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.client.NodeInfo;
+import org.ftqueue.config.ClusterConfig;
+
+/**
+ * The nodes that this node takes for members, also if it has missed a change of members. It then has to hear a leader
+ * that its log does not name (Ongaro's dissertation, 4.1), and a certificate does not tell such a node from a removed one.
+ *
+ * <p>So a node is known if the log names it, or a newer membership that a known node has reported, or the operator with a file. The
+ * configuration often still lists removed nodes, so its nodes are believed only by a node that has yet to join. Thread-safe.
+ */
+final class KnownMembers {
+    private static final String ADMIT = "admit-";
+
+    private final ClusterConfig config;
+    private final Supplier<NodeIdentity> identity;
+    private final Supplier<Membership> log;
+    private final Path directory;
+
+    /** The one with the highest index. */
+    private volatile Optional<Membership> reported = Optional.empty();
+
+    /**
+     * Creates the knowledge of a node that has heard no report yet.
+     *
+     * @param log returns the members in the node's own log; called on any thread
+     */
+    KnownMembers(ClusterConfig config, Supplier<NodeIdentity> identity, Supplier<Membership> log) {
+        this.config = config;
+        this.identity = identity;
+        this.log = log;
+        this.directory = config.dataOf(identity.get().id());
+    }
+
+    /** Returns whether the node is a member, as far as this one can tell. May look at a file. */
+    boolean contains(NodeId node) {
+        return log.get().member(node).isPresent()
+                || beyondLog().stream().anyMatch(member -> member.id().equals(node))
+                || Files.exists(admissionFile(node));
+    }
+
+    /** Returns whether what the node says about the cluster counts. May look at a file. */
+    boolean believes(NodeId node) {
+        return contains(node) || (!identity.get().member() && config.node(node).isPresent());
+    }
+
+    /** Takes note of the members that a node of this cluster has named, if that node is believed. */
+    synchronized void report(NodeInfo who) {
+        long newest = reported.map(Membership::index).orElse(-1L);
+        if (who.membership().index() > newest && believes(who.node())) {
+            reported = Optional.of(who.membership());
+        }
+    }
+
+    /** Returns the members of a report that is newer than the log; empty if there is none. */
+    List<Member> beyondLog() {
+        return reported.filter(report -> report.index() > log.get().index())
+                .map(Membership::members)
+                .orElse(List.of());
+    }
+
+    /** Returns the file by whose existence the operator says that the node is a member. */
+    Path admissionFile(NodeId node) {
+        return directory.resolve(ADMIT + node).toAbsolutePath();
+    }
+
+    /** Deletes the files of the members in the log, so that none of them is admitted after its removal. Blocks. */
+    void deleteAdmissionFiles(Membership logged) throws IOException {
+        for (Member member : logged.members()) {
+            Files.deleteIfExists(admissionFile(member.id()));
+        }
+    }
+}
