@@ -94,11 +94,19 @@ final class HttpCodec {
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
             if (!stopped) {
+                // Empty lines between requests begin no request (RFC 9112, 2.2).
+                while (consumedBytes == 0 && in.isReadable() && isLineEnd(in.getByte(in.readerIndex()))) {
+                    in.skipBytes(1);
+                }
                 int before = in.readableBytes();
                 super.decode(context, in, out);
                 consumedBytes += before - in.readableBytes();
                 stopped = out.stream().anyMatch(LastHttpContent.class::isInstance);
             }
+        }
+
+        private static boolean isLineEnd(byte character) {
+            return character == '\r' || character == '\n';
         }
 
         @Override

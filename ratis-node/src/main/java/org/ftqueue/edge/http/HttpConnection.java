@@ -61,12 +61,13 @@ final class HttpConnection implements Connection.Handler {
             return;
         }
         all.heard(this);
-        if (codec.heldBytes() == 0 && !answering) {
-            restartTimeout();
-        }
+        boolean idle = codec.heldBytes() == 0 && !answering;
         byte[] bytes = new byte[more.count()];
         more.copyTo(bytes, 0);
         codec.add(bytes);
+        if (idle && codec.heldBytes() > 0) {
+            restartTimeout();
+        }
         work();
     }
 

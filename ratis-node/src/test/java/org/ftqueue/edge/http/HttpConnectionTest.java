@@ -175,6 +175,18 @@ class HttpConnectionTest {
     }
 
     @Test
+    void emptyLinesAfterARequestNeitherBeginAnotherNorKeepTheConnectionOpen() {
+        assertThat(client.write(GET + "\r\n\r\n")).endsWith("/a=");
+        thread.pass(IDLE.minusSeconds(1));
+        client.write("\r\n");
+
+        thread.pass(Duration.ofSeconds(1));
+
+        assertThat(client.received).isEmpty();
+        assertThat(client.closed).isTrue();
+    }
+
+    @Test
     void aRequestThatTricklesInTimesOut() {
         client.write(GET);
         thread.pass(IDLE.minusSeconds(1));
