@@ -106,8 +106,10 @@ public final class NameResolver {
 
     private CompletableFuture<List<InetAddress>> find(String host) {
         if (IPV4.matcher(host).matches() || host.indexOf(':') >= 0) {
+            // In brackets the JDK only parses it. Otherwise it would look up a text like x:y, on this thread.
+            String numeric = host.indexOf(':') < 0 || host.startsWith("[") ? host : "[" + host + "]";
             try {
-                return CompletableFuture.completedFuture(List.of(InetAddress.getByName(host)));
+                return CompletableFuture.completedFuture(List.of(InetAddress.getByName(numeric)));
             } catch (UnknownHostException e) {
                 return CompletableFuture.failedFuture(e);
             }

@@ -114,4 +114,11 @@ class NameResolverTest {
         assertThatThrownBy(() -> names.await("other.test", PATIENCE_MILLIS))
                 .hasMessageContainingAll("no address is known", "other.test");
     }
+
+    /** A client can name such a host for a relay. The JDK has this message only where it has asked no name service. */
+    @Test
+    void aHostWithAColonIsNeverLookedUp() {
+        assertThatThrownBy(names.addresses("x:y")::join).hasMessageContaining("invalid IPv6 address");
+        assertThat(address("[fd00::2]")).isEqualTo(two);
+    }
 }
