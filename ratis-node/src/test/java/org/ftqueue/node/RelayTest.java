@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class RelayTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_OF_IDENTITY = 64;
+    private static final int MAX_RELAYS = 256;
     private static ThreeNodes cluster;
 
     @BeforeAll
@@ -106,7 +106,7 @@ class RelayTest {
     }
 
     @Test
-    void theRelaysOfOneIdentityAreLimitedAndCountNoLongerOnceClosed() {
+    void relaysAreLimitedAndCountNoLongerOnceClosed() {
         NodeAddress n2 = cluster.address(ThreeNodes.N2);
         List<StateReader> open = new ArrayList<>();
         try {
@@ -122,10 +122,10 @@ class RelayTest {
                                 .contains("Rejected")) {
                             open.add(reader);
                         }
-                        return open.size() == MAX_OF_IDENTITY;
+                        return open.size() == MAX_RELAYS;
                     });
 
-            assertThatThrownBy(askThroughN1(n2)::join).hasMessageContaining("node n1 relays at most 64 connections");
+            assertThatThrownBy(askThroughN1(n2)::join).hasMessageContaining("node n1 relays at most 256 connections");
         } finally {
             open.forEach(StateReader::close);
         }

@@ -1,10 +1,8 @@
 package org.ftqueue.edge.binary;
 
 import java.net.InetAddress;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
@@ -15,11 +13,6 @@ import org.ftqueue.env.Sockets;
 
 /** Opens and counts the {@link Relay relays} of a node. A relay leads only to the binary port of a node of this cluster. Thread-safe. */
 final class Relays {
-    static final int MAX_OF_IDENTITY = 64;
-
-    /** Admins are not held to it, so that other clients cannot lock them out. */
-    static final int MAX_RELAYS = 256;
-
     private static final int CONNECT_MILLIS = 1_000;
 
     /** Most addresses of one name that are greeted. */
@@ -27,8 +20,7 @@ final class Relays {
 
     private final Sockets sockets;
     private final NodeDirectory node;
-    private final Map<Identity, Integer> open = new HashMap<>();
-    private int total;
+    private final RelayCounts counts = new RelayCounts();
 
     /**
      * Creates the relays of a node.
@@ -52,14 +44,14 @@ final class Relays {
      * @param admin whether the caller may also reach a node of this cluster that is no member, such as one that waits to be added
      */
     void open(Relay relay, Identity caller, boolean admin) {
-        if (!acquire(caller, admin)) {
+        if (!counts.acquire(caller, admin)) {
             relay.fail(
                     Reason.BUSY,
-                    "node " + node.self() + " relays at most " + MAX_OF_IDENTITY + " connections for one identity, and "
-                            + MAX_RELAYS + " in all; close some, or try again later");
+                    "node " + node.self() + " relays at most " + RelayCounts.MAX_RELAYS + " connections, and "
+                            + RelayCounts.MAX_OF_IDENTITY + " for one client name; close some, or try again later");
             return;
         }
-        relay.onEnd(() -> release(caller));
+        relay.onEnd(() -> counts.release(caller));
         if (isMember(relay.target())) {
             connect(relay, relay.target());
         } else if (admin) {
@@ -99,19 +91,5 @@ final class Relays {
     private void connect(Relay relay, HostAndPort target) {
         sockets.with(Optional.empty())
                 .connect(relay.client().thread(), target.host(), target.port(), CONNECT_MILLIS, relay);
-    }
-
-    private synchronized boolean acquire(Identity caller, boolean admin) {
-        if (open.getOrDefault(caller, 0) >= MAX_OF_IDENTITY || (total >= MAX_RELAYS && !admin)) {
-            return false;
-        }
-        open.merge(caller, 1, Integer::sum);
-        total++;
-        return true;
-    }
-
-    private synchronized void release(Identity caller) {
-        open.computeIfPresent(caller, (same, count) -> count == 1 ? null : count - 1);
-        total--;
     }
 }
