@@ -67,6 +67,7 @@ class AccessIT {
             aProgramIsServedWithAKeyUntilThatIsRevoked(Path.of(cluster));
             anAdminClosesTheSessionOfAClientThatGoesOn(Path.of(cluster), billing);
             aCertificateIsRefusedWhileItIsRevoked(billing);
+            theCertificatesOfAMajorityAreNotRevokedByMistake(cluster + "/certs/");
             ftq.done("cluster", "verify");
             ftq.done("local", "kill", "leader");
             refused("needs the right 'admin'", "access", "disable", "--certificate", billing);
@@ -92,6 +93,14 @@ class AccessIT {
         refused("was revoked", "queue", "size", "invoices", "--certificate", certificate);
         ftq.done("access", "reinstate-certificate", listed.split("\t")[0]);
         assertThat(ftq.done("access", "revoked-certificates")).isEmpty();
+    }
+
+    private void theCertificatesOfAMajorityAreNotRevokedByMistake(String certificates) {
+        ftq.done("access", "revoke-certificate", certificates + "n3.pem");
+        Ended second = ftq.run("access", "revoke-certificate", certificates + "n2.pem");
+        assertThat(second.err()).contains("member n2 uses this certificate", "1 of 3 members", "--force");
+        assertThat(second.code()).isEqualTo(ExitCode.REJECTED.code());
+        ftq.done("access", "reinstate-certificate", certificates + "n3.pem");
     }
 
     private void anAdminClosesTheSessionOfAClientThatGoesOn(Path cluster, String certificate) throws IOException {

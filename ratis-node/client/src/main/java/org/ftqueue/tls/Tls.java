@@ -1,6 +1,7 @@
 package org.ftqueue.tls;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -9,7 +10,9 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +53,9 @@ public final class Tls {
 
     /** The cluster of the first node that passed; null until then. */
     private final AtomicReference<String> firstCluster = new AtomicReference<>();
+
+    /** The serial number of the certificate that each node showed last, by id. */
+    private final Map<String, BigInteger> serialNumbers = new ConcurrentHashMap<>();
 
     /** A node has a key that only the JDK's TLS can verify. */
     private volatile boolean nodeNeedsJdk;
@@ -238,6 +244,11 @@ public final class Tls {
         return Optional.ofNullable(firstCluster.get());
     }
 
+    /** Returns the serial number of the certificate that the node with this id showed last; empty if it was not reached. */
+    public Optional<BigInteger> serialNumberOf(String nodeId) {
+        return Optional.ofNullable(serialNumbers.get(nodeId));
+    }
+
     /** Who may connect to this node, and stay connected. */
     public Admission admission() {
         return admission;
@@ -356,6 +367,7 @@ public final class Tls {
             return Caller.client(name.name());
         }
         requireExpectedCluster(subject, name);
+        serialNumbers.put(name.name(), chain.get(0).getSerialNumber());
         if (!PrivateKeys.suitsBoringSsl(chain.get(0).getPublicKey())) {
             nodeNeedsJdk = true;
         }

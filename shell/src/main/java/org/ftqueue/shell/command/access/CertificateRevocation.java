@@ -4,12 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.client.Replies;
 import org.ftqueue.config.HomePath;
+import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
@@ -30,6 +36,9 @@ import picocli.CommandLine.Parameters;
 final class CertificateRevocation {
     private static final String WHICH = "Its file, or its serial number in hexadecimal.";
 
+    /** A member that is only slow must not pass for one that is down. */
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
+
     private CertificateRevocation() {}
 
     /** {@code ftq access revoke-certificate}. */
@@ -37,7 +46,8 @@ final class CertificateRevocation {
             name = "revoke-certificate",
             description = {
                 "Revoke the certificate of a client or node. Its open connections are closed.",
-                "Other certificates with the same name stay valid. Needs level 3 ('ftq cluster upgrade')."
+                "Other certificates with the same name stay valid. Needs level 3 ('ftq cluster upgrade').",
+                "Refused if a member uses it and the other members have no quorum, unless --force is given."
             },
             footer = {
                 "",
@@ -52,15 +62,58 @@ final class CertificateRevocation {
         @Option(names = "--note", paramLabel = "TEXT", description = "For the list (default: the name in the file).")
         private @Nullable String note;
 
+        @Option(names = "--force", description = "Also if the members that are left have no quorum.")
+        private boolean force;
+
         @Override
         protected ExitCode run(Invocation shell) throws IOException {
             RevokedCertificate named = named(shell, certificate);
             String text = note == null ? named.note() : note;
             RevokedCertificate revoked = Invocation.checked(() -> new RevokedCertificate(named.serialNumber(), text));
+            if (!force) {
+                requireQuorumWithout(shell, revoked.serialNumber());
+            }
             return AccessCommands.change(
                     shell,
                     new AccessCommand.RevokeCertificate(revoked),
                     Field.notPlain("serialNumber", revoked.serialNumber()));
+        }
+
+        /** A cluster without a quorum cannot reinstate the certificate. A single node has no peer that would refuse it. */
+        private static void requireQuorumWithout(Invocation shell, String serialNumber) {
+            if (shell.cluster().nodes().get(0).tls().isEmpty()) {
+                return;
+            }
+            // This read comes first: it is refused unless the caller is an admin and the level is high enough.
+            Set<String> revoked = new HashSet<>(Set.of(serialNumber));
+            list(new Operations(shell).read(new AccessCommand.Query.RevokedCertificates()))
+                    .forEach(earlier -> revoked.add(earlier.serialNumber()));
+            List<ClusterView.Member> members = ClusterView.of(
+                            shell.cluster(), Collections.min(List.of(shell.deadline(), HANDSHAKE_TIMEOUT)))
+                    .members();
+            Optional<ClusterView.Member> holder = members.stream()
+                    .filter(member -> shownBy(member).equals(Optional.of(serialNumber)))
+                    .findFirst();
+            long left = members.stream()
+                    .flatMap(member -> shownBy(member).stream())
+                    .filter(shown -> !revoked.contains(shown))
+                    .count();
+            if (holder.isPresent() && members.size() > 1 && left <= members.size() / 2) {
+                String node = holder.get().name();
+                throw new Failure(
+                        ExitCode.REJECTED,
+                        "member " + node + " uses this certificate; without it " + left + " of " + members.size()
+                                + " members are left, and the cluster stops; give " + node
+                                + " a new certificate first, or add --force");
+            }
+        }
+
+        /** Returns the serial number of the member's certificate; empty if it does not answer. */
+        private static Optional<String> shownBy(ClusterView.Member member) {
+            return member.status()
+                    .flatMap(answered -> member.address().tls())
+                    .flatMap(tls -> tls.serialNumberOf(member.name()))
+                    .map(number -> number.toString(16));
         }
     }
 
@@ -104,8 +157,12 @@ final class CertificateRevocation {
             Table<RevokedCertificate> table = new Table<RevokedCertificate>()
                     .column(Column.everywhere("serialNumber").titled("serial number"), RevokedCertificate::serialNumber)
                     .column(Column.everywhere("note"), RevokedCertificate::note);
-            return shell.print(table.of("certificates", Replies.revokedCertificates(done.applied()), done.position()));
+            return shell.print(table.of("certificates", list(done), done.position()));
         }
+    }
+
+    private static List<RevokedCertificate> list(Operations.Done read) {
+        return Replies.revokedCertificates(read.applied());
     }
 
     /** Reads a file, or else a serial number. */
