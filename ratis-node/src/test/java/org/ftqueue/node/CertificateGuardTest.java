@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.Slow;
@@ -208,6 +209,32 @@ class CertificateGuardTest {
         awaitApplied(N1, index);
         await().until(() -> Files.notExists(file));
         assertThat(raftRefusal(N1, cluster.as(certificates.get(N3)))).contains("node n3 is not a member");
+    }
+
+    @Test
+    void aRecoveredClusterRefusesItsLostNodeAndTakesANewOne() throws Exception {
+        start(2);
+        Path survivor = directory.resolve("data/n1");
+        awaitApplied(N1, SecuredNodes.change(admin, new AccessCommand.Enable()));
+        await().until(() -> NodeIdentity.read(survivor).clusterId().isPresent());
+        cluster.ids().forEach(cluster::stop);
+        try (Recovery recovery = Recovery.of(List.of(survivor))) {
+            recovery.apply(new UUID(1, 1));
+        }
+
+        cluster.start(N1, StartMode.REFUSE);
+
+        assertThat(raftRefusal(N1, cluster.as(certificates.get(N2)))).contains("node n2 is not a member");
+        ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);
+        Membership alone = members.members();
+        cluster.certify(cluster.configureAnother());
+        cluster.start(N3, StartMode.JOIN);
+        assertThat(raftRefusal(N3, cluster.as(certificates.get(N2)))).contains("node n2 is not a member");
+        Member newcomer = members.waitingAt(cluster.address(N3, ann), alone);
+        awaitApplied(
+                N3,
+                members.change(alone, Optional.empty(), Optional.of(newcomer), true)
+                        .index());
     }
 
     @Test
