@@ -35,22 +35,52 @@ class LoadBalancerIT {
     private static final int NODES = 4;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** The checks of the machine are no subject here, so doctor may fail. */
+    /**
+     * The checks of the machine are no subject here, so doctor may fail. The leases are those of the items of the second queue.
+     */
     private static final String COMMANDS = """
             queue create jobs
+            queue create leased
             queue push jobs first second third
             queue pause jobs
             queue items jobs
             queue resume jobs
             queue retry jobs --all
+            queue id jobs
+            queue top jobs
+            queue size jobs
             queue pop jobs
             work jobs --count 1 -- tr a-z A-Z
+            queue set leased --max-deliveries 5
+            queue push leased one two three
+            queue take leased --count 3 --lease 1h
+            queue extend leased 2-0-1 --lease 2h
+            queue ack leased 2-0-1
+            queue release leased 2-1-1
+            queue reject leased 2-2-1
+            queue show leased
+            queue create moved
+            queue move leased moved
+            queue purge moved --yes
+            queue destroy moved
+            queue list
+            queue limits
+            watch --count 1 queue size jobs
+            bench queue --clients 2 --seconds 1 --warmup 0
             chat create ann
             chat login ann
+            chat whoami
+            chat list
             chat send ann a note to myself
             chat read
+            chat logout
+            chat delete --as ann --yes
             session list
+            session close --idle 1h
             access show
+            access keys
+            access chat
+            access revoked-certificates
             status
             cluster health
             cluster status
@@ -67,6 +97,9 @@ class LoadBalancerIT {
             cluster drain n3 --undo
             queue pop jobs --only n3
             cluster upgrade
+            use PROXY
+            use
+            cluster health
             """;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -95,10 +128,16 @@ class LoadBalancerIT {
             String output = run(ftq, """
                     access grant ann admin
                     access enable
+                    access grant ben read '*'
+                    access key ben
+                    access revoke ben
+                    access revoke-certificate 5f3a
+                    access reinstate-certificate 5f3a
                     """ + COMMANDS + """
                     cluster add n4.inside:PORT
                     cluster remove n1 --yes
                     cluster health
+                    access disable
                     """);
 
             assertThatAllNodesAnswered(output);
@@ -132,10 +171,13 @@ class LoadBalancerIT {
                 .containsSubsequence(
                         "first\n",
                         "SECOND",
+                        "push\t2\t1\t",
                         "a note to myself",
                         "healthy: 3 of 3 nodes answer",
                         "n1\tequal\nn2\tequal\nn3\tequal\n",
                         "third\n",
+                        "office\tyes\t",
+                        "healthy: 3 of 3 nodes answer",
                         "n4\n",
                         "healthy: 3 of 3 nodes answer")
                 .doesNotContain("unreachable");
@@ -149,7 +191,9 @@ class LoadBalancerIT {
     private String run(FtqCommand ftq, String commands) throws IOException {
         Path script = Files.writeString(
                 directory.resolve("commands.ftq"),
-                commands.replace("DIRECTORY", directory.toString()).replace("PORT", Integer.toString(binaryPort)));
+                commands.replace("DIRECTORY", directory.toString())
+                        .replace("PROXY", "127.0.0.1:" + proxyPort)
+                        .replace("PORT", Integer.toString(binaryPort)));
         FtqCommand.Ended ended = ftq.script(
                 Files.writeString(directory.resolve("run.sh"), "exec ftq --deadline 1m -f '" + script + "'"));
         assertThat(ended.code()).as("%s%s", ended.out(), ended.err()).isZero();
