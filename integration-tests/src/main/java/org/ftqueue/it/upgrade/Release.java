@@ -1,8 +1,11 @@
 package org.ftqueue.it.upgrade;
 
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Level;
+import org.ftqueue.it.process.Distribution;
 
 /** A released version from which a cluster can be upgraded. */
 public enum Release {
@@ -33,9 +36,14 @@ public enum Release {
                         + Arrays.stream(values()).map(Release::toString).collect(Collectors.joining(", "))));
     }
 
-    /** Returns the full hash of the commit that was released. */
-    String commit() {
-        return commit;
+    /**
+     * Returns its distribution, which is built from the repository in {@code ftq.repository} the first time. Blocks.
+     *
+     * @param progress told in lines what is being built
+     */
+    public Distribution distribution(Consumer<String> progress) {
+        return ReleaseBuilds.inUserCache(Path.of(System.getProperty("ftq.repository")), progress)
+                .distribution(commit);
     }
 
     /** Tells whether its nodes know leases, push keys and dead letters. */

@@ -70,7 +70,7 @@ public final class Upgrade implements Callable<Integer> {
     public static List<Judgement> run(Release from, long seed, Consumer<String> progress)
             throws IOException, InterruptedException {
         Path repository = Path.of(System.getProperty("ftq.repository"));
-        Distribution release = ReleaseBuilds.inUserCache(repository, progress).distribution(from.commit());
+        Distribution release = from.distribution(progress);
         progress.accept("from " + from + ", seed " + seed);
         boolean held = false;
         try (RollingUpgrade upgrade =
