@@ -206,6 +206,22 @@ class OutputContractIT {
         }
     }
 
+    /** JSON asks for ids, which makes the request longer. */
+    @Test
+    void aGroupAcceptsItsLargestItemInEveryFormat() {
+        ftq.done("--dir", group(), "queue", "create", "largest");
+        Set<Integer> codes = new TreeSet<>();
+        for (int bytes = 1_250; bytes < 1_260; bytes++) {
+            List<String> push = List.of("--dir", group(), "queue", "push", "largest", "x".repeat(bytes));
+            int code = ftq.run(push).code();
+            assertThat(ftq.run(join(push, List.of("-o", "json"))).code())
+                    .as("%d bytes", bytes)
+                    .isEqualTo(code);
+            codes.add(code);
+        }
+        assertThat(codes).as("the limit is in this range").containsExactly(0, 1);
+    }
+
     @Test
     void deadNodesAreRows() throws IOException {
         List<String> cluster = List.of("--dir", three());

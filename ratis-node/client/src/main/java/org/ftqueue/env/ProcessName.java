@@ -9,8 +9,8 @@ import java.nio.file.Path;
 /** Names this process for people who look at a cluster. Thread-safe. */
 public final class ProcessName {
     private static final int LONGEST_HOST = 100;
-    private static final String NAME =
-            cut(host()) + ":" + ProcessHandle.current().pid();
+    private static final String HOST = cut(lookUpHost());
+    private static final String NAME = HOST + ":" + ProcessHandle.current().pid();
 
     private ProcessName() {}
 
@@ -19,11 +19,16 @@ public final class ProcessName {
         return NAME;
     }
 
+    /** Returns the part {@code HOST} of {@link #get}. */
+    public static String host() {
+        return HOST;
+    }
+
     private static String cut(String host) {
         return host.substring(0, Math.min(host.length(), LONGEST_HOST));
     }
 
-    private static String host() {
+    private static String lookUpHost() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         } catch (IOException notLinux) {

@@ -14,6 +14,7 @@ import org.ftqueue.wire.queue.QueueOps;
 final class PushRequests {
     private final Operations operations;
     private final Format format;
+    private final boolean toGroup;
     private final PushedIds ids = new PushedIds();
     private boolean asksAgain;
     private boolean withIds;
@@ -22,6 +23,7 @@ final class PushRequests {
     PushRequests(Invocation shell, Operations operations) {
         this.operations = operations;
         this.format = shell.output().format();
+        this.toGroup = shell.cluster().isGroup();
         this.asksAgain = shell.options().requestId().isPresent();
         this.withIds = format == Format.JSON || format == Format.TABLE;
     }
@@ -44,6 +46,8 @@ final class PushRequests {
 
     private LevelThree.Either either(QueueCommand.Push push) {
         var forIds = new QueueCommand.PushForIds(push);
+        // Asking for ids takes a byte, which the largest item of a sequencer group does not leave.
+        withIds = withIds && !(toGroup && QueueOps.encode(forIds).length > operations.maxCommandBytes());
         if (asksAgain) {
             return LevelThree.askAgain(forIds, push, withIds, operations);
         }

@@ -73,11 +73,7 @@ final class QueueTake extends ShellCommand implements DashedWords {
         Operations operations = new Operations(shell);
         // No process id: this process ends at once, and the one that asks again must send the same bytes.
         var named = new QueueCommand.TakeItems(
-                take,
-                worker != null
-                        ? worker
-                        : System.getProperty("user.name") + "@"
-                                + ProcessName.get().replaceFirst(":[0-9]+$", ""));
+                take, worker != null ? worker : System.getProperty("user.name") + "@" + ProcessName.host());
         LevelThree.Either taken = ItemCounts.explaining(
                 queues,
                 operations,
