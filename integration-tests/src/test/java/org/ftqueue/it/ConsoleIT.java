@@ -266,6 +266,7 @@ class ConsoleIT {
     void whatUsersWroteStaysText() throws Exception {
         String wrote = MARKUP + "\u202e\u001b[31m&#=";
         String shown = MARKUP + "\\u202e\\u001b[31m&#=";
+        String deep = "[".repeat(1_000) + "]".repeat(1_000);
         String wide = "W".repeat(70);
         QueueRef queue = create(wrote + wide);
         List<ItemId> ids = push(
@@ -275,7 +276,8 @@ class ConsoleIT {
                         Item.of(wrote + wide),
                         Item.of("{\"id\":12345678901234567890,\"2\":1.10,\"2\":[1e400,{ },\"a\\\",{:\"]}"),
                         new byte[] {(byte) 0xff, 0, '<'},
-                        Item.of("[\"" + "é".repeat(40_000) + "\"]")));
+                        Item.of("[\"" + "é".repeat(40_000) + "\"]"),
+                        Item.of(deep)));
         fail(queue, 1, wrote, wrote + wide);
         take(queue, 1, wrote + wide);
         page.open(address + token);
@@ -283,7 +285,7 @@ class ConsoleIT {
         page.await("#queues th", shown + wide + ".dead");
         page.assertFitsEveryWindow("text-queues");
         page.click(shown + wide);
-        page.await(LIST_NEWS, "4 items");
+        page.await(LIST_NEWS, "5 items");
         assertThat(page.texts("#queue-title, #items code, #items .reason"))
                 .containsSubsequence(shown + wide, "ff 00 3c", shown + wide, shown + wide);
         page.await("#items bdi", shown + wide);
@@ -304,6 +306,7 @@ class ConsoleIT {
                     "a\\",{:"
                   ]
                 }""");
+        assertThat(bodyOf(ids.get(4))).as("too deep to indent").isEqualTo(deep);
         assertThat(bodyOf(ids.get(2))).matches("0000 +ff 00 3c +\\.\\.<");
         assertThat(bodyOf(ids.get(3))).isEqualTo("[\n  \"" + "é".repeat(32_767));
         page.await("#body-size", "80,004 bytes, of which the first 65,536 are shown");

@@ -1,8 +1,8 @@
 // Turns the bytes of an item into text for a reader: indented JSON, plain text or a hex dump.
 import { counted, visibleLine, visibleLines, whole } from './text.js';
 
-/** Deeper levels are not indented further, or a body of brackets would become gigabytes of blanks. */
-const DEEPEST = 32;
+/** A body of brackets would become gigabytes of blanks. JSON that needs more is shown as text. */
+const MOST_BLANKS = 400000;
 
 const TOKEN = /"(?:[^"\\]|\\.)*"?|[{[]\s*[}\]]|[{}[\],:]|[^\s{}[\],:"]+/gs;
 const BEGINS_AS_JSON = /^\s*(\[\s*)*(\{\s*"|\[\s*["\d-])/;
@@ -25,11 +25,16 @@ const isJson = (text, isCut) => {
   }
 };
 
-/** Changes only the blanks between tokens. Parsing and printing would round numbers, and drop or reorder names. */
+/** Changes only the blanks between tokens. Parsing and printing would round numbers, and drop or reorder names. Null if too long. */
 const indented = text => {
   let depth = 0;
-  const newLine = () => `\n${'  '.repeat(Math.max(0, Math.min(depth, DEEPEST)))}`;
-  return text.match(TOKEN).map(token => {
+  let blanks = 0;
+  const newLine = () => {
+    const width = 2 * Math.max(0, depth);
+    blanks += width;
+    return blanks > MOST_BLANKS ? '' : `\n${' '.repeat(width)}`;
+  };
+  const result = text.match(TOKEN).map(token => {
     if (token === '{' || token === '[') {
       depth++;
       return token + newLine();
@@ -40,6 +45,7 @@ const indented = text => {
     }
     return token === ',' ? token + newLine() : token === ':' ? ': ' : /^[{[]/.test(token) ? token.replace(/\s/g, '') : token;
   }).join('');
+  return blanks > MOST_BLANKS ? null : result;
 };
 
 const hex = bytes => Array.from(bytes, byte => byte.toString(16).padStart(2, '0')).join(' ');
@@ -56,8 +62,9 @@ export const bytesOf = item => Uint8Array.from(atob(item.base64), character => c
 export const forms = (bytes, length) => {
   const isCut = bytes.length < length;
   const text = decoded(bytes, isCut);
+  const json = text !== null && isJson(text, isCut) ? indented(text) : null;
   return [
-    text !== null && isJson(text, isCut) && ['JSON', visibleLines(indented(text))],
+    json !== null && ['JSON', visibleLines(json)],
     text !== null && ['Text', visibleLines(text)],
     ['Hex', hexDump(bytes, innerWidth < 720 ? 8 : 16)],
   ].filter(Boolean);

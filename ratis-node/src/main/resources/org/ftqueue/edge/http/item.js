@@ -17,6 +17,7 @@ const showBody = item => {
     const button = make('button', { type: 'button' }, name);
     button.addEventListener('click', () => {
       say($('body'), text);
+      $('body').classList.toggle('unwrapped', name === 'Hex');
       buttons.forEach(each => each.setAttribute('aria-pressed', String(each === button)));
     });
     return button;

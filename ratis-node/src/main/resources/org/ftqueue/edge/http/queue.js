@@ -24,7 +24,7 @@ const diagnosis = queue => {
   if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; leases go on.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
-    + (queue.leased ? 'The leased items show which workers are busy.' : 'No worker holds an item: check that workers run.');
+    + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.');
 };
 
 const show = (queue, level) => {
