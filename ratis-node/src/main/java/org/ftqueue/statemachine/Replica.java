@@ -296,12 +296,19 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     Outcome staleRead(Machine machine, byte[] query, Identity caller) {
         StateMachine.Reading reading;
+        long index;
         synchronized (this) {
             reading = host.readNow(machine, query, Optional.of(caller));
+            index = host.deliveredIndex();
         }
-        return reading instanceof StateMachine.Reading.Later later
-                ? later.evaluation().get()
-                : ((StateMachine.Reading.Now) reading).outcome();
+        if (!(reading instanceof StateMachine.Reading.Later later)) {
+            return ((StateMachine.Reading.Now) reading).outcome();
+        }
+        // This thread serves other connections too, and only the engine paces scans.
+        return later.evaluation() instanceof Scan
+                ? Outcome.rejected(
+                        new Position(index, 0), Reason.MALFORMED, "a stale read cannot list items; use a strict read")
+                : later.evaluation().get();
     }
 
     @Override

@@ -240,7 +240,7 @@ final class AdmissionControl implements EntryBatcher.Admission {
         private Decision withLeases(Envelope command, Demand demand) {
             QueueCommand.Take take = demand.onlyTake();
             return take != null && state.needsNoNewRecords(take)
-                    ? withLargeAnswer(command)
+                    ? withLargeAnswer(FailureReasons.without(command))
                     : refuse(
                             Reason.NO_SPACE,
                             "it leases no more items until some are acknowledged, popped or purged, and neither moves, retries nor deletes any");

@@ -5,18 +5,21 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** Lets workers give items back while the heap is full: the items matter more than the reasons, which would take memory. */
+/** Lets workers take items and give them back while the heap is full, without the reasons and names that would take memory. */
 final class FailureReasons {
     private FailureReasons() {}
 
-    /** Returns the request without the reasons of its failures. The fingerprint stays, so a retry finds the first answer. */
+    /** Returns the request without its reasons and names of workers. The fingerprint stays, so a retry finds the first answer. */
     static Envelope without(Envelope request) {
         byte[] bytes = request.command();
         if (request.machine() != Machine.QUEUE
-                || !(QueueOps.GIVE_BACK.begins(bytes) || QueueOps.TRANSACTION.begins(bytes))) {
+                || !(QueueOps.GIVE_BACK.begins(bytes)
+                        || QueueOps.TAKE_ITEMS.begins(bytes)
+                        || QueueOps.TRANSACTION.begins(bytes))) {
             return request;
         }
         List<QueueCommand> steps;
@@ -25,7 +28,7 @@ final class FailureReasons {
         } catch (WireException malformed) {
             return request;
         }
-        if (steps.stream().noneMatch(GiveBack.class::isInstance)) {
+        if (steps.stream().noneMatch(step -> step instanceof GiveBack || step instanceof TakeItems)) {
             return request;
         }
         List<QueueCommand> bare = steps.stream().map(FailureReasons::without).toList();
@@ -41,6 +44,9 @@ final class FailureReasons {
     }
 
     private static QueueCommand without(QueueCommand step) {
+        if (step instanceof TakeItems take) {
+            return new TakeItems(take.take(), "");
+        }
         return step instanceof GiveBack back ? new GiveBack(back.lease(), back.how(), back.delayMillis(), "") : step;
     }
 }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: the first body is not that of a tombstone.
  */
 final class FreshItems {
+    /** Behind more tombstones in a row, a listing looks its place up: that passes up to a chunk of bodies, too. */
+    private static final int MOST_BODIES_PASSED = 512;
+
     private BodyList bodies;
     private Numbering numbering;
     private final PushTimes times;
@@ -124,6 +127,14 @@ final class FreshItems {
     Body removeFirst() {
         int attributeBytes = firstAttributeBytes();
         runs = runs.withoutHead(first());
+        Body removed = removeFirstAndTombstones();
+        if (bodies.size() == 0) {
+            times.clear();
+        }
+        return removed.after(attributeBytes);
+    }
+
+    private Body removeFirstAndTombstones() {
         Body removed = removeFirstBody();
         for (long dead = tombstones.runAt(first()); dead > 0; dead = tombstones.runAt(first())) {
             long bytes = 0;
@@ -132,10 +143,7 @@ final class FreshItems {
             }
             tombstones = tombstones.withoutFirstRun(bytes);
         }
-        if (bodies.size() == 0) {
-            times.clear();
-        }
-        return removed.after(attributeBytes);
+        return removed;
     }
 
     private Body removeFirstBody() {
@@ -187,6 +195,7 @@ final class FreshItems {
 
     /**
      * Frees the bodies of tombstones once they are more than half of the list, so the copying costs no more than removing them did.
+     * The old list shrinks while the new one grows, since admission leaves no memory for both.
      *
      * @param end the number of the next item of the queue
      */
@@ -197,31 +206,34 @@ final class FreshItems {
         BodyList kept = store.newList();
         Numbering numbers = new Numbering(first());
         long expected = first();
-        for (Iterator<StoredItem> items = from(first()); items.hasNext(); ) {
-            StoredItem item = items.next();
-            if (item.number() > expected) {
-                numbers.skip(expected, item.number(), kept.size());
+        while (bodies.size() > 0) {
+            if (first() > expected) {
+                numbers.skip(expected, first(), kept.size());
             }
-            kept.add(item.body());
-            expected = item.number() + 1;
+            expected = first() + 1;
+            kept.add(removeFirstAndTombstones());
         }
         if (end > expected) {
             numbers.skip(expected, end, kept.size());
         }
         bodies = kept;
         numbering = numbers;
-        tombstones = Tombstones.NONE;
     }
 
     /** Returns the items from this number on. Any thread may call it on a copy that is no longer changed. */
     Iterator<StoredItem> from(long number) {
         long start = numbering.ceiling(number);
-        long index = numbering.indexOf(start);
-        return index < bodies.size() ? new Walk(start, bodies.from(index)) : Collections.emptyIterator();
+        return new Walk(start, bodiesFrom(start));
+    }
+
+    /** @param number as {@link Numbering#ceiling} returned it */
+    private Iterator<Body> bodiesFrom(long number) {
+        long index = numbering.indexOf(number);
+        return index < bodies.size() ? bodies.from(index) : Collections.emptyIterator();
     }
 
     private final class Walk implements Iterator<StoredItem> {
-        private final Iterator<Body> rest;
+        private Iterator<Body> rest;
 
         /** Of the next body of {@link #rest}. */
         private long number;
@@ -239,9 +251,22 @@ final class FreshItems {
         @Override
         public boolean hasNext() {
             while (rest.hasNext() && tombstones.contains(number)) {
-                nextBody();
+                skipTo(tombstones.endOf(number));
             }
             return rest.hasNext();
+        }
+
+        /** @param end the numbers up to it have no gap */
+        private void skipTo(long end) {
+            long skipped = end - number;
+            number = numbering.ceiling(end);
+            if (skipped > MOST_BODIES_PASSED) {
+                rest = bodiesFrom(number);
+                return;
+            }
+            for (long i = 0; i < skipped; i++) {
+                rest.next();
+            }
         }
 
         @Override

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.pcollections.TreePMap;
@@ -21,6 +22,11 @@ record Tombstones(TreePMap<Long, Long> ranges, long count, long bytes) {
     boolean contains(long number) {
         Map.Entry<Long, Long> range = count == 0 ? null : ranges.floorEntry(number);
         return range != null && number < range.getValue();
+    }
+
+    /** Returns the first number above this tombstone that is none. */
+    long endOf(long number) {
+        return Objects.requireNonNull(ranges.floorEntry(number)).getValue();
     }
 
     /** Returns these with one more item, of this length. */

@@ -32,6 +32,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Right;
@@ -124,6 +125,30 @@ class HeapAdmissionTest extends BatcherRig {
             assertThat(client.send(new QueueCommand.Transaction(steps))).isInstanceOf(Outcome.Applied.class);
         }
         assertThat(mostHeld).isGreaterThan(HEAP.secondLimitBytes());
+    }
+
+    /** Items with a time to live have records already, so they are leased above the second limit. */
+    @Test
+    void namesOfWorkersDoNotFillTheHeap() {
+        begin(3);
+        Client client = new Client();
+        QueueCommand push = new QueueCommand.Push(
+                JOBS, Collections.nCopies(500, new byte[8]), PushOptions.NONE.expiringAfter(MINUTE_MILLIS));
+        int pushes = 0;
+        while (client.send(push) instanceof Outcome.Applied) {
+            pushes++;
+        }
+        QueueCommand take =
+                new QueueCommand.TakeItems(new QueueCommand.Take(List.of(JOBS), 500, MINUTE_MILLIS), "w".repeat(128));
+        List<Integer> nameLengths = new ArrayList<>();
+        for (int i = 0; i < pushes; i++) {
+            QueuedItem item = QueueOps.TAKE_ITEMS
+                    .decodeReply(((Outcome.Applied) client.send(take)).reply())
+                    .get(0)
+                    .item();
+            nameLengths.add(item.holder().orElseThrow().worker().length());
+        }
+        assertThat(nameLengths).startsWith(128).endsWith(0);
     }
 
     @Test

@@ -15,7 +15,10 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +44,20 @@ class DeliveriesTest {
             }
         }
         assertThat(timers.heldBytes()).isEqualTo(withOneLease);
+    }
+
+    /** Uncounted deliveries have no limit, and a negative number in a lease would stop every replica. */
+    @Test
+    void theNumberOfADeliveryDoesNotOverflow() {
+        int most = Integer.MAX_VALUE;
+        Body body = new HeapItemStore().add(new byte[0]);
+        StoredItem item =
+                new StoredItem(0, body, most, most - 2, false, 0, false, 0, StoredItem.NOBODY, ItemExtras.NONE);
+
+        StoredItem leased = item.leasedUntil(1, StoredItem.NOBODY);
+
+        assertThat(new Lease(1, 0, leased.deliveries()).delivery()).isNotEqualTo(most);
+        assertThat(leased.counted()).isEqualTo(3);
     }
 
     private static Result apply(List<Handler<?>> handlers, long now, QueueCommand command) {

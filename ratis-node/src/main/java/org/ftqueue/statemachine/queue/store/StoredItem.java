@@ -83,11 +83,13 @@ public record StoredItem(
 
     /** Returns it as delivered once more, with a lease until this replicated time. It no longer expires. */
     public StoredItem leasedUntil(long nanos, byte[] by) {
+        // After the highest number a billion deliveries are forgotten, uncounted ones first. No lease is that old.
+        int forgotten = deliveries == Integer.MAX_VALUE ? 1 << 30 : 0;
         return new StoredItem(
                 number,
                 body.retained(),
-                deliveries + 1,
-                uncounted,
+                deliveries + 1 - forgotten,
+                Math.max(0, uncounted - forgotten),
                 true,
                 nanos,
                 false,
