@@ -42,7 +42,7 @@ final class DeadLetters {
      */
     static boolean belongsTo(Queue queue, Queue deadLetters, StoredItem item) {
         StoredFailure failure = item.extras().failure();
-        return failure != null && failure.dead()
+        return (failure != null && failure.dead())
                 ? failure.queue().equals(queue.label())
                 : isNamedAfter(deadLetters.label(), queue.label());
     }
