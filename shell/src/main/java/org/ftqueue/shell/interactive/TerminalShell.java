@@ -196,8 +196,11 @@ public final class TerminalShell {
 
     private void complete(ParsedLine typed, List<Candidate> candidates) {
         List<String> before = typed.words().subList(0, typed.wordIndex());
-        for (Suggestion suggestion : completions.at(before, typed.word())) {
-            String note = suggestion.note().isEmpty() ? null : suggestion.note();
+        List<Suggestion> suggestions = completions.at(before, typed.word());
+        // With notes each word takes a line, and JLine asks before it lists more than the screen holds.
+        boolean notesFit = suggestions.size() < terminal.getHeight() - 1;
+        for (Suggestion suggestion : suggestions) {
+            String note = suggestion.note().isEmpty() || !notesFit ? null : suggestion.note();
             String word = suggestion.word();
             candidates.add(new Candidate(
                     word,

@@ -30,7 +30,10 @@ public final class Nearest {
             Map.entry("length", "size"),
             Map.entry("count", "size"),
             Map.entry("ls", "list"),
-            Map.entry("delete", "destroy"),
+            Map.entry("cancel", "delete"),
+            Map.entry("requeue", "retry"),
+            Map.entry("redrive", "retry"),
+            Map.entry("unpause", "resume"),
             Map.entry("rm", "destroy"),
             Map.entry("clear", "purge"));
 

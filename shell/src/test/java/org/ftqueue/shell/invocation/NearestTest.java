@@ -30,6 +30,8 @@ class NearestTest {
                 "que      | 'queue'",
                 "backups  | 'backup'",
                 "dequeue  | 'queue pop'",
+                "cancel   | 'queue delete'",
+                "redrive  | 'queue retry'",
                 "ls       | 'queue list'",
             })
     void aCommandThatWasMeant(String typed, String meant) {
