@@ -42,4 +42,20 @@ class ErrorTailTest {
         print("ame\n");
         assertThat(tail.text(List.of("sesame", ""))).isEqualTo("+ login [secret]");
     }
+
+    @Test
+    void anAccessKeyIsLeftOutWhereTheEndBeginsInIt() throws ProgramFailure {
+        print("ftqkey_0a_" + "5e".repeat(32) + " " + "x".repeat(ErrorTail.MOST_BYTES - 70));
+        assertThat(tail.text(List.of())).doesNotContain("5e").endsWith("xxx");
+    }
+
+    @Test
+    void aPrivateKeyIsLeftOutHoweverOftenItIsPrintedAndAlsoOnOneLine() throws ProgramFailure {
+        String key =
+                "-----BEGIN PRIVATE KEY-----\n" + ("Q".repeat(64) + "\n").repeat(48) + "-----END PRIVATE KEY-----\n";
+        print(key.repeat(3) + "the cause");
+        assertThat(tail.text(List.of(key))).doesNotContain("Q").endsWith("[secret]\nthe cause");
+        print(key.replace('\n', ' '));
+        assertThat(tail.text(List.of(key))).doesNotContain("Q");
+    }
 }
