@@ -37,6 +37,9 @@ final class ProcessTree {
     /** Remembered, since a descendant is none any more when its parent has ended. A handle never signals a reused pid. */
     private final Set<ProcessHandle> known = new HashSet<>();
 
+    /** Another process has the pid of the program. So the program's session has ended, and one with that number is not of this run. */
+    private boolean pidReused;
+
     /** The fields of {@code /proc/PID/stat} that matter here; see proc(5). */
     private record Status(long pid, boolean zombie, long parent, long session, long startTicks) {
         private static final int PARENT = 1;
@@ -112,6 +115,7 @@ final class ProcessTree {
     }
 
     private List<ProcessHandle> inProc(Status self) {
+        pidReused |= !program.isAlive() && ProcessHandle.of(program.pid()).isPresent();
         Map<Long, List<Long>> children = new HashMap<>();
         List<Long> pending =
                 new ArrayList<>(known.stream().map(ProcessHandle::pid).toList());
@@ -122,7 +126,7 @@ final class ProcessTree {
                         .ifPresent(status -> {
                             children.computeIfAbsent(status.parent(), parent -> new ArrayList<>())
                                     .add(status.pid());
-                            if (status.session() == program.pid() || isMarked(directory)) {
+                            if ((status.session() == program.pid() && !pidReused) || isMarked(directory)) {
                                 pending.add(status.pid());
                             }
                         });

@@ -22,7 +22,7 @@ final class Watchdog implements AutoCloseable {
               case "$what" in
                 BEGUN) running="$running $run" ;;
                 ENDED)
-                  kill -s TERM -- "-${run%:*}"
+                  kill -s 0 "${run%:*}" || kill -s TERM -- "-${run%:*}"
                   left=
                   for other in $running; do [ "$other" = "$run" ] || left="$left $other"; done
                   running="$left" ;;
@@ -76,7 +76,10 @@ final class Watchdog implements AutoCloseable {
         send("BEGUN", run, mark);
     }
 
-    /** Forgets a run, and sends SIGTERM to what is left of its process group, which Java cannot do. */
+    /**
+     * Forgets a run whose program has ended, and sends SIGTERM to what is left of its process group, which Java cannot do. If another
+     * process has its pid by now, the group is that one's and gets no signal.
+     */
     void ended(Process run, String mark) {
         send("ENDED", run, mark);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -120,6 +121,39 @@ class ProgramTest {
                 .atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
                 .until(() -> running().isEmpty());
+    }
+
+    /** A run can be ended long after its program, if the worker waited for the reader of its output. */
+    @Test
+    void aSessionThatGotThePidOfAnEndedProgramIsSpared() throws Exception {
+        Process stranger = leadSession("stranger");
+        ProcessHandle ended = (ProcessHandle) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ProcessHandle.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "pid" -> stranger.pid();
+                    case "hashCode" -> 0;
+                    default -> false;
+                });
+        new ProcessTree(ended, "ended").end(Duration.ofSeconds(2));
+        assertThat(running()).hasSize(1);
+
+        Process watched = leadSession("watched");
+        try (Watchdog watchdog = Watchdog.start()) {
+            watchdog.ended(stranger, "ended");
+            watchdog.begun(watched, "watched");
+        }
+        // The watchdog reads in order, and a process dies of the first signal that it gets.
+        watched.waitFor();
+        assertThat(stranger.destroyForcibly().waitFor()).isEqualTo(128 + 9);
+    }
+
+    private Process leadSession(String name) throws IOException {
+        Process leader = new ProcessBuilder("setsid", "sh", "-c", "echo $$ >\"$0\"; exec sleep 100", name)
+                .directory(directory.toFile())
+                .start();
+        awaitChildren(List.of(name));
+        return leader;
     }
 
     @Test
