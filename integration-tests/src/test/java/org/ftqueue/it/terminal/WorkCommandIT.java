@@ -184,7 +184,8 @@ class WorkCommandIT {
         ftq.run("queue", "push", "tasks", "a");
         Ended ended = DESK.ftq()
                 .shell("cd " + DESK.home()
-                        + "; { ftq work tasks --limit 1s -- sh -c 'echo $PPID >worker; exec yes' 2>err; touch ended; } | {"
+                        + "; { '" + DESK.ftq().program()
+                        + "' work tasks --limit 1s -- yes 2>err & echo $! >worker; wait; touch ended; } | {"
                         + " until grep -qs 'dead letter' err; do sleep 0.1; done; kill $(cat worker);"
                         + " until [ -e ended ]; do sleep 0.1; done; }");
         assertThat(ended.code()).isZero();

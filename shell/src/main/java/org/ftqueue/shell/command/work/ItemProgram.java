@@ -61,7 +61,8 @@ record ItemProgram(
 
     private ProgramRun start(WorkItem item) throws IOException {
         try {
-            report.awaitWritten();
+            // Without a backlog this does not look for an interrupt, which the run will then find.
+            report.isWrittenWithin(Long.MAX_VALUE);
         } catch (InterruptedException ended) {
             throw new WorkerFaultException("the output of 'ftq work' is not read");
         }

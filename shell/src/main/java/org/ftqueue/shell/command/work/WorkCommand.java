@@ -128,7 +128,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(
             names = "--worker",
             paramLabel = "NAME",
-            description = "How listings show this worker as the holder of an item (default: HOST:PID).")
+            description = "Name of this worker in listings (default: HOST:PID).")
     private String name;
 
     @Option(
