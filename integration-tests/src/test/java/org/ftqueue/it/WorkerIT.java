@@ -47,6 +47,8 @@ class WorkerIT {
                 SCENARIO.opening(SCENARIO.client().work(options("inputs"), item -> item.push("halves", item.text())));
         Worker second =
                 SCENARIO.opening(SCENARIO.client().work(options("halves"), item -> item.push("results", item.text())));
+        // After a failure the nodes are stopped first, and a plain close would wait for them for ever.
+        SCENARIO.<AutoCloseable>opening(() -> List.of(first, second).forEach(Worker::stopNow));
         client.push(
                         QueueRef.of(Label.of("inputs")),
                         INPUTS.stream().map(Item::of).toList())
