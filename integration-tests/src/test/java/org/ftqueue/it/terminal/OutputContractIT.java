@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -220,6 +221,25 @@ class OutputContractIT {
             codes.add(code);
         }
         assertThat(codes).as("the limit is in this range").containsExactly(0, 1);
+    }
+
+    @Test
+    void aGroupRetriesAndDeletesMoreIdsThanOneDatagramCarries() {
+        List<String> queue = List.of("--dir", group(), "queue");
+        List<String> items = IntStream.range(0, 90).mapToObj(Integer::toString).toList();
+        ftq.run(join(queue, List.of("create", "many")));
+        ftq.run(join(queue, join(List.of("push", "many"), items)));
+        List<String> leases = firstColumn(join(queue, List.of("take", "many", "--count", "90")));
+        ftq.run(join(queue, join(List.of("reject", "many"), leases)));
+        List<String> ids = firstColumn(join(queue, List.of("items", "many", "--state", "dead")));
+
+        FtqCommand.Ended all = new FtqCommand.Ended(0, "90\n", "");
+        assertThat(ftq.run(join(queue, List.of("retry", "many", "--all")))).isEqualTo(all);
+        assertThat(ftq.run(join(queue, join(List.of("delete", "many"), ids)))).isEqualTo(all);
+    }
+
+    private static List<String> firstColumn(List<String> command) {
+        return ftq.run(command).out().lines().map(row -> row.split("\t")[0]).toList();
     }
 
     @Test

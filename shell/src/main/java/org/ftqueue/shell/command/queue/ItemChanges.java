@@ -20,10 +20,11 @@ import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Table;
 import org.ftqueue.wire.queue.QueueOps;
 
-/** Deletes or retries the items that a command names, in requests of up to 1,000 ids, and keeps the state that each had. */
+/** Deletes or retries the items that a command names, in as many requests as that takes, and keeps the state that each had. */
 final class ItemChanges {
     private final ItemArguments arguments;
     private final Operations operations;
+    private final int mostIds;
     private final Map<ItemId, Optional<ItemState>> states = new LinkedHashMap<>();
     private final Operations.Done last;
 
@@ -40,6 +41,7 @@ final class ItemChanges {
         }
         this.arguments = arguments;
         this.operations = new Operations(shell);
+        this.mostIds = IdSteps.mostIds(command, shell, operations);
         Operations.Done done = step(name, ids, command);
         while (states.size() < ids.size()) {
             done = step(name, ids.subList(states.size(), ids.size()), command);
@@ -48,7 +50,7 @@ final class ItemChanges {
     }
 
     private Operations.Done step(String name, List<ItemId> left, Function<List<ItemId>, QueueCommand> command) {
-        List<ItemId> ids = left.subList(0, Math.min(left.size(), QueueCommand.MAX_IDS));
+        List<ItemId> ids = left.subList(0, Math.min(left.size(), mostIds));
         Operations.Done done;
         try {
             done = LevelThree.required(() -> states.isEmpty()

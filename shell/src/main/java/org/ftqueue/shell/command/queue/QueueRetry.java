@@ -88,7 +88,7 @@ final class QueueRetry extends ShellCommand implements DashedWords {
             throw Failure.usage("--all takes many requests, so --request-id does not apply; run it again without");
         }
         ItemFilter filter = Invocation.checked(() -> ItemFilter.ALL.matching(match));
-        Retries retries = new Retries(queue, new Operations(shell));
+        Retries retries = new Retries(queue, shell);
         try {
             retries.ofListed(filter.in(ItemState.DEAD), item -> true);
             if (retries.isDeadLetterQueue()) {
@@ -117,26 +117,34 @@ final class QueueRetry extends ShellCommand implements DashedWords {
         private final QueueRef queue;
         private final Operations operations;
         private final ItemListing listing;
+        private final int mostIds;
         private Optional<Operations.Done> last = Optional.empty();
         private long count;
         private long withoutOrigin;
 
-        Retries(QueueRef queue, Operations operations) {
+        Retries(QueueRef queue, Invocation shell) {
             this.queue = queue;
-            this.operations = operations;
+            this.operations = new Operations(shell);
+            this.mostIds = IdSteps.mostIds(ids -> new QueueCommand.RetryItems(queue, ids), shell, operations);
             this.listing = new ItemListing(operations::readNow, Long.MAX_VALUE, 0);
         }
 
         void ofListed(ItemFilter filter, Predicate<QueuedItem> wanted) {
-            listing.list(queue, filter, wanted, items -> {
-                var done = operations.changeAnew(new QueueCommand.RetryItems(
-                        queue, items.stream().map(QueuedItem::id).toList()));
-                last = Optional.of(done);
-                List<Optional<ItemState>> before =
-                        QueueOps.RETRY.decodeReply(done.applied().reply());
-                count += Collections.frequency(before, Optional.of(ItemState.DEAD));
-                withoutOrigin += Collections.frequency(before, Optional.of(ItemState.READY));
-            });
+            listing.list(
+                    queue,
+                    filter,
+                    wanted,
+                    items -> IdSteps.sendUntilFull(
+                            items.stream().map(QueuedItem::id).toList(), mostIds, this::retry));
+        }
+
+        private void retry(List<ItemId> ids) {
+            var done = operations.changeAnew(new QueueCommand.RetryItems(queue, ids));
+            last = Optional.of(done);
+            List<Optional<ItemState>> before =
+                    QueueOps.RETRY.decodeReply(done.applied().reply());
+            count += Collections.frequency(before, Optional.of(ItemState.DEAD));
+            withoutOrigin += Collections.frequency(before, Optional.of(ItemState.READY));
         }
 
         /** Dead letters are ready items of the queue that has them, and only the options of other queues tell that it has any. */

@@ -1,0 +1,72 @@
+package org.ftqueue.shell.command.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.environment.Failures;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Test;
+
+class IdStepsTest {
+    private static List<ItemId> ids(int count) {
+        return IntStream.range(0, count).mapToObj(i -> new ItemId(3, i, 0)).toList();
+    }
+
+    private static Failure rejected(Reason reason) {
+        return Failures.of(Optional.empty(), Outcome.rejected(reason, "refused"));
+    }
+
+    @Test
+    void aRequestHasAsManyIdsAsFit() {
+        QueueRef queue = QueueRef.of(Label.of("q".repeat(Label.MAX_BYTES)));
+        Function<List<ItemId>, QueueCommand> retry = ids -> new QueueCommand.RetryItems(queue, ids);
+        for (int room = 1_250; room < 1_290; room++) {
+            int most = IdSteps.mostIds(retry, room);
+            assertThat(QueueOps.encode(retry.apply(ids(most))).length).isLessThanOrEqualTo(room);
+            assertThat(QueueOps.encode(retry.apply(ids(most + 1))).length).isGreaterThan(room);
+        }
+        assertThat(IdSteps.mostIds(retry, 10)).isEqualTo(1);
+        assertThat(IdSteps.mostIds(retry, Envelope.MAX_COMMAND_BYTES)).isEqualTo(QueueCommand.MAX_IDS);
+    }
+
+    @Test
+    void aQueueThatHoldsLessThanOneRequestIsFilledInOrder() {
+        List<ItemId> queue = new ArrayList<>();
+        Failure full = rejected(Reason.LIMIT_EXCEEDED);
+        assertThatThrownBy(() -> IdSteps.sendUntilFull(ids(1_000), 1_000, step -> {
+                    if (queue.size() + step.size() > 100) {
+                        throw full;
+                    }
+                    queue.addAll(step);
+                }))
+                .isSameAs(full);
+        assertThat(queue).isEqualTo(ids(100));
+    }
+
+    @Test
+    void anotherFailureIsNotSentAgain() {
+        List<Integer> sizes = new ArrayList<>();
+        Failure denied = rejected(Reason.ACCESS_DENIED);
+        assertThatThrownBy(() -> IdSteps.sendUntilFull(ids(200), 70, step -> {
+                    sizes.add(step.size());
+                    if (sizes.size() == 3) {
+                        throw denied;
+                    }
+                }))
+                .isSameAs(denied);
+        assertThat(sizes).containsExactly(70, 70, 60);
+    }
+}
