@@ -61,7 +61,7 @@ class SequencerIT {
 
     @Test
     void membersStartInAnyOrderAndTheMissingOneIsNamed() {
-        TestGroup group = scenario.group(3);
+        TestGroup group = scenario.group(3, "--trace");
         group.start(2);
         group.awaitLog(2, "waiting for members 0, 1 of 0..2");
         group.start(0);
@@ -79,6 +79,9 @@ class SequencerIT {
         group.start(1);
         group.awaitRunning();
         assertThat(scenario.ftq().run("queue", "create", "jobs").out()).isEqualTo("1\n");
+        group.awaitLog(2, "member 2 has the turn for #2");
+        group.awaitLog(2, "member 2 sends ORDER #2 = ");
+        group.awaitLog(0, "member 0 delivers #2 = ");
         String last = group.addresses().get(2).toString();
         assertThat(new InProcessFtq(scenario.user())
                         .run("--connect", last, "sequencer", "status")

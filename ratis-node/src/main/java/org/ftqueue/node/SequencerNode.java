@@ -28,6 +28,7 @@ import org.ftqueue.observe.GroupLog;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.sequencer.GroupSettings;
 import org.ftqueue.ordering.sequencer.Growth;
+import org.ftqueue.ordering.sequencer.Instruments;
 import org.ftqueue.ordering.sequencer.MemberContext;
 import org.ftqueue.ordering.sequencer.MemberEnd;
 import org.ftqueue.ordering.sequencer.OwnRequests;
@@ -54,20 +55,21 @@ public final class SequencerNode implements AutoCloseable {
      * Starts a member; returns when it listens, whether or not the others are there yet.
      *
      * @param faults what befalls its datagrams; {@link DatagramFaults#NONE} but for tests
+     * @param instruments watch the member; {@link Instruments#NONE} if nothing does
      * @throws NodeStartException with one line for the operator
      */
-    public static SequencerNode start(GroupConfig config, int id, DatagramFaults faults) {
+    public static SequencerNode start(GroupConfig config, int id, DatagramFaults faults, Instruments instruments) {
         if (id < 0 || id >= config.members().size()) {
             throw new NodeStartException("there is no member " + id + "; the ids of "
                     + config.members().size() + " members are 0 to "
                     + (config.members().size() - 1));
         }
-        return start(id, () -> new SequencerNode(config, id, new Growth.None(), faults));
+        return start(id, () -> new SequencerNode(config, id, new Growth.None(), faults, instruments));
     }
 
     /** As {@link #start}, for the first member of a group that others join: the only one of the configuration. */
-    public static SequencerNode found(GroupConfig config, DatagramFaults faults) {
-        return start(0, () -> new SequencerNode(config, 0, new Growth.Founds(), faults));
+    public static SequencerNode found(GroupConfig config, DatagramFaults faults, Instruments instruments) {
+        return start(0, () -> new SequencerNode(config, 0, new Growth.Founds(), faults, instruments));
     }
 
     /**
@@ -78,7 +80,8 @@ public final class SequencerNode implements AutoCloseable {
      * @param patience how long to wait for an answer of that member
      * @throws NodeStartException with one line for the operator
      */
-    public static SequencerNode join(MemberConfig self, NodeAddress contact, Duration patience, DatagramFaults faults) {
+    public static SequencerNode join(
+            MemberConfig self, NodeAddress contact, Duration patience, DatagramFaults faults, Instruments instruments) {
         return start(self.id(), () -> {
             InetSocketAddress address = resolve(self.host(), self.port());
             Growth.Joins way = new Growth.Joins(resolve(contact.host(), contact.port()), address);
@@ -96,7 +99,7 @@ public final class SequencerNode implements AutoCloseable {
                         offer.strict(),
                         "",
                         way);
-                return new SequencerNode(group, socket, QueueLimits.DEFAULT);
+                return new SequencerNode(group, socket, QueueLimits.DEFAULT, instruments);
             } catch (NodeStartException refused) {
                 socket.close();
                 throw refused;
@@ -118,11 +121,12 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    private SequencerNode(GroupConfig config, int id, Growth growth, DatagramFaults faults) throws IOException {
-        this(settings(config, id, growth), open(config, id, faults), config.limits());
+    private SequencerNode(GroupConfig config, int id, Growth growth, DatagramFaults faults, Instruments instruments)
+            throws IOException {
+        this(settings(config, id, growth), open(config, id, faults), config.limits(), instruments);
     }
 
-    private SequencerNode(GroupSettings group, Datagrams socket, QueueLimits limits) {
+    private SequencerNode(GroupSettings group, Datagrams socket, QueueLimits limits, Instruments instruments) {
         this.log = new GroupLog(group.self());
         Replica replica = new Replica(background);
         OwnRequests requests = new OwnRequests(group);
@@ -132,7 +136,14 @@ public final class SequencerNode implements AutoCloseable {
                 new RequestFrames(replica, limits, requests, background, socket),
                 requests,
                 new View(replica),
-                new MemberContext(Clock.system(), Randomness.system(), background, log, new End(), FtqNode.version()));
+                new MemberContext(
+                        Clock.system(),
+                        Randomness.system(),
+                        background,
+                        log,
+                        new End(),
+                        FtqNode.version(),
+                        instruments));
         this.engine = new SequencerEngine(member, requests);
     }
 

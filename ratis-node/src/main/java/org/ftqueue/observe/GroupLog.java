@@ -99,6 +99,11 @@ public final class GroupLog {
         LOG.debug("member {} halts", self, cause);
     }
 
+    /** Logs one step of the protocol, for a member that was started with a trace. */
+    public void event(String what) {
+        say(what);
+    }
+
     public void stopped() {
         say("stopped");
     }

@@ -295,6 +295,8 @@ final class OutputContract {
                 answering("sequencer local stop", "", "0\n", "stopped")
                         .undoneBy("sequencer local start --members 1")
                         .slowly(),
+                answering("sequencer diagram", "--out {dir}/sequencer.html", ".*sequencer\\.html\n", "file")
+                        .slowly(),
                 telling("sequencer local logs", "0 -n 2", "[^\n]+\n[^\n]+\n"));
     }
 

@@ -63,6 +63,11 @@ public record GroupSettings(
 
     /** As shipped, with as many frames under a number as an ORDER has room for. */
     SequencerSettings core() {
+        return core(SequencerTimers.SHIPPED);
+    }
+
+    /** The same with other timers. */
+    SequencerSettings core(SequencerTimers timers) {
         int count = Math.max(members.size(), self + 1);
         SequencerSettings shipped = SequencerSettings.of(count, self);
         int fitting = (datagramBytes - PacketCodec.ORDER_OVERHEAD_BYTES) / PacketCodec.FRAME_ID_BYTES;
@@ -77,6 +82,6 @@ public record GroupSettings(
                 shipped.maxWaitingFrames(),
                 shipped.maxWaitingBytes(),
                 shipped.maxClients(),
-                shipped.timers());
+                timers);
     }
 }

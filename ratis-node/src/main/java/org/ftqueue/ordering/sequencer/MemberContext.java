@@ -14,6 +14,20 @@ import org.ftqueue.observe.GroupLog;
  * @param log        what people read
  * @param end        told if the member ends by itself
  * @param version    of this build
+ * @param instruments watch the member, or experiment with it
  */
 public record MemberContext(
-        Clock clock, Randomness randomness, Executor background, GroupLog log, MemberEnd end, String version) {}
+        Clock clock,
+        Randomness randomness,
+        Executor background,
+        GroupLog log,
+        MemberEnd end,
+        String version,
+        Instruments instruments) {
+
+    /** For a member without instruments. */
+    public MemberContext(
+            Clock clock, Randomness randomness, Executor background, GroupLog log, MemberEnd end, String version) {
+        this(clock, randomness, background, log, end, version, Instruments.NONE);
+    }
+}

@@ -3,6 +3,7 @@ package org.ftqueue.ordering.sequencer;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.ftqueue.observe.GroupLog;
 import org.ftqueue.wire.datagram.Drop;
 import org.ftqueue.wire.datagram.FrameId;
@@ -27,6 +28,10 @@ final class RunningMember {
     private final Traffic traffic;
     private final OwnWindow own;
     private final SequencerCore core;
+
+    /** Null unless the member has a listener. */
+    private final MemberTrace trace;
+
     private boolean holdsTurn;
 
     /** It was asked to leave, and accepts nothing any more from clients. */
@@ -48,7 +53,8 @@ final class RunningMember {
             OwnWindow own,
             PacketSender packetSender,
             ReplySender replies,
-            Traffic traffic) {
+            Traffic traffic,
+            Consumer<MemberEvent> listener) {
         this.group = group;
         this.incarnation = incarnation;
         this.members = members;
@@ -61,6 +67,7 @@ final class RunningMember {
         this.packetSender = packetSender;
         this.replies = replies;
         this.traffic = traffic;
+        this.trace = listener == null ? null : new MemberTrace(group.self(), core::figures, listener);
         packetSender.stand(members.epoch(), core.nextDelivered());
     }
 
@@ -94,6 +101,9 @@ final class RunningMember {
                 return Drop.MALFORMED;
             }
             replies.acknowledged(data.id().client(), data.acknowledgedThrough());
+        }
+        if (trace != null) {
+            trace.received(header.sender(), arrived);
         }
         perform(core.onPacket(header.sender(), header.nextDelivered(), arrived, nowNanos), nowNanos);
         return null;
@@ -232,7 +242,13 @@ final class RunningMember {
         packetSender.stand(members.epoch(), core.nextDelivered());
         // By index, because an iterator for each packet is garbage.
         for (int i = 0; i < actions.size(); i++) {
+            if (trace != null) {
+                trace.performing(actions.get(i));
+            }
             perform(actions.get(i), nowNanos);
+        }
+        if (trace != null) {
+            trace.performed();
         }
     }
 
@@ -256,9 +272,8 @@ final class RunningMember {
 
     private void deliver(Action.Deliver deliver) {
         long number = deliver.order().number();
-        Optional<OrderedFrames.Replies> here = deliver.mine()
-                ? Optional.of((frame, reply) -> replies.answered(frame, number, reply))
-                : Optional.empty();
+        Optional<OrderedFrames.Replies> here =
+                deliver.mine() ? Optional.of((frame, reply) -> reply(frame, number, reply)) : Optional.empty();
         List<Packet.Data> frames = requests(deliver.frames());
         traffic.framesDelivered += frames.size();
         if (!frames.isEmpty()) {
@@ -270,6 +285,13 @@ final class RunningMember {
                 own.delivered(frame.id());
             }
         }
+    }
+
+    private void reply(Packet.Data frame, long number, byte[] reply) {
+        if (trace != null) {
+            trace.replying(frame.id());
+        }
+        replies.answered(frame, number, reply);
     }
 
     /** Without the frames that change the members. */

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.ftqueue.env.Datagrams;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.observe.GroupLog;
@@ -173,11 +174,16 @@ public final class SequencerMember implements AutoCloseable {
     // ---- the socket
 
     private final class Receiver implements Datagrams.Handler {
+        private final Predicate<Datagram> loses = context.instruments().loses();
+
         @Override
         public void received(byte[] bytes, int count, InetSocketAddress from, long nowNanos) {
             traffic.received++;
             Decoded decoded = PacketCodec.decode(bytes, 0, count, groupCode);
             if (decoded instanceof Datagram datagram) {
+                if (loses != null && loses.test(datagram)) {
+                    return;
+                }
                 Drop drop = dispatch(datagram.header(), datagram.packet(), from, nowNanos);
                 if (drop != null) {
                     traffic.dropped(drop);
@@ -350,13 +356,14 @@ public final class SequencerMember implements AutoCloseable {
                 members,
                 admission,
                 log,
-                new SequencerCore(group.core(), start, randomness, nowNanos),
+                new SequencerCore(group.core(context.instruments().timers()), start, randomness, nowNanos),
                 content,
                 source,
                 new OwnWindow(randomness, packetSender.shareOfBuffer()),
                 packetSender,
                 replies,
-                traffic);
+                traffic,
+                context.instruments().listener());
     }
 
     private void runs(RunningMember member, long nowNanos) {

@@ -120,7 +120,7 @@ final class Layout {
         } else if (receivesFromRight.contains(event.id())) {
             top = 0;
         }
-        double end = columnEnds.getOrDefault(event.process(), TOP - Sheet.HEAD);
+        double end = columnEnds.getOrDefault(event.process(), Sheet.HEAD - ROWS_GAP);
         double y = Math.max(least, end + ROWS_GAP - Math.min(top, -Sheet.HALF_BADGE_HEIGHT));
         for (String sender : senders.getOrDefault(event.id(), List.of())) {
             y = Math.max(y, events.get(sender).y() + LEAST_FALL);

@@ -103,6 +103,7 @@ final class Legend {
             case STALL -> "stalled";
             case WAIT -> "waiting";
             case DOWN -> "down";
+            case TURN -> "has the turn";
         };
     }
 }

@@ -63,7 +63,7 @@ record Sheet(
 
     /** For a telephone held upright: up to five processes need no scrolling sideways. */
     static Sheet narrow(SpaceTime run) {
-        double axis = 32;
+        double axis = 42;
         int processes = run.processes().size();
         double half = halfBadge(run);
         double column = Math.max(NARROWEST_COLUMN, (NARROW_PIXELS - axis + half) / (processes + 0.5));

@@ -1,5 +1,7 @@
 package org.ftqueue.lab.spacetime;
 
+import java.util.List;
+
 /**
  * A run as one page that needs nothing else, from nowhere. Without script it shows everything but the highlighting. The same run
  * gives the same text.
@@ -31,6 +33,11 @@ public final class SpaceTimeHtml {
 
     /** The whole page. */
     public static String of(SpaceTime run) {
+        return of(run, List.of());
+    }
+
+    /** Returns the whole page, with these sentences as a numbered list above the drawing. */
+    public static String of(SpaceTime run, List<String> explanation) {
         Layout wide = new Layout(run, Sheet.wide(run));
         boolean twice = run.events().size() <= MOST_EVENTS_DRAWN_TWICE;
         String title = DrawnText.escape(EventText.line(run.title()));
@@ -46,6 +53,13 @@ public final class SpaceTimeHtml {
         out.append("<p>")
                 .append(DrawnText.escape(EventText.line(run.subtitle())))
                 .append("</p>\n");
+        if (!explanation.isEmpty()) {
+            out.append("<ol style=\"margin:10px 0;padding-left:22px\">\n");
+            explanation.forEach(sentence -> out.append("<li>")
+                    .append(DrawnText.escape(EventText.line(sentence)))
+                    .append("</li>\n"));
+            out.append("</ol>\n");
+        }
         out.append("<p class=\"hint\">Point at an event, touch it, or move with the arrow keys: ")
                 .append("its causal past stays, everything else fades. Escape shows all again.</p>\n</header>\n");
         section(out, "wide", wide);

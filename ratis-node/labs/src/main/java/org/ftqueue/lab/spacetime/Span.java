@@ -19,7 +19,9 @@ public record Span(String process, long fromNanos, long toNanos, Kind kind, Stri
         /** Nothing is done, by intention. */
         WAIT,
         /** The process does not run. */
-        DOWN
+        DOWN,
+        /** The process has the turn, which no other process has at that time. */
+        TURN
     }
 
     public Span {

@@ -8,6 +8,7 @@ import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.MemberConfig;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.node.SequencerNode;
+import org.ftqueue.ordering.sequencer.Instruments;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import picocli.CommandLine.Option;
@@ -64,7 +65,12 @@ final class GroupEntry {
 
     /** @param shape what all members have alike; comes from the group if this one joins */
     SequencerNode start(
-            MemberConfig self, Optional<String> group, GroupShape shape, Invocation shell, DatagramFaults faults) {
+            MemberConfig self,
+            Optional<String> group,
+            GroupShape shape,
+            Invocation shell,
+            DatagramFaults faults,
+            Instruments instruments) {
         if (contact == null) {
             return SequencerNode.found(
                     Invocation.checked(() -> new GroupConfig(
@@ -74,7 +80,8 @@ final class GroupEntry {
                             shape.strict(),
                             Optional.empty(),
                             QueueLimits.DEFAULT)),
-                    faults);
+                    faults,
+                    instruments);
         }
         Optional<String> flag = group.isPresent() ? Optional.of("--group") : shape.given();
         if (flag.isPresent()) {
@@ -84,6 +91,6 @@ final class GroupEntry {
         if (one.size() != 1) {
             throw Failure.usage("--join takes one address: any member of the group");
         }
-        return SequencerNode.join(self, one.get(0), shell.deadline(), faults);
+        return SequencerNode.join(self, one.get(0), shell.deadline(), faults, instruments);
     }
 }

@@ -18,7 +18,13 @@ import picocli.CommandLine.Command;
             "Queues ordered over UDP by a rotating sequencer, which survives loss but no crash.",
             "Queue commands are the same as ever; only the address differs: --connect udp://HOST:PORT,…"
         })
-@Subcommands({SequencerCommands.Status.class, SequencerStart.class, SequencerLeave.class, SequencerLocal.class})
+@Subcommands({
+    SequencerCommands.Status.class,
+    SequencerStart.class,
+    SequencerLeave.class,
+    SequencerLocal.class,
+    SequencerDiagram.class
+})
 public final class SequencerCommands extends CommandGroup {
 
     /** The choice, if it is a group. */

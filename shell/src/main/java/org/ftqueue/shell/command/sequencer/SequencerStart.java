@@ -8,7 +8,10 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.MemberConfig;
+import org.ftqueue.env.Clock;
 import org.ftqueue.node.SequencerNode;
+import org.ftqueue.observe.GroupLog;
+import org.ftqueue.ordering.sequencer.Instruments;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Foreground;
@@ -68,6 +71,12 @@ final class SequencerStart extends ShellCommand {
             description = "Listen beyond this machine, although there is no encryption and no authentication.")
     private boolean insecure;
 
+    @Option(
+            names = "--trace",
+            description = "Log each request, turn, gap, repair and delivery as it happens, up to "
+                    + EventPrinter.MAX_EVENTS_PER_SECOND + " lines a second.")
+    private boolean trace;
+
     @Mixin
     private SetOption overrides;
 
@@ -89,7 +98,7 @@ final class SequencerStart extends ShellCommand {
                                     + (config.members().size() - 1)));
         }
         requireLoopback(config.members().get(self));
-        SequencerNode node = SequencerNode.start(config, self, faults.of(self));
+        SequencerNode node = SequencerNode.start(config, self, faults.of(self), instruments(self));
         return Foreground.run(node::close, node::awaitStopped);
     }
 
@@ -99,8 +108,15 @@ final class SequencerStart extends ShellCommand {
             throw Failure.usage("--set goes with --config; beside --port stand --group, --datagram and --strict");
         }
         requireLoopback(self);
-        SequencerNode node = entry.start(self, Optional.ofNullable(group), shape, shell, faults.of(self.id()));
+        SequencerNode node = entry.start(
+                self, Optional.ofNullable(group), shape, shell, faults.of(self.id()), instruments(self.id()));
         return Foreground.run(node::close, node::awaitStopped);
+    }
+
+    private Instruments instruments(int self) {
+        return trace
+                ? Instruments.listening(new EventPrinter(new GroupLog(self)::event, Clock.system()::monotonicNanos))
+                : Instruments.NONE;
     }
 
     private void requireLoopback(MemberConfig self) {
