@@ -62,6 +62,8 @@ public final class ItemHeap {
         List<String> command =
                 new ArrayList<>(List.of(Distribution.javaExecutable().toString()));
         command.addAll(distribution.nodeJvmOptions());
+        // Otherwise the used heap also counts allocation buffers, and garbage that a full collection leaves in place.
+        command.addAll(List.of("-XX:-UseTLAB", "-XX:MarkSweepDeadRatio=0"));
         command.addAll(List.of("-cp", classPath, OneQueue.class.getName()));
         command.addAll(List.of(Integer.toString(items), Integer.toString(bodyBytes), Boolean.toString(delayed)));
         Process process = new ProcessBuilder(command)
