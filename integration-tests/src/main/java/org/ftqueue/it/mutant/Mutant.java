@@ -193,6 +193,14 @@ public enum Mutant {
                     "out.writeBoolean(queue.settings().paused())",
                     "out.writeBoolean(false)")),
 
+    DELIVERS_IN_A_PAUSE(
+            "a paused queue still delivers when its first item was delayed or delivered before",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/Queue.java",
+                    "return !settings.paused()",
+                    "return !(settings.paused() && firstIsFresh())")),
+
     REPEATS_IDS(
             "the snapshot has only the low bits of the id of a dead letter, which then gets the id of an earlier item",
             Collections.nCopies(3, FaultKind.KILL_ALL),
