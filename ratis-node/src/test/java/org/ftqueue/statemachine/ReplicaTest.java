@@ -2,6 +2,7 @@ package org.ftqueue.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.ftqueue.api.QueueCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,6 +67,18 @@ class ReplicaTest extends ReplicaRig {
     void aWaiterOfAQueueThatHoldsAnItemIsWokenAtOnce() {
         apply(push(1));
         await("a");
+        assertThat(woken).containsExactly("a");
+    }
+
+    @Test
+    void aPausedQueueWakesNobodyUntilItIsResumed() {
+        deliver(Rig.raiseLevel());
+        apply(push(1), new QueueCommand.Pause(JOBS));
+        await("a");
+        apply(push(1));
+        assertThat(woken).isEmpty();
+
+        apply(new QueueCommand.Resume(JOBS));
         assertThat(woken).containsExactly("a");
     }
 
