@@ -46,6 +46,7 @@ class LoadBalancerIT {
             queue items jobs
             queue resume jobs
             queue retry jobs --all
+            queue forget-key jobs unknown
             queue id jobs
             queue top jobs
             queue size jobs
@@ -58,11 +59,19 @@ class LoadBalancerIT {
             queue ack leased 2-0-1
             queue release leased 2-1-1
             queue reject leased 2-2-1
+            queue delete leased 2-2
             queue show leased
             queue create moved
             queue move leased moved
             queue purge moved --yes
             queue destroy moved
+            qCreate 7
+            qId 7
+            qPush 5 42
+            qTop 5
+            qSize 5
+            qPop 5
+            qDestroy 5
             queue list
             queue limits
             watch --count 1 queue size jobs

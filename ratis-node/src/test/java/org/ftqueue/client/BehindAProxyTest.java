@@ -175,6 +175,20 @@ class BehindAProxyTest extends ClientFixture {
         assertThat(nodes.get(2).changes()).containsExactly(new ClusterChange.Drain(new NodeId("n3"), true));
     }
 
+    /** As a node does that was just removed, until the proxy's health check notices it. */
+    @Test
+    void aBackendThatStopsDoesNotMakeOtherNodesLookSilent() throws IOException {
+        startNodes(false);
+        FakeNode stopped = nodes.get(0);
+        ClusterProbe probe = new ClusterProbe(List.of(proxy(List.of(nodes.get(1), stopped, nodes.get(2)))), DEADLINE);
+        probe.ask();
+        stopped.close();
+
+        Map<NodeAddress, Optional<NodeStatus>> answers = probe.reach(Map.of(reported.get(2), new NodeId("n3")));
+
+        assertThat(answers.values()).singleElement().matches(Optional::isPresent);
+    }
+
     @Test
     void aNodeOfAnEarlierReleaseIsNotAskedToRelayButAnswersForItself() throws IOException {
         startNodes(false);

@@ -2,7 +2,6 @@ package org.ftqueue.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.ftqueue.api.QueueCommand;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Destroy;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Push;

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.UnavailableException;
+import org.ftqueue.env.Clock;
 
 /**
  * Asks the nodes of one cluster for their status, and finds the way to each. Blocking; not thread-safe.
@@ -21,6 +22,9 @@ import org.ftqueue.api.UnavailableException;
 public final class ClusterProbe {
     /** For the direct connection, where the configured address is that of a proxy. Both ways are tried from then on. */
     private static final Duration HEAD_START = Duration.ofMillis(50);
+
+    /** A load balancer gives each connection to another node, and one of them may be stopping. */
+    private static final int ATTEMPTS_THROUGH_A_PROXY = 3;
 
     private final List<NodeAddress> configured;
     private final Duration timeout;
@@ -125,6 +129,7 @@ public final class ClusterProbe {
         }
         NodeAddress relayed = pinned(address).through(entry.get(), id);
         Duration headStart = headStart(entry.get());
+        int attempts = isOwnAddress(entry.get()) ? 1 : ATTEMPTS_THROUGH_A_PROXY;
         CompletableFuture<NodeProbe.Report> first = new CompletableFuture<>();
         CompletableFuture<Duration> relayTime = new CompletableFuture<>();
         direct.thenAccept(first::complete).exceptionally(failure -> {
@@ -133,7 +138,7 @@ public final class ClusterProbe {
         });
         ClientThreads.next().schedule(headStart.toMillis(), () -> relayTime.complete(timeout.minus(headStart)));
         relayTime
-                .thenCompose(time -> first.isDone() ? first : askExactly(relayed, id, time))
+                .thenCompose(time -> first.isDone() ? first : askRepeatedly(relayed, id, time, attempts))
                 .thenAccept(first::complete)
                 .exceptionally(failure -> {
                     direct.thenAccept(first::complete).exceptionally(alsoFailed -> {
@@ -143,6 +148,18 @@ public final class ClusterProbe {
                     return null;
                 });
         return first;
+    }
+
+    /** As {@link #askExactly}, and again after a failure while time is left. */
+    private CompletableFuture<NodeProbe.Report> askRepeatedly(
+            NodeAddress address, Optional<NodeId> id, Duration time, int attempts) {
+        long startNanos = Clock.system().monotonicNanos();
+        return askExactly(address, id, time).exceptionallyCompose(failure -> {
+            Duration left = time.minusNanos(Clock.system().monotonicNanos() - startNanos);
+            return attempts > 1 && left.compareTo(HEAD_START) > 0
+                    ? askRepeatedly(address, id, left, attempts - 1)
+                    : CompletableFuture.failedFuture(failure);
+        });
     }
 
     /** With an id, fails if another node answers, or one of another cluster. */
@@ -174,10 +191,14 @@ public final class ClusterProbe {
     /** Where one node answers at its own address, the others probably do, too. */
     private Duration headStart(NodeAddress entry) {
         Duration half = timeout.dividedBy(2);
-        boolean own = statusAt(entry).stream()
+        return isOwnAddress(entry) || half.compareTo(HEAD_START) < 0 ? half : HEAD_START;
+    }
+
+    /** Returns whether a node reports this configured address, so that it is no proxy's. */
+    private boolean isOwnAddress(NodeAddress entry) {
+        return statusAt(entry).stream()
                 .flatMap(status -> status.peers().stream())
                 .anyMatch(peer -> peer.endpoints().binary().equals(entry.hostAndPort()));
-        return own || half.compareTo(HEAD_START) < 0 ? half : HEAD_START;
     }
 
     private Optional<NodeStatus> statusAt(NodeAddress address) {
