@@ -178,12 +178,33 @@ class WorkerFailuresTest extends WorkerFixture {
         push("a");
         for (WorkOptions options : List.of(JOBS, JOBS.withUntilEmpty(), JOBS.withCount(1), JOBS.withParallel(4))) {
             WorkLoop loop = work(options, 0, item -> {
-                throw new NoClassDefFoundError("Converter");
+                throw new WorkerFaultException("no converter");
             });
             cluster.pass(SECOND);
-            assertThat(endOf(loop)).hasCauseInstanceOf(NoClassDefFoundError.class);
+            assertThat(endOf(loop)).isInstanceOf(WorkerFaultException.class);
         }
         assertUntouched("a");
+    }
+
+    /** Handlers of 0.2.0 can meet both, and their workers went on. */
+    @Test
+    void aMissingClassOrResultQueueEndsNoWorkerAndUsesUpNoDelivery() {
+        push("a", "b", "c", "d", "good");
+        WorkLoop loop = work(JOBS, 0, item -> {
+            if (item.text().equals("a")) {
+                throw new NoClassDefFoundError("Converter");
+            } else if (!item.text().equals("good")) {
+                item.push("reply-to-" + item.text(), "result");
+            }
+        });
+        cluster.pass(10 * SECOND);
+
+        assertThat(loop.ended()).isNotDone();
+        assertThat(heard)
+                .contains("done good")
+                .filteredOn(event -> !event.equals("done good"))
+                .hasSizeGreaterThan(4)
+                .allMatch(event -> event.startsWith("returned "));
     }
 
     @Test
@@ -272,15 +293,6 @@ class WorkerFailuresTest extends WorkerFixture {
         hurried.leave();
         cluster.pass(SECOND / 10);
         assertThat(hurried.ended()).isCompleted();
-        assertUntouched("a");
-    }
-
-    @Test
-    void aQueueForResultsThatDoesNotExistIsAFaultOfTheWorker() {
-        push("a");
-        WorkLoop loop = work(JOBS, 0, item -> item.push("nowhere", "x"));
-        cluster.pass(SECOND);
-        assertThat(endOf(loop)).hasCauseInstanceOf(RejectedException.class).hasMessageContaining("nowhere");
         assertUntouched("a");
     }
 

@@ -34,6 +34,7 @@ class UserTextTest {
             "node/AddressCheck: self",
             "shell/local/LocalLinks: node",
             // names of commands
+            "shell/command/queue/ItemChanges: name",
             "shell/command/queue/LeaseCommand: name",
             "shell/invocation/ParserWords: command.substring(1).toLowerCase(Locale.ROOT)",
             // quoted before

@@ -25,6 +25,7 @@ import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ftq work}, with programs of every kind. */
 class WorkCommandIT {
@@ -74,6 +75,26 @@ class WorkCommandIT {
     private static List<QueuedItem> items() {
         return ask(client -> client.items(TASKS, ItemFilter.ALL, Optional.empty(), 9))
                 .items();
+    }
+
+    @Test
+    void aDestroyedQueueForResultsEndsTheWorkerAndCostsNoDelivery(@TempDir Path directory) throws Exception {
+        allowOneDelivery();
+        ftq.done("queue", "push", "tasks", "a");
+        Path go = directory.resolve("go");
+        CompletableFuture<Ended> worker = CompletableFuture.supplyAsync(
+                () -> work("--to outcomes", "until [ -e '" + go + "' ]; do sleep 0.1; done; echo result"));
+        QueueRef tasks = QueueRef.of(Label.of("tasks"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> ask(client -> client.details(tasks)).leased() == 1);
+
+        ask(client -> client.destroy(QueueRef.of(Label.of("outcomes")), false));
+        Files.createFile(go);
+
+        assertThat(worker.get().code()).isEqualTo(1);
+        assertThat(worker.get().err()).contains("goes back uncounted", "no queue with label 'outcomes'");
+        assertThat(ask(client -> client.details(tasks)).dead()).isZero();
     }
 
     @Test

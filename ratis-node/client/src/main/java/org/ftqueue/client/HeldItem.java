@@ -28,8 +28,8 @@ final class HeldItem {
     /** The listener hears of refused results when the pause has grown to this: a queue that is full for a moment is no news. */
     private static final long TOLD_PAUSE_MILLIS = 1_600;
 
-    /** No limit on deliveries ends the returns of a suspect, so its delay is never shorter. */
-    private static final Duration SHORTEST_SUSPECT_DELAY = Duration.ofSeconds(1);
+    /** No limit on deliveries ends the returns of an item that goes back uncounted, so its delay is never shorter. */
+    private static final Duration SHORTEST_UNCOUNTED_DELAY = Duration.ofSeconds(1);
 
     private enum State {
         /** The handler decides. */
@@ -167,7 +167,7 @@ final class HeldItem {
         } else if (thrown instanceof WorkerFaultException fault) {
             suspect(fault);
         } else if (thrown instanceof LinkageError) {
-            suspect(new WorkerFaultException(thrown.toString(), thrown));
+            postpone(thrown);
         } else if (thrown instanceof PermanentFailureException) {
             count(How.REJECT, thrown);
         } else if (loop.isStopped() && !overdue) {
@@ -201,11 +201,19 @@ final class HeldItem {
 
     /** Gives a suspect back uncounted, with the fault as its failure. */
     void returnSuspect(boolean delayed) {
-        long delayMillis = delayed
-                ? Math.max(loop.delayAfter(lease().delivery()).toMillis(), SHORTEST_SUSPECT_DELAY.toMillis())
-                : 0;
         RuntimeException fault = obstacle.orElseThrow();
-        giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, FailureText.of(fault)), fault);
+        if (delayed) {
+            postpone(fault);
+        } else {
+            giveBack(new GiveBack(lease(), How.UNCOUNTED, 0, FailureText.of(fault)), fault);
+        }
+    }
+
+    /** Gives the item back uncounted and with a backoff. The worker goes on, since other items may not meet this fault. */
+    private void postpone(Throwable why) {
+        long delayMillis =
+                Math.max(loop.delayAfter(lease().delivery()).toMillis(), SHORTEST_UNCOUNTED_DELAY.toMillis());
+        giveBack(new GiveBack(lease(), How.UNCOUNTED, delayMillis, FailureText.of(why)), why);
     }
 
     private void giveBack(GiveBack back, Throwable why) {
@@ -243,7 +251,7 @@ final class HeldItem {
             case LEASE_LOST -> tell(listener -> listener.lost(item));
             case LIMIT_EXCEEDED, NO_SPACE, ACCESS_DENIED -> block(acknowledgement, why);
             case TOO_LARGE -> count(How.RELEASE, why);
-            default -> suspect(new WorkerFaultException("its results cannot be pushed: " + refusal.hint(), why));
+            default -> postpone(why);
         }
     }
 

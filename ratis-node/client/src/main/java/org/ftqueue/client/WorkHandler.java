@@ -10,7 +10,8 @@ public interface WorkHandler {
      * thread is interrupted when the work took too long, cannot count any more, or is to end at once.
      *
      * @throws PermanentFailureException to make the item a dead letter now
-     * @throws WorkerFaultException      to give the item back without using up a delivery; a {@link LinkageError} does the same
+     * @throws WorkerFaultException      to give the item back without using up a delivery; a {@link LinkageError} does so too,
+     *                                   but never ends the worker
      */
     void handle(WorkItem item) throws Exception;
 }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkOptions;
@@ -242,6 +241,7 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
                         },
                         worker::stopNow);
                 report.unread().thenRun(worker::stopNow);
+                report.resultQueueGone().thenRun(worker::stop);
                 worker.ended().get();
             } catch (ExecutionException e) {
                 throw failure(e.getCause());
@@ -253,12 +253,9 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     }
 
     private static Failure failure(Throwable why) {
-        if (!(why instanceof WorkerFaultException)) {
-            return Failures.of(why);
-        }
-        return why.getCause() instanceof RejectedException refusal
-                ? Failures.of(refusal)
-                : Failure.configuration("the program cannot be run: " + WorkReport.reason(why));
+        return why instanceof WorkerFaultException
+                ? Failure.configuration("the program cannot be run: " + WorkReport.reason(why))
+                : Failures.of(why);
     }
 
     /** All items are settled. An ordinary end would flush the streams, and so wait for a reader that may never read. */
@@ -273,6 +270,9 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     private static ExitCode end(int signals, WorkReport report) {
         if (report.unread().isDone()) {
             throw report.unread().join();
+        }
+        if (report.resultQueueGone().isDone()) {
+            throw Failures.of(report.resultQueueGone().join());
         }
         if (signals > 1) {
             return ExitCode.INTERRUPTED;

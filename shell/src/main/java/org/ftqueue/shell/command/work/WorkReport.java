@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
 import org.ftqueue.shell.environment.Durations;
@@ -33,6 +35,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     private final Printer err = Printer.start("work-errors");
     private final Map<WorkItem, Long> startNanos = new LinkedHashMap<>();
     private final CompletableFuture<RuntimeException> unread = new CompletableFuture<>();
+    private final CompletableFuture<RuntimeException> resultQueueGone = new CompletableFuture<>();
     private long done;
     private long failed;
     private long lost;
@@ -137,6 +140,14 @@ final class WorkReport implements WorkListener, AutoCloseable {
         failed++;
         remark(name(item) + " goes back uncounted: " + reason(why) + "; " + again(delay));
         row(item, new End("failed", Optional.of(why), Optional.of(delay), false, Optional.empty()));
+        if (why instanceof RejectedException refusal && refusal.reason() == Reason.NO_SUCH_QUEUE) {
+            resultQueueGone.complete(refusal);
+        }
+    }
+
+    /** Completes with the rejection when the queue of {@code --to} was destroyed. Every further run would be in vain. */
+    CompletableFuture<RuntimeException> resultQueueGone() {
+        return resultQueueGone;
     }
 
     @Override
