@@ -24,7 +24,7 @@ final class ScanPacer implements Executor {
     static final int REST_FACTOR = 19;
 
     /** A page's own request, its reply and the client's work cost about this much beside the scan. */
-    static final long OVERHEAD_NANOS = TimeUnit.MICROSECONDS.toNanos(1_000);
+    static final long OVERHEAD_NANOS = TimeUnit.MICROSECONDS.toNanos(2_000);
 
     /** A pause of the process is no reason to rest for long. */
     private static final long LONGEST_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
