@@ -48,9 +48,6 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
 
     private volatile boolean caughtUp;
 
-    /** The index of the members whose admission files were deleted last. Confined to the timer. */
-    private long tidiedIndex = -1;
-
     /**
      * Creates the guard and applies its rules, before any port is open.
      *
@@ -115,17 +112,17 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
         isBehind();
         revocationsChanged();
         Membership members = engine.membership();
-        if (members.index() != tidiedIndex) {
-            tidiedIndex = members.index();
-            deleteAdmissionFiles(members);
+        if (identity.get().isNamedBy(members)
+                && engine.leadership().leader().flatMap(members::member).isPresent()) {
+            keepToTheLog();
         }
     }
 
-    private void deleteAdmissionFiles(Membership members) {
+    private void keepToTheLog() {
         try {
             background.execute(() -> {
                 try {
-                    known.deleteAdmissionFiles(members);
+                    known.keepToTheLog();
                 } catch (IOException e) {
                     tls.report("delete this file, which admits a node also after its removal: " + FileErrors.line(e));
                 }

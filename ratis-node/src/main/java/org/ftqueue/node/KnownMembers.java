@@ -1,6 +1,7 @@
 package org.ftqueue.node;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,10 +75,18 @@ final class KnownMembers {
         return directory.resolve(ADMIT + node).toAbsolutePath();
     }
 
-    /** Deletes the files of the members in the log, so that none of them is admitted after its removal. Blocks. */
-    void deleteAdmissionFiles(Membership logged) throws IOException {
-        for (Member member : logged.members()) {
-            Files.deleteIfExists(admissionFile(member.id()));
+    /**
+     * Forgets reports and deletes the operator's files, so that neither admits a node that was removed, or whose addition was never
+     * committed. To be called while the node follows a leader that its log names; without a leader it asks again. Blocks.
+     */
+    void keepToTheLog() throws IOException {
+        synchronized (this) {
+            reported = Optional.empty();
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, ADMIT + "*")) {
+            for (Path file : files) {
+                Files.deleteIfExists(file);
+            }
         }
     }
 }

@@ -103,16 +103,18 @@ class KnownMembersTest {
         assertThat(numbers(known)).containsExactly(1, 2, 4);
     }
 
+    /** The addition of n5 was never committed, and its index is above all that the log will have for a long time. */
     @Test
-    void theOperatorsFileEndsWhenTheLogNamesTheNode() throws IOException {
+    void withALeaderNeitherAFileNorAnOldReportAdmitsANode() throws IOException {
         KnownMembers known = known();
         Files.createDirectories(known.admissionFile(id(4)).getParent());
         Files.createFile(known.admissionFile(id(4)));
-        known.deleteAdmissionFiles(log);
-        assertThat(numbers(known)).containsExactly(1, 2, 4);
+        known.report(says(2, members(105, 1, 2, 5)));
+        log = members(101, 1, 2);
+        assertThat(numbers(known)).containsExactly(1, 2, 4, 5);
 
-        known.deleteAdmissionFiles(members(20, 1, 2, 4));
-        log = members(30, 1, 2);
+        known.keepToTheLog();
+
         assertThat(numbers(known)).containsExactly(1, 2);
     }
 }
