@@ -10,9 +10,10 @@ import java.util.Optional;
  * @param delayMillis how long they are not ready
  * @param key         if set, nothing is stored while the queue remembers an earlier push with this key
  * @param keyMillis   how long the key is remembered; 0 without one
- * @param attributes  of each item. From level 3 on, as the next two
+ * @param attributes  of each item. From level 3 on, as all that follow
  * @param dueAt       the time of day until which they are not ready, at most 366 days ahead; rounded up to a millisecond
  * @param ttlMillis   time to live: how long they may be ready without being delivered; 0 for no limit
+ * @param group       of the items of one group, one is leased at a time, in the order of their pushes
  */
 public record PushOptions(
         long delayMillis,
@@ -20,7 +21,7 @@ public record PushOptions(
         long keyMillis,
         Attributes attributes,
         Optional<Instant> dueAt,
-        long ttlMillis) {
+        long ttlMillis, Optional<Label> group) {
     /** Longest delay of an item, and longest memory of a key. */
     public static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1000;
 
@@ -29,7 +30,7 @@ public record PushOptions(
     public static final PushOptions NONE = new PushOptions(0, Optional.empty(), 0);
 
     public PushOptions {
-        Objects.requireNonNull(key, "key");
+        Objects.requireNonNull(key, "key"); Objects.requireNonNull(group, "group");
         Objects.requireNonNull(attributes, "attributes");
         if (delayMillis < 0 || delayMillis > MAX_MILLIS || keyMillis < 0 || keyMillis > MAX_MILLIS) {
             throw new IllegalArgumentException("items are delayed, and keys remembered, for at most 366 days");
@@ -54,15 +55,14 @@ public record PushOptions(
 
     /** Options that a cluster accepts from level 2 on. */
     public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
-        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0);
-    }
+        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty()); }
 
-    public PushOptions delayedBy(long millis) {
-        return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis);
+ public PushOptions delayedBy(long millis) {
+        return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis, group);
     }
 
     public PushOptions onceFor(Label newKey, long millis) {
-        return new PushOptions(delayMillis, Optional.of(newKey), millis, attributes, dueAt, ttlMillis);
+        return new PushOptions(delayMillis, Optional.of(newKey), millis, attributes, dueAt, ttlMillis, group);
     }
 
     /** Returns these options with one more attribute for each item. */
@@ -72,21 +72,26 @@ public record PushOptions(
 
     /** Returns these options with exactly these attributes for each item. */
     public PushOptions withAttributes(Attributes all) {
-        return new PushOptions(delayMillis, key, keyMillis, all, dueAt, ttlMillis);
+        return new PushOptions(delayMillis, key, keyMillis, all, dueAt, ttlMillis, group);
     }
 
     /** Returns these options for items that are ready from this time of day on; at once if it has passed. */
     public PushOptions at(Instant time) {
-        return new PushOptions(delayMillis, key, keyMillis, attributes, Optional.of(time), ttlMillis);
+        return new PushOptions(delayMillis, key, keyMillis, attributes, Optional.of(time), ttlMillis, group);
     }
 
     /** Returns these options with a time to live. */
     public PushOptions expiringAfter(long millis) {
-        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, millis);
+        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, millis, group);
+    }
+
+    /** Returns these options for items of a group. */
+    public PushOptions inGroup(Label name) {
+        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, Optional.of(name));
     }
 
     /** Returns whether a cluster needs level 3 for them. */
     public boolean needsLevel3() {
-        return !attributes.isEmpty() || dueAt.isPresent() || ttlMillis > 0;
+        return !attributes.isEmpty() || dueAt.isPresent() || ttlMillis > 0 || group.isPresent();
     }
 }

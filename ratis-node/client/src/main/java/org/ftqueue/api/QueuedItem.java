@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param expiresAt  when its time to live ends; empty if it has none, or was delivered
  * @param holder     who has it, while it is leased
  * @param failure    of its last failed attempt
+ * @param group      as it was pushed; it keeps it as a dead letter and when it is moved
  * @param length     of the whole body, in bytes
  * @param body       not copied; in a listing, only as many bytes as were asked for
  */
@@ -29,7 +30,7 @@ public record QueuedItem(
         Optional<Instant> expiresAt,
         Optional<Holder> holder,
         Optional<Failure> failure,
-        Attributes attributes,
+        Optional<Label> group, Attributes attributes,
         int length,
         byte[] body) {
 

@@ -1,5 +1,6 @@
 package org.ftqueue.wire;
 
+import org.ftqueue.api.Rate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.wire.Golden.assertGolden;
@@ -217,7 +218,7 @@ class GoldenQueueTest {
                 5_000,
                 QueueOptions.DEFAULT,
                 new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty()),
-                new QueueSettings(true, false, 100, 0));
+                new QueueSettings(true, false, 100, 0, Rate.NONE, 0));
         assertGolden("reply-description", details, QueueReplies::description, QueueReplies::decodeDescription);
         assertGolden(
                 "reply-descriptions",
@@ -241,8 +242,7 @@ class GoldenQueueTest {
                 never,
                 ann,
                 Optional.empty(),
-                ATTRIBUTES,
-                2,
+                Optional.empty(), ATTRIBUTES, 2,
                 Item.of(42));
         assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased)), ItemReplies::taken, ItemCodec::decodeTaken);
 
@@ -257,8 +257,7 @@ class GoldenQueueTest {
                 never,
                 Optional.empty(),
                 Optional.of(failure),
-                Attributes.NONE,
-                500,
+                Optional.empty(), Attributes.NONE, 500,
                 Item.of(42));
         QueuedItem ready = new QueuedItem(
                 ItemId.parse("1-8"),
@@ -270,9 +269,7 @@ class GoldenQueueTest {
                 Optional.of(TIME),
                 Optional.empty(),
                 Optional.empty(),
-                Attributes.NONE,
-                0,
-                new byte[0]);
+                Optional.empty(), Attributes.NONE, 0, new byte[0]);
         assertGolden(
                 "reply-item-page",
                 new ItemPage(List.of(dead, ready), Optional.of(CURSOR)),

@@ -67,8 +67,7 @@ public final class ItemReplies {
                         millis(item.dueAt()),
                         millis(item.expiresAt()),
                         holder(item.holder()),
-                        failure,
-                        item.attributes().storedBytes(),
+                        failure, item.group(), item.attributes().storedBytes(),
                         item.length())
                 .writeTo(out, item.body().length)
                 .toByteArray();

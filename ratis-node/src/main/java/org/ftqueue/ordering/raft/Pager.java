@@ -97,6 +97,9 @@ final class Pager {
 
     private volatile boolean exhausted;
 
+/** Whether the last look could spill no waiting items although there were many; only ticks look again then. */
+private volatile boolean exhaustedWaiting;
+
     /**
      * @param spareDiskBytes how much further chunks may take of this node's disk
      * @param leading    whether this node orders requests, in a cluster at level 3 or above
@@ -131,7 +134,7 @@ final class Pager {
     void applied() {
         if (leading.getAsBoolean()) {
             Backlog.Memory memory = state.backlog().memory();
-            boolean due = memory.anyWant() || memory.movableBytes() > lookAtBytes;
+            boolean due = memory.anyWant() || (memory.manyWait() && !exhaustedWaiting) || memory.movableBytes() > lookAtBytes;
             if (due && budget.isUsed(memory) && !lookPending.getAndSet(true)) {
                 run(this::look);
             }
@@ -203,7 +206,7 @@ final class Pager {
                 want.queueId(),
                 want,
                 (old, next) ->
-                        old.ids().isEmpty() && (!next.ids().isEmpty() || next.count() > old.count()) ? next : old);
+                        old.ids().isEmpty() && (!next.ids().isEmpty() || next.count() > old.count() || next.place() > old.place()) ? next : old);
     }
 
     // ---- to disk
@@ -213,7 +216,7 @@ final class Pager {
         boolean tight = movable > limit;
         long step = Math.max(2L * budget.chunkBytes(), 1);
         List<byte[]> commands = List.of();
-        boolean due = tight || (memory.anyChunk() && movable > lookAtBytes);
+        boolean due = tight || memory.manyWait() || (memory.anyChunk() && movable > lookAtBytes);
         // All or nothing: no snapshot fits such a disk either, and a part of the items would take the space that the
         // log needs to drain them.
         diskFull = due && spareDiskBytes.getAsLong() < movable;
@@ -236,8 +239,7 @@ final class Pager {
         exhausted = tight
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
-        if (!commands.isEmpty()) {
-            spilling = true;
+        exhaustedWaiting = memory.manyWait() && commands.isEmpty(); if (!commands.isEmpty()) { spilling = true;
             order(commands, applied -> {
                 spilling = false;
                 if (applied) {

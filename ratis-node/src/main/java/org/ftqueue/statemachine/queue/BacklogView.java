@@ -34,7 +34,7 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
     @Override
     public List<Backlog.Load> load(Backlog.Want want, long aheadBytes) {
         Queue queue = queues.get(want.queueId());
-        if (queue == null || !queue.hasReadyOnDisk()) {
+        if (queue == null || (!queue.hasReadyOnDisk() && queue.groups().parts().isEmpty() && want.place() < 0)) {
             return List.of();
         }
         if (!want.ids().isEmpty()) {
@@ -44,17 +44,25 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
                     .forEach(part -> loads.addPicked(part, want.ids()));
             return loads.finish(false);
         }
-        long itemBytes = queue.bytes() / queue.itemCount() + LEAST_RECORD_BYTES;
+        long itemBytes = queue.bytes() / Math.max(1, queue.itemCount()) + LEAST_RECORD_BYTES;
         long inHeap = ReadyOnDisk.bytesBefore(queue, 2L * ItemPack.MAX_ITEMS, aheadBytes);
         long ahead = inHeap <= aheadBytes / 2 && itemBytes <= aheadBytes ? aheadBytes - inHeap : 0;
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ReadyOnDisk.lacking(queue, want.count());
-        return first(queue, ahead, lacking > 0 ? lacking : want.count());
-    }
-
-    /** Returns a load of the first ready items that are on disk: so many bytes, and so many items unless fewer fill a reply. */
-    private List<Backlog.Load> first(Queue queue, long bytes, long count) {
         Loads loads = new Loads(queue, store, chunks);
+GroupLoads ofGroups = new GroupLoads(queue, loads);
+if (!ofGroups.addNeeded(want.place())) { addFirst(loads, queue, ahead, lacking > 0 ? lacking : want.count()); }
+ofGroups.addAhead();
+return loads.finish(true); }
+
+/** Returns a load of the first ready item that is on disk. */
+private List<Backlog.Load> first(Queue queue) {
+Loads loads = new Loads(queue, store, chunks);
+if (!new GroupLoads(queue, loads).addNeeded(ReadyOnDisk.firstNumber(queue))) { addFirst(loads, queue, 0, 1); }
+return loads.finish(true); }
+
+    /** Adds the first ready items that are on disk, apart from groups' parts: so many bytes, and so many items unless fewer fill a reply. */
+    private static void addFirst(Loads loads, Queue queue, long bytes, long count) {
         Iterator<ColdPart> parts = queue.fresh().cold().values().iterator();
         Iterator<StoredItem> items = queue.tracked().coldReady();
         ColdPart part = parts.hasNext() ? parts.next() : null;
@@ -69,22 +77,18 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
                 leftItems--;
                 item = items.hasNext() ? items.next() : null;
             } else if (part != null) {
-                long left = Math.max(bytes - loads.bytes(), leftItems * (part.packedBytes() / part.size() + 1));
+                long left = Math.max((bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(), leftItems * (part.packedBytes() / part.size() + 1));
                 leftItems -= part.size();
                 // A small rest would cost another read of the whole chunk.
                 loads.addFront(part, 2 * left >= part.packedBytes() ? part.packedBytes() : left);
                 part = parts.hasNext() ? parts.next() : null;
             } else {
-                break;
-            }
-        }
-        return loads.finish(true);
-    }
+                break; } } }
 
     @Override
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts) {
         List<Backlog.Load> loads = new ArrayList<>();
-        queues.values().stream().filter(ReadyOnDisk::isMissing).forEach(queue -> loads.addAll(first(queue, 0, 1)));
+        queues.values().stream().filter(ReadyOnDisk::isMissing).forEach(queue -> loads.addAll(first(queue)));
         loads.addAll(new TidyPlan(store, chunks, mostBytes).loads(queues.values(), chunkBytes, mostParts));
         return loads;
     }
@@ -96,8 +100,8 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         int stalledQueues = 0;
         List<String> stalled = new ArrayList<>();
         for (Queue queue : queues.values()) {
-            items += queue.fresh().coldItems() + queue.tracked().coldCount();
-            bytes += queue.fresh().coldBytes() + queue.tracked().coldBytes();
+            items += queue.fresh().coldItems() + queue.groups().partItems() + queue.tracked().coldCount();
+            bytes += queue.fresh().coldBytes() + queue.groups().partBytes() + queue.tracked().coldBytes();
             if (ReadyOnDisk.isMissing(queue) && stalledQueues++ < MOST_STALLED_LINES) {
                 stalled.add(ReadyOnDisk.describeMissing(queue));
             }

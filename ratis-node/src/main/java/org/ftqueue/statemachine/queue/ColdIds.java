@@ -16,24 +16,27 @@ final class ColdIds {
     static NavigableMap<Long, ColdPart> partsWith(Queue queue, List<ItemId> ids) {
         NavigableMap<Long, ColdPart> cold = queue.fresh().cold();
         TreeMap<Long, ColdPart> parts = new TreeMap<>();
-        if (cold.isEmpty()) {
+        if (cold.isEmpty() && queue.groups().parts().isEmpty()) {
             return parts;
         }
         TreeSet<ItemId> wanted = new TreeSet<>();
         ids.stream().filter(id -> queue.find(id) == null).forEach(wanted::add);
-        for (ItemId id : wanted) {
-            Map.Entry<Long, ColdPart> part = id.queueId() == queue.id() ? cold.ceilingEntry(id.number()) : null;
-            if (part != null && part.getValue().covers(id.number())) {
+        TreeSet<Long> ownNumbers = new TreeSet<>();
+for (ItemId id : wanted) { if (id.queueId() == queue.id()) { ownNumbers.add(id.number()); } Map.Entry<Long, ColdPart> part = id.queueId() == queue.id() ? cold.ceilingEntry(id.number()) : null;
+            if (part != null && part.getValue().ceiling(id.number()) == id.number()) {
                 parts.put(part.getKey(), part.getValue());
             }
         }
         if (!wanted.isEmpty()) {
-            for (ColdPart part : cold.values()) {
-                if (!part.moved().isEmpty() && !part.moved().among(wanted).isEmpty()) {
-                    parts.put(part.last(), part);
-                }
-            }
-        }
-        return parts;
-    }
+            queue.parts().filter(part -> !part.moved().isEmpty() && !part.moved().among(wanted).isEmpty()).forEach(part -> parts.put(part.last(), part));
+queue.groups().parts().values().stream().filter(part -> hasAny(part, ownNumbers)).forEach(part -> parts.put(part.last(), part));
+} return parts; }
+
+private static boolean hasAny(ColdPart part, TreeSet<Long> numbers) {
+Long number = numbers.ceiling(part.first());
+while (number != null && part.covers(number)) {
+long next = part.ceiling(number);
+if (next == number) { return true; }
+number = numbers.ceiling(next); }
+return false; }
 }

@@ -25,12 +25,18 @@ record ColdPart(
         int packedBytes,
         int longestBytes,
         long sinceNanos,
-        MovedIds moved) {
+        MovedIds moved, ColdGroups groups) {
 
     /** The record, the name and its place in a map. */
     static final long HEAP_BYTES = 64 + 32 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
-    /** Returns the part with these items of the chunk, of which there must be one at least. */
+    /** Set in the stored size if the groups follow. */
+private static final int HAS_GROUPS = 1 << 30;
+
+/** What a run of items with a group takes in the heap once it is loaded, about. */
+private static final int LOADED_RUN_BYTES = 200;
+
+/** Returns the part with these items of the chunk, of which there must be one at least. */
     static ColdPart of(ChunkName chunk, List<ItemPack.Entry> items) {
         int bytes = 0;
         int packedBytes = 0;
@@ -49,7 +55,7 @@ record ColdPart(
                 packedBytes,
                 longestBytes,
                 items.get(0).time().stampNanos(),
-                MovedIds.of(items));
+                MovedIds.of(items), ColdGroups.of(items));
     }
 
     /** Returns whether this number is in its range; the item may be elsewhere or gone all the same. */
@@ -57,8 +63,14 @@ record ColdPart(
         return number >= first && number <= last;
     }
 
-    /**
-     * Returns its items from the bytes of its chunk.
+    /** Returns the lowest number from this one on that an item of the part may have; {@link FreshList#NONE} if there is none. */
+long ceiling(long number) { return number > last ? FreshList.NONE : groups.ceiling(first, number); }
+
+/** Returns the bytes of heap that its items take once they are loaded, about. */
+long loadedBytes() { return packedBytes + (long) groups.runs() * LOADED_RUN_BYTES; }
+
+/**
+ * Returns its items from the bytes of its chunk.
      *
      * @throws IOException if they are not there
      */
@@ -73,31 +85,27 @@ record ColdPart(
     }
 
     long heldBytes() {
-        return HEAP_BYTES + moved.heldBytes();
+        return HEAP_BYTES + moved.heldBytes() + groups.heldBytes();
     }
 
     void writeTo(DataOutputStream out) throws IOException {
         chunk.writeTo(out);
         out.writeLong(first);
         out.writeLong(last);
-        out.writeInt(size);
+        out.writeInt(groups.runs() == 0 ? size : size | HAS_GROUPS);
         out.writeInt(bytes);
         out.writeInt(packedBytes);
         out.writeInt(longestBytes);
         out.writeLong(sinceNanos);
-        moved.writeTo(out);
+        moved.writeTo(out); if (groups.runs() > 0) { groups.writeTo(out); }
     }
 
     static ColdPart read(DataInputStream in) throws IOException {
-        return new ColdPart(
-                ChunkName.read(in),
-                in.readLong(),
-                in.readLong(),
-                in.readInt(),
+        ChunkName chunk = ChunkName.read(in); long first = in.readLong(); long last = in.readLong(); int size = in.readInt(); return new ColdPart(chunk, first, last, size & ~HAS_GROUPS,
                 in.readInt(),
                 in.readInt(),
                 in.readInt(),
                 in.readLong(),
-                MovedIds.read(in));
+                MovedIds.read(in), (size & HAS_GROUPS) == 0 ? ColdGroups.NONE : ColdGroups.read(in));
     }
 }

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.ItemState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,7 @@ final class Deliveries {
     List<Handler<?>> handlers() {
         return List.of(
                 settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.settle(item)),
-                settlement(QueueOps.EXTEND, this::extend),
+                new Handler<>(QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
                 settlement(
                         QueueOps.RELEASE,
                         (release, queue, item, stampNanos) -> giveBack(
@@ -154,10 +155,14 @@ final class Deliveries {
                         + (queues.isAt(Level.THIRD) ? ", deleted" : "") + " or purged");
     }
 
-    private void extend(Extend extend, Queue queue, StoredItem item, long stampNanos) {
+    private Result extend(Extend extend, long stampNanos) {
+StoredItem item = held(extend.lease());
+if (item == null) { return lost(extend.lease()); }
+Queue queue = queues.write(extend.lease().queueId());
+if (NextItem.freeLeases(queue) == 0 && queue.tracked().stateOf(item) != ItemState.LEASED) {
+return new Result.Rejected(Reason.LEASE_LOST, "lease " + extend.lease() + " has expired, and queue '" + queue.label() + "' has since reached its limit on leased items, " + queue.settings().maxLeased()); }
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
-        queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
-        timers.unready().note(queue);
+        queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0)); timers.unready().note(queue); return Result.DONE;
     }
 
     private static boolean isExhausted(Queue queue, StoredItem item) {

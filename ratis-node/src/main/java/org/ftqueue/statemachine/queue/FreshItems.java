@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Label;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -144,7 +145,10 @@ final class FreshItems {
         return bodies.first().after(firstAttributeBytes());
     }
 
-    private int firstAttributeBytes() {
+    /** Returns the group of the first item, or null. */
+@Nullable Label firstGroup() { Runs.Run run = runs.of(first()); return run == null ? null : run.extras().group(); }
+
+private int firstAttributeBytes() {
         Runs.Run run = runs.of(first());
         return run == null ? 0 : run.extras().attributeBytes();
     }

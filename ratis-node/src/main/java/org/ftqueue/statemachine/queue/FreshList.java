@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Label;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -127,7 +128,7 @@ final class FreshList {
     }
 
     /** Returns the first part if it is on disk, otherwise null. */
-    private @Nullable ColdPart coldHead() {
+    @Nullable ColdPart coldHead() {
         return !cold.isEmpty() && (loaded.isEmpty() || cold.firstKey() < loaded.firstKey()) ? firstCold() : null;
     }
 
@@ -137,7 +138,13 @@ final class FreshList {
         return head == null ? firstInHeap().first() : head.first();
     }
 
-    /** Returns since when the first item has been here; the largest number if there is none, or nobody knows. */
+    /** Returns the group of the first item, which must exist; null if it has none, or is on disk among items of other groups. */
+@Nullable Label firstGroup() {
+    ColdPart head = coldHead();
+    return head == null ? firstInHeap().firstGroup() : head.groups().only();
+}
+
+/** Returns since when the first item has been here; the largest number if there is none, or nobody knows. */
     long firstSinceNanos() {
         ColdPart head = coldHead();
         if (head != null) {

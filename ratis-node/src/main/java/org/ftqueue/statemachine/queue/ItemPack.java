@@ -45,7 +45,13 @@ final class ItemPack {
      * @param time        when it came to its queue
      * @param packedBytes what its record and its body take there
      */
-    record Entry(StoredItem item, PushTimes.Time time, int packedBytes) {}
+    record Entry(StoredItem item, PushTimes.Time time, int packedBytes) {
+/** Returns the item as a ready one that can be tracked. */
+StoredItem tracked() { return StoredItem.of(item.number(), item.body().retained(), time.stampNanos(), item.pushedAtMillis(), item.extras()); }
+
+/** Returns the time with which a waiting item is packed. */
+static PushTimes.Time timeOf(StoredItem waiting) { return new PushTimes.Time(waiting.readyAtNanos(), waiting.pushedAtMillis()); }
+}
 
     private final ItemStore store;
     private final RecordFormat format;

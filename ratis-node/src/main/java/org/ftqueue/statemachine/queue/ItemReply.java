@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -59,8 +60,7 @@ final class ItemReply {
                                         failure.queue(),
                                         failure.deliveries(),
                                         failure.reason(),
-                                        failure.holder()),
-                        attributeBytes,
+                                        failure.holder()), Optional.ofNullable(item.extras().group()), attributeBytes,
                         length)
                 .writeTo(head, sent);
         long withIt = bytes + head.length() + attributeBytes + sent;

@@ -75,17 +75,22 @@ final class Loads {
 
     /** Adds the first items of a part, until they have so many bytes in the chunk; one at least. */
     void addFront(ColdPart part, long wantedBytes) {
-        bytes += Math.min(wantedBytes + part.longestBytes(), part.packedBytes()) + RECORD_BYTES;
-        addStep(part, pack -> add(front(part, pack, wantedBytes)));
-    }
+        bytes += Math.min(wantedBytes + part.longestBytes(), part.packedBytes()) * part.loadedBytes() / part.packedBytes() + RECORD_BYTES;
+addStep(part, pack -> add(front(part, pack, wantedBytes, part.size()))); }
 
-    private BacklogCommand front(ColdPart part, byte[] pack, long wantedBytes) throws IOException {
-        if (wantedBytes >= part.packedBytes() && ItemPack.isAllOf(part)) {
+/** Adds the first items of a group's part: so many, or fewer if they have so many bytes in the chunk; one at least. */
+void addOfGroup(ColdPart part, int wantedItems, long wantedBytes) {
+int items = Math.min(Math.min(wantedItems, part.size()), Spills.MOST_LOADED_OF_GROUP);
+bytes += Math.min(Math.min(wantedBytes + part.longestBytes(), (long) items * part.longestBytes()), part.packedBytes()) + (long) items * RECORD_BYTES;
+addStep(part, pack -> add(front(part, pack, wantedBytes, items))); }
+
+    private BacklogCommand front(ColdPart part, byte[] pack, long wantedBytes, int mostItems) throws IOException {
+        if (wantedBytes >= part.packedBytes() && mostItems == part.size() && ItemPack.isAllOf(part)) {
             return load(part, pack, List.of(), List.of());
         }
         List<ItemPack.Entry> items = part.itemsIn(pack, store);
         int count = 0;
-        for (long sum = 0; count < items.size() && sum < wantedBytes; count++) {
+        for (long sum = 0; count < mostItems && sum < wantedBytes; count++) {
             sum += items.get(count).packedBytes();
         }
         List<ColdPart> rest = new ArrayList<>();

@@ -31,8 +31,7 @@ final class LostChunks {
     }
 
     private static List<ColdPart> partsIn(Queue queue, ChunkName chunk) {
-        return queue.fresh().cold().values().stream()
-                .filter(part -> part.chunk().equals(chunk))
+        return queue.parts().filter(part -> part.chunk().equals(chunk))
                 .toList();
     }
 
@@ -87,7 +86,7 @@ final class LostChunks {
     private long delete(Queue queue, ChunkName chunk) {
         long before = queue.itemCount();
         for (ColdPart part : partsIn(queue, chunk)) {
-            queue.fresh().removeCold(part);
+            queue.removePart(part);
             queues.totals().add(-part.size());
         }
         trackedIn(queue, chunk).forEach(queue::delete);

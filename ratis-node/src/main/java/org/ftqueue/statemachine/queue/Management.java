@@ -42,7 +42,7 @@ final class Management {
                         (access, purge) -> access.needs(Right.MANAGE, purge.queue()),
                         (call, purge) -> purge(purge.queue())),
                 new Handler<>(QueueOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
-                new Handler<>(QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change)),
+                new Handler<>(QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change, call.stampNanos())),
                 new Handler<>(
                         QueueOps.PAUSE,
                         (access, pause) -> access.needs(Right.MANAGE, pause.queue()),
@@ -136,18 +136,14 @@ final class Management {
                 : access.needs(Right.MANAGE, change.queue());
     }
 
-    private Result configure(Configure change) {
+    private Result configure(Configure change, long stampNanos) {
         Queue queue = queues.write(change.queue());
         if (queue == null) {
             return Result.noSuchQueue(change.queue());
         }
-        QueueSettings before = queue.settings();
+        
         change.options().ifPresent(queue::setOptions);
-        queue.setSettings(new QueueSettings(
-                before.paused(),
-                change.dropExpired().orElse(before.dropExpired()),
-                change.maxItems().orElse(before.maxItems()),
-                change.maxBytes().orElse(before.maxBytes())));
+        queue.setSettings(change.appliedTo(queue.settings())); change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
         return Result.DONE;
     }
 

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class Pops {
     private final QueueTable queues;
     private final Pushes pushes;
+private final Heads heads;
 
-    Pops(QueueTable queues, Pushes pushes) {
+    Pops(QueueTable queues, Pushes pushes, Heads heads) { this.heads = heads;
         this.queues = queues;
         this.pushes = pushes;
     }
@@ -45,14 +46,16 @@ final class Pops {
             return Result.noSuchQueue(pop.queue());
         }
         if (!queue.delivers(stampNanos)) {
-            return Result.nothingDelivered(queue, empty(queue));
+            return Result.nothingDelivered(queue, stampNanos, empty(queue));
         }
-        Result refusal = refusal(queue, pop.count(), pop.intOnly());
+        int count = (int) Math.min(pop.count(), NextItem.allowed(queue, stampNanos));
+Result refusal = refusal(queue, count, pop.intOnly());
         if (refusal != null) {
             return refusal;
         }
-        return new Result.Items(pop.count() == 1 ? List.of(queue.pop()) : removeFirst(queue, stampNanos, pop.count()));
-    }
+        return new Result.Items(pop.count() == 1 ? List.of(deliver(queue, stampNanos)) : removeFirst(queue, stampNanos, pop)); }
+
+private static Body deliver(Queue queue, long stampNanos) { queue.countDelivery(stampNanos); return queue.pop(); }
 
     private Result top(Query.Top top) {
         Queue queue = queues.read(top.queue());
@@ -65,9 +68,7 @@ final class Pops {
 
     /** Returns null if the queue has a ready item, and its first {@code count} are in the heap and of the kind that was asked for. */
     private @Nullable Result refusal(Queue queue, int count, boolean intOnly) {
-        if (queue.readyCount() == 0) {
-            return empty(queue);
-        }
+        if (!NextItem.exists(queue)) { return Result.emptyBecause(NextItem.groupObstacle(queue), empty(queue)); }
         Result onDisk = queues.wants().needFirst(queue, count);
         if (onDisk != null) {
             return onDisk;
@@ -86,16 +87,12 @@ final class Pops {
         return new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' is empty");
     }
 
-    /** Removes up to {@code wanted} ready items, as many as one reply carries: at least one if there is one. */
-    private static List<Body> removeFirst(Queue queue, long stampNanos, int wanted) {
-        List<Body> items = new ArrayList<>(Math.min(wanted, 16));
+    /** Removes ready items up to the count of the pop, as many as one reply carries: at least one if there is one. */
+    private List<Body> removeFirst(Queue queue, long stampNanos, Pop pop) { List<Body> items = new ArrayList<>(Math.min(pop.count(), 16));
         long bytes = 0;
-        while (items.size() < wanted && queue.delivers(stampNanos) && queue.firstIsInHeap()) {
+        while (items.size() < pop.count() && queue.delivers(stampNanos) && queue.firstIsInHeap()) {
             bytes += queue.top().length();
-            if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
-                break;
-            }
-            items.add(queue.pop());
+            if (!items.isEmpty() && (bytes > QueueCommand.MAX_BATCH_BYTES || (pop.intOnly() && !queue.top().isInt()))) { break; } items.add(deliver(queue, stampNanos)); heads.advance(queue);
         }
         return items;
     }
@@ -109,7 +106,7 @@ final class Pops {
         if (from.id() == to.id()) {
             return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
         }
-        Result onDisk = queues.wants().needFirst(from, move.count());
+        Result onDisk = NextItem.exists(from) ? queues.wants().needFirst(from, move.count()) : null;
         if (onDisk != null) {
             return onDisk;
         }
@@ -124,14 +121,14 @@ final class Pops {
     private List<StoredItem> moveOut(Queue queue, int wanted) {
         List<StoredItem> items = new ArrayList<>(Math.min(wanted, 16));
         long bytes = 0;
-        while (items.size() < wanted && queue.readyCount() > 0 && queue.firstIsInHeap()) {
+        while (items.size() < wanted && NextItem.exists(queue) && queue.firstIsInHeap()) {
             StoredItem item = queue.firstReady();
             bytes += item.body().length();
             if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
                 break;
             }
             items.add(queues.isAt(Level.THIRD) ? item.with(item.extras().moved(queue.idOf(item), false)) : item);
-            queue.settle(item);
+            queue.settle(item); heads.advance(queue);
         }
         return items;
     }

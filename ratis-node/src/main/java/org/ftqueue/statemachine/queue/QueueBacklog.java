@@ -13,7 +13,7 @@ record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) implement
         return new Memory(
                 queues.movableBytes(),
                 queues.lastChunkNumber() > 0,
-                !queues.wants().isEmpty());
+                !queues.wants().isEmpty(), queues.totals().waitingItems() > Heads.MANY_WAITING);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Rate;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -26,14 +29,19 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Queue> queues)
         implements QueueStateMachine.FrozenQueues {
 
-    /** What stands before the queues; the last three from level 3 on. */
+    // The bits that say which optional parts of a queue follow.
+private static final int MISSING_CHUNK = 1;
+private static final int PACE = 2;
+private static final int GROUPS = 4;
+
+/** What stands before the queues; the last three from level 3 on. */
     record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra, long lastChunkNumber) {}
 
     @Override
     public ChunkList chunks() {
         TreeSet<ChunkName> names = new TreeSet<>();
         for (Queue queue : queues) {
-            queue.fresh().cold().values().forEach(part -> names.add(part.chunk()));
+            queue.parts().forEach(part -> names.add(part.chunk()));
             queue.tracked().forEachCold((number, body) -> names.add(body.chunk()));
         }
         return new ChunkList(header.lastChunkNumber(), List.copyOf(names));
@@ -82,13 +90,33 @@ record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Que
                 out.writeLong(queue.settings().maxItems());
                 out.writeLong(queue.settings().maxBytes());
                 queue.ids().writeTo(out);
-                out.writeBoolean(queue.missingChunk() != null);
-                if (queue.missingChunk() != null) {
-                    queue.missingChunk().writeTo(out);
-                }
-            }
-        }
-    }
+                writeOptional(out, queue); } } }
+
+private static void writeOptional(DataOutputStream out, Queue queue) throws IOException {
+ChunkName missing = queue.missingChunk();
+QueueSettings settings = queue.settings();
+boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
+boolean groups = queue.setAsideBytes() > 0 || !queue.groups().parts().isEmpty();
+out.writeByte((missing == null ? 0 : MISSING_CHUNK) | (pace ? PACE : 0) | (groups ? GROUPS : 0));
+if (missing != null) { missing.writeTo(out); }
+if (pace) { out.writeInt(settings.rate().count()); out.writeLong(settings.rate().periodMillis()); out.writeInt(settings.maxLeased()); out.writeLong(queue.pace().evenNanos()); out.writeLong(queue.pace().wakeAtNanos()); }
+if (groups) { out.writeLong(queue.setAsideBytes()); out.writeInt(queue.groups().parts().size()); for (ColdPart part : queue.groups().parts().values()) { part.writeTo(out); } }
+}
+
+private static void readOptional(DataInputStream in, Queue queue) throws IOException {
+int parts = in.readUnsignedByte();
+if (parts > (MISSING_CHUNK | PACE | GROUPS)) { throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts); }
+queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
+if ((parts & PACE) != 0) {
+queue.setSettings(QueueCommand.Configure.pace(QueueRef.of(queue.id()), new Rate(in.readInt(), in.readLong()), in.readInt()).appliedTo(queue.settings()));
+queue.setPace(new Pace(in.readLong(), in.readLong())); }
+if ((parts & GROUPS) != 0) {
+queue.restoreSetAside(in.readLong());
+for (int left = SnapshotFormat.readCount(in, "parts of groups", Integer.MAX_VALUE); left > 0; left--) {
+ColdPart part = ColdPart.read(in);
+if (part.groups().only() == null) { throw new IOException("snapshot is damaged: a part of a group has no group"); }
+queue.tracked().addPart(part); } }
+}
 
     static Header read(DataInputStream in, Level level, ItemStore store, Totals totals, Consumer<Queue> queues)
             throws IOException {
@@ -126,9 +154,8 @@ record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Que
                 maxDeliveries, deadLetters.length == 0 ? Optional.empty() : Optional.of(Label.ofUtf8(deadLetters)));
         Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
         if (format.hasRecords()) {
-            queue.setSettings(new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong()));
-            queue.restoreIds(ItemIds.read(in));
-            queue.setMissingChunk(in.readBoolean() ? ChunkName.read(in) : null);
+            queue.setSettings(new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong(), Rate.NONE, 0)); queue.restoreIds(ItemIds.read(in));
+            readOptional(in, queue);
         }
         return queue;
     }

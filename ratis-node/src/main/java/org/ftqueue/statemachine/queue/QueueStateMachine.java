@@ -42,7 +42,8 @@ public final class QueueStateMachine implements StateMachine {
     private final QueueTable queues = new QueueTable(store);
     private final Handlers handlers = new Handlers(queues);
     private final Timers timers = new Timers(queues);
-    private final Deliveries deliveries;
+    private final Heads heads;
+private final Deliveries deliveries;
     private final Expiries expiries;
     private final Pushes pushes;
     private final Spills spills;
@@ -77,19 +78,19 @@ public final class QueueStateMachine implements StateMachine {
         this.spills = new Spills(queues, store, chunks, changes);
         this.backlog = new QueueBacklog(queues, store, chunks);
         this.staleTops = new StaleTops(store, chunks);
-        this.traffic = traffic;
+        this.traffic = traffic; this.heads = new Heads(queues, timers, changes);
         DeadLetters deadLetters = new DeadLetters(queues, changes);
         this.deliveries = new Deliveries(queues, timers, deadLetters, changes);
         this.expiries = new Expiries(timers, deadLetters, new Failures(queues));
         this.pushes = new Pushes(queues, store, timers, changes);
         handlers.set(List.of(
                 pushes.handlers(),
-                new Takes(queues, timers).handlers(),
+                new Takes(queues, timers, heads).handlers(),
                 deliveries.handlers(),
-                new Pops(queues, pushes).handlers(),
+                new Pops(queues, pushes, heads).handlers(),
                 new ItemCommands(queues, pushes, deliveries).handlers(),
                 new LostChunks(queues, changes).handlers(),
-                new Transactions(queues, handlers).handlers(),
+                new Transactions(queues, handlers, heads).handlers(),
                 new Management(queues, schedules(), changes).handlers(),
                 new Queries(queues, store, chunks, traffic).handlers()));
     }
@@ -143,12 +144,12 @@ public final class QueueStateMachine implements StateMachine {
         nowNanos = stampNanos;
         deliveries.timePasses(stampNanos, excusedBeforeNanos);
         expiries.timePasses(stampNanos);
-        pushes.timePasses(stampNanos);
+        pushes.timePasses(stampNanos); heads.timePasses(stampNanos);
     }
 
     /** The time at which the next item may become ready or expire; the largest number if none does by itself. */
     public long nextDueNanos() {
-        return timers.nextNanos(nowNanos);
+        return heads.needEntry() ? nowNanos : timers.nextNanos(nowNanos);
     }
 
     /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
@@ -171,7 +172,7 @@ public final class QueueStateMachine implements StateMachine {
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }
-        return outcome(at, handlers.run(handlers.of(command), new Handler.Call(stampNanos, caller), decoded));
+        heads.beginCommand(); Result result = handlers.run(handlers.of(command), new Handler.Call(stampNanos, caller), decoded); heads.after(result); return outcome(at, result);
     }
 
     /** Null if the caller may do that; bytes that are no command are refused elsewhere. */
@@ -204,7 +205,7 @@ public final class QueueStateMachine implements StateMachine {
             return Outcome.rejected(at, Reason.MALFORMED, "items go to disk from level 3 on");
         }
         try {
-            spills.apply(command);
+            spills.apply(command); heads.beginCommand(); heads.after(Result.DONE);
             return outcome(at, Result.DONE);
         } catch (IOException | IllegalArgumentException malformed) {
             return Outcome.rejected(at, Reason.MALFORMED, "a command for the backlog is malformed: " + malformed);
@@ -301,7 +302,7 @@ public final class QueueStateMachine implements StateMachine {
         Queue queue = queues.read(queueId);
         return queue == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(queue.settings().paused() || queue.isStalled() ? 0 : queue.readyCount());
+                : OptionalLong.of(NextItem.deliverable(queue, nowNanos));
     }
 
     public int queueCount() {
@@ -361,10 +362,10 @@ public final class QueueStateMachine implements StateMachine {
     @Override
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
-        schedules().forEach(Schedule::clear);
+        schedules().forEach(Schedule::clear); heads.clear();
         QueueSnapshot.Header header = QueueSnapshot.read(in, queues.level(), store, queues.totals(), queue -> {
             queues.restore(queue);
-            timers.note(queue);
+            timers.note(queue); heads.note(queue);
             pushes.schedule(queue);
         });
         queues.restore(header);

@@ -16,9 +16,15 @@ final class ReadyOnDisk {
     /** Returns the number of the first ready item whose body is on disk, or {@link FreshList#NONE}. */
     static long firstNumber(Queue queue) {
         ColdPart part = queue.fresh().firstCold();
-        return Math.min(
-                part == null ? FreshList.NONE : part.first(), queue.tracked().firstColdReadyNumber());
-    }
+        return Math.min(Math.min(part == null ? FreshList.NONE : part.first(), queue.groups().firstOnDisk()), queue.tracked().firstColdReadyNumber()); }
+
+/** Returns the part that begins with that item; null if that item is tracked, or there is none. */
+static @Nullable ColdPart firstPart(Queue queue) { return partAt(queue, firstNumber(queue)); }
+
+/** Returns the part of the list or of a group that begins with this number, or null. */
+static @Nullable ColdPart partAt(Queue queue, long first) {
+Map.Entry<Long, ColdPart> ofList = queue.fresh().cold().ceilingEntry(first);
+return ofList != null && ofList.getValue().first() == first ? ofList.getValue() : queue.groups().parts().get(first); }
 
     /** Returns the chunk of that item, or null. */
     static @Nullable ChunkName firstChunk(Queue queue) {
@@ -26,8 +32,7 @@ final class ReadyOnDisk {
         if (tracked != null) {
             return ((ColdBody) tracked.body()).chunk();
         }
-        ColdPart part = queue.fresh().firstCold();
-        return part == null ? null : part.chunk();
+        ColdPart part = firstPart(queue); return part == null ? null : part.chunk();
     }
 
     /** Returns whether the leader has found no good copy of that chunk. */

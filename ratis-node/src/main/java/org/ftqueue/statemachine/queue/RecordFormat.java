@@ -26,6 +26,7 @@ final class RecordFormat {
     private static final int ATTRIBUTES = 2;
     private static final int TIME_TO_LIVE = 4;
     private static final int FAILURE = 8;
+private static final int GROUP = 16;
 
     private final boolean hasRecords;
     private final ItemStore store;
@@ -139,11 +140,11 @@ final class RecordFormat {
 
     void write(DataOutputStream out, ItemExtras extras) throws IOException {
         ItemId id = extras.id();
-        StoredFailure failure = extras.failure();
+        StoredFailure failure = extras.failure(); Label group = extras.group();
         out.writeByte((id == null ? 0 : ID)
                 | (extras.attributeBytes() == 0 ? 0 : ATTRIBUTES)
                 | (extras.expires() ? TIME_TO_LIVE : 0)
-                | (failure == null ? 0 : FAILURE));
+                | (failure == null ? 0 : FAILURE) | (group == null ? 0 : GROUP));
         if (id != null) {
             out.writeInt(id.queueId());
             out.writeLong(id.number());
@@ -161,13 +162,12 @@ final class RecordFormat {
             SnapshotFormat.writeBytes(out, failure.holder());
             SnapshotFormat.writeBytes(out, failure.queue().utf8());
             out.writeInt(failure.deliveries());
-            out.writeBoolean(failure.dead());
-        }
+            out.writeBoolean(failure.dead()); } if (group != null) { SnapshotFormat.writeBytes(out, group.utf8()); }
     }
 
     ItemExtras readExtras(DataInputStream in) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE)) {
+        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP)) {
             throw new IOException("snapshot is damaged: the parts of a record are " + parts);
         }
         return ItemExtras.of(
@@ -176,7 +176,7 @@ final class RecordFormat {
                         ? 0
                         : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
                 (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
-                (parts & FAILURE) == 0 ? null : readFailure(in));
+                (parts & FAILURE) == 0 ? null : readFailure(in), (parts & GROUP) == 0 ? null : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)));
     }
 
     private StoredFailure readFailure(DataInputStream in) throws IOException {

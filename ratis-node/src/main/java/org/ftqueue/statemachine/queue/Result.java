@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -26,16 +27,18 @@ sealed interface Result {
     }
 
     /** Says why a queue delivers nothing. Clients of every version wait or go on to other queues when they hear that one is empty. */
-    static Result nothingDelivered(Queue queue, Result ifEmpty) {
+    static Result nothingDelivered(Queue queue, long stampNanos, Result ifEmpty) {
         if (!queue.settings().paused()) {
-            return queue.isStalled() ? Wants.stalled(queue) : ifEmpty;
-        }
+            return queue.isStalled() ? Wants.stalled(queue) : emptyBecause(NextItem.obstacle(queue, stampNanos), ifEmpty); }
         return new Rejected(
                 Reason.QUEUE_EMPTY,
                 "queue '" + queue.label() + "' is paused; 'ftq queue resume' lets it deliver again");
     }
 
-    /** The operation changed nothing. Replicas compare the hint, so a changed wording needs a new level. */
+    /** Returns "empty" with this hint, or the other result if there is no hint. */
+static Result emptyBecause(@Nullable String hint, Result otherwise) { return hint == null ? otherwise : new Rejected(Reason.QUEUE_EMPTY, hint); }
+
+/** The operation changed nothing. Replicas compare the hint, so a changed wording needs a new level. */
     record Rejected(Reason reason, String hint) implements Result {}
 
     /** The reply to a query, which another thread computes from a frozen state. */

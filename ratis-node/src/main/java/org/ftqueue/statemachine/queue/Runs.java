@@ -42,7 +42,7 @@ record Runs(TreePMap<Long, Run> byNumber, TreePMap<ItemId, Long> byId, long held
         }
 
         private long heldBytes() {
-            return BYTES_PER_RUN + extras.heldBytes() + (extras.id() == null ? 0 : HeapSize.TREE_NODE);
+            return BYTES_PER_RUN + extras.heldBytes() + (extras.id() == null ? 0 : HeapSize.TREE_NODE) + Group.heldBytes(extras.group());
         }
     }
 

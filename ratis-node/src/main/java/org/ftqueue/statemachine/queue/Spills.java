@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Label;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,10 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
  */
 final class Spills {
 
-    private final QueueTable queues;
+    /** Each item that is loaded for a group gets a record of its own, so a load brings no more of one part. */
+static final int MOST_LOADED_OF_GROUP = 4_096;
+
+private final QueueTable queues;
     private final ItemStore store;
     private final Chunks chunks;
     private final QueueStateMachine.Changes changes;
@@ -40,7 +44,7 @@ final class Spills {
             spill(queue.fresh(), spill);
         } else if (command instanceof BacklogCommand.SpillBodies spill) {
             spillBodies(queue.tracked(), spill.numbers());
-        } else if (command instanceof BacklogCommand.Load load) {
+        } else if (command instanceof BacklogCommand.SpillGroup spill) { spillGroup(queue.tracked(), spill); } else if (command instanceof BacklogCommand.Load load) {
             load(queue, load);
         } else if (command instanceof BacklogCommand.LoadBodies load) {
             loadBodies(queue, load);
@@ -81,12 +85,29 @@ final class Spills {
         return pack;
     }
 
-    private void spillBodies(TrackedItems tracked, List<Long> numbers) {
+    private void spillGroup(TrackedItems tracked, BacklogCommand.SpillGroup spill) {
+int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
+ItemPack pack = new ItemPack(store);
+for (long number : tracked.groups().get(spill.group()).tracked().tailSet(spill.first(), true)) {
+if (number > spill.last()) { break; }
+StoredItem item = tracked.get(number);
+if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
+replace(tracked, pack);
+pack = new ItemPack(store);
+pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes); } }
+replace(tracked, pack); }
+
+private void replace(TrackedItems tracked, ItemPack pack) {
+if (!pack.entries().isEmpty()) {
+tracked.addPart(ColdPart.of(add(pack.bytes()), pack.entries()));
+pack.entries().forEach(entry -> tracked.remove(entry.item())); } }
+
+private void spillBodies(TrackedItems tracked, List<Long> numbers) {
         List<StoredItem> items = new ArrayList<>();
         int length = 0;
         for (long number : new TreeSet<>(numbers)) {
             StoredItem item = tracked.get(number);
-            if (item != null && item.hasMovableBody() && length + item.body().length() <= ChunkName.MAX_BYTES) {
+            if (item != null && item.hasMovableBody() && !tracked.isWaiting(item) && length + item.body().length() <= ChunkName.MAX_BYTES) {
                 items.add(item);
                 length += item.body().length();
             }
@@ -118,18 +139,19 @@ final class Spills {
 
     private void load(Queue queue, BacklogCommand.Load load) throws IOException {
         FreshList list = queue.fresh();
-        ColdPart part = list.cold().get(load.last());
-        if (part == null || !part.chunk().equals(load.chunk()) || part.first() != load.first()) {
+        ColdPart part = ReadyOnDisk.partAt(queue, load.first()); if (part == null || !part.chunk().equals(load.chunk()) || part.last() != load.last()) {
             return;
         }
         List<ItemPack.Entry> front = load.pack().length == 0 ? List.of() : ItemPack.read(load.pack(), store);
         requireSameItems(part, front, load);
-        list.removeCold(part);
-        if (!front.isEmpty()) {
-            list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store));
-        }
-        load.picked().forEach(queue.tracked()::addReady);
-        load.rest().forEach(list::addCold);
+        boolean ofGroup = queue.groups().parts().containsKey(part.first());
+if (ofGroup && front.size() > MOST_LOADED_OF_GROUP) {
+// It was planned while the part was in the list.
+return; }
+queue.removePart(part);
+if (ofGroup) { front.forEach(entry -> queue.tracked().addReady(entry.tracked())); }
+else if (!front.isEmpty()) { list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store)); }
+load.picked().forEach(queue.tracked()::addReady); load.rest().forEach(ofGroup ? queue.tracked()::addPart : list::addCold);
         loaded(queue, part.chunk());
     }
 
@@ -140,15 +162,15 @@ final class Spills {
         front.forEach(entry -> single.add(entry.item()));
         long size = single.size();
         long bytes = 0;
-        boolean inRange = true;
+        boolean inRange = true; Label group = part.groups().only();
         for (StoredItem item : single) {
             bytes += item.body().length();
-            inRange &= part.covers(item.number());
+            inRange &= part.covers(item.number()) && (group == null || group.equals(item.extras().group()));
         }
         for (ColdPart rest : load.rest()) {
             size += rest.size();
             bytes += rest.bytes();
-            inRange &= part.covers(rest.first()) && part.covers(rest.last());
+            inRange &= part.covers(rest.first()) && part.covers(rest.last()) && (group == null || group.equals(rest.groups().only()));
         }
         if (size != part.size() || bytes != part.bytes() || !inRange) {
             throw new IOException("a load has other items than chunk " + part.chunk());

@@ -54,7 +54,7 @@ final class StaleTops {
             return chunks.read(cold.chunk(), cold.offset(), cold.length(), cold.crc())
                     .thenApply(body -> tracked.with(store.add(body)).content());
         }
-        ColdPart part = Objects.requireNonNull(queue.fresh().firstCold());
+        ColdPart part = Objects.requireNonNull(ReadyOnDisk.firstPart(queue));
         return chunks.read(part.chunk()).thenApply(pack -> {
             try {
                 return part.itemsIn(pack, store).get(0).item().content().retained();

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class Takes {
     private final QueueTable queues;
     private final Timers timers;
+private final Heads heads;
 
-    Takes(QueueTable queues, Timers timers) {
+    Takes(QueueTable queues, Timers timers, Heads heads) { this.heads = heads;
         this.queues = queues;
         this.timers = timers;
     }
@@ -55,7 +56,7 @@ final class Takes {
             first = first == null && queue.delivers(call.stampNanos()) ? queue : first;
         }
         if (first == null) {
-            return nothingReady(take.queues());
+            return nothingReady(take.queues(), call.stampNanos());
         }
         int room = QueueCommand.MAX_UNREADY - first.tracked().leasedCount();
         if (take.leaseMillis() > 0 && room <= 0) {
@@ -73,14 +74,13 @@ final class Takes {
         return answer.result();
     }
 
-    private Result nothingReady(List<QueueRef> refs) {
+    private Result nothingReady(List<QueueRef> refs, long stampNanos) {
         if (refs.size() > 1) {
             return new Result.Rejected(
                     Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready");
         }
         Queue queue = queues.read(refs.get(0));
-        return Result.nothingDelivered(
-                queue,
+        return Result.nothingDelivered(queue, stampNanos,
                 new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready"));
     }
 
@@ -102,9 +102,7 @@ final class Takes {
                 break;
             }
             queue.setUnready(first, leased);
-            if (leaseMillis == 0) {
-                queue.settle(leased);
-            }
+            queue.countDelivery(stampNanos); if (leaseMillis == 0) { queue.settle(leased); } else { queues.wants().leased(queue, leased); } heads.advance(queue);
         }
         if (leaseMillis > 0) {
             timers.unready().note(queue);

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.Label;
 import java.nio.charset.StandardCharsets;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -39,7 +40,7 @@ final class TextSearch {
     }
 
     /**
-     * Returns whether the text is empty, or is in the body, an attribute or the failure's reason.
+     * Returns whether the text is empty, or is in the body, an attribute, the group or the failure's reason.
      *
      * @param leased whether the holder is searched too
      */
@@ -53,10 +54,10 @@ final class TextSearch {
         }
         store.copy(item.body(), buffer, 0);
         int attributeBytes = item.extras().attributeBytes();
-        StoredFailure failure = item.extras().failure();
+        StoredFailure failure = item.extras().failure(); Label group = item.extras().group();
         return isIn(buffer, attributeBytes, length)
                 || (attributeBytes > 0 && isInAttributes(attributeBytes))
-                || (failure != null && isIn(failure.reason(), 0, failure.reason().length))
+                || (group != null && group.toString().contains(text)) || (failure != null && isIn(failure.reason(), 0, failure.reason().length))
                 || (leased && item.holder().length > 0 && isInHolder(item.holder()));
     }
 

@@ -7,13 +7,14 @@ final class Timers {
     private final Schedule unready;
     private final Schedule byTimeOfDay;
     private final Schedule expiring;
+private final Schedule paced;
     private final TimeOfDay timeOfDay;
 
     Timers(QueueTable queues) {
         unready = new Schedule(queues, queue -> queue.tracked().nextReadyNanos());
         byTimeOfDay = new Schedule(queues, queue -> queue.tracked().nextTimeOfDayNanos());
         expiring = new Schedule(queues, queue -> queue.tracked().nextExpiryNanos());
-        timeOfDay = queues.timeOfDay();
+        paced = new Schedule(queues, queue -> queue.pace().wakeAtNanos()); timeOfDay = queues.timeOfDay();
     }
 
     /** Leases and delays, in replicated time. */
@@ -31,8 +32,10 @@ final class Timers {
         return expiring;
     }
 
-    List<Schedule> all() {
-        return List.of(unready, byTimeOfDay, expiring);
+    /** Rates that allow a delivery again, in replicated time. */
+Schedule paced() { return paced; }
+
+List<Schedule> all() { return List.of(unready, byTimeOfDay, expiring, paced);
     }
 
     /** Must be called after a queue got a tracked item, or one of its items changed its state. */
@@ -45,11 +48,11 @@ final class Timers {
     /** Returns the replicated time at which an item is due next if both clocks go on alike, or {@link Schedule#NEVER}. */
     long nextNanos(long nowNanos) {
         long dayNanos = byTimeOfDay.nextNanos();
-        long next = Math.min(unready.nextNanos(), expiring.nextNanos());
+        long next = Math.min(Math.min(unready.nextNanos(), expiring.nextNanos()), paced.nextNanos());
         return dayNanos == Schedule.NEVER ? next : Math.min(next, nowNanos + (dayNanos - timeOfDay.nanos()));
     }
 
     long heldBytes() {
-        return unready.heldBytes() + byTimeOfDay.heldBytes() + expiring.heldBytes();
+        return unready.heldBytes() + byTimeOfDay.heldBytes() + expiring.heldBytes() + paced.heldBytes();
     }
 }

@@ -15,7 +15,19 @@ final class Totals {
     /** No part of the state either; only differences matter. */
     private long unsentBytes;
 
-    /** Counts the attributes of a delivered item whose reply has none. */
+    // Of the groups of all queues. The state decides by them, so they must follow from it.
+private long waitingItems;
+private long referenceBytes;
+
+void addOfGroups(long items, long bytes) { waitingItems += items; referenceBytes += bytes; }
+
+/** Returns the sum of {@link TrackedItems#waitingCount}. */
+long waitingItems() { return waitingItems; }
+
+/** Returns the sum of {@link Groups#referenceBytes}. */
+long referenceBytes() { return referenceBytes; }
+
+/** Counts the attributes of a delivered item whose reply has none. */
     void countUnsent(long attributeBytes) {
         unsentBytes += attributeBytes;
     }
@@ -74,7 +86,7 @@ final class Totals {
     }
 
     void set(Totals other) {
-        items = other.items;
+        items = other.items; waitingItems = other.waitingItems; referenceBytes = other.referenceBytes;
         longestBytes = other.longestBytes;
         pushed = other.pushed;
         popped = other.popped;
@@ -82,7 +94,6 @@ final class Totals {
 
     /** Nothing is held any more; what happened has happened. */
     void clear() {
-        items = 0;
-        longestBytes = 0;
+        items = 0; longestBytes = 0; waitingItems = 0; referenceBytes = 0;
     }
 }

@@ -1,5 +1,8 @@
 package org.ftqueue.statemachine.queue;
 
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.ftqueue.api.Label;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,7 +20,11 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** The items of one queue that have a state of their own. Each change costs O(log n); a copy costs nothing. */
+/**
+ * The items of one queue that have a state of their own. Each change costs O(log n); a copy costs nothing.
+ *
+ * <p>Invariant: a ready item with a group is in {@link #ready} if it is the first of its {@link Group}, and otherwise in {@link #heldBack}.
+ */
 final class TrackedItems {
     /** Beside its body and its extras: the record and its place by number. */
     private static final long BYTES_PER_ITEM = 64 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
@@ -26,7 +33,11 @@ final class TrackedItems {
     private static final TreePSet<StoredItem> NONE_BY_EXPIRY = TreePSet.empty(StoredItem.BY_EXPIRY);
 
     private TreePMap<Long, StoredItem> ready = TreePMap.empty();
-    private TreePMap<Long, StoredItem> unready = TreePMap.empty();
+    private TreePMap<Long, StoredItem> heldBack = TreePMap.empty();
+private TreePMap<Long, StoredItem> unready = TreePMap.empty();
+
+/** Is copied before each change, so that a queue without groups has no object of its own. */
+private Groups groups = Groups.NONE;
 
     /** Those of {@link #unready} that wait for replicated time. */
     private TreePSet<StoredItem> schedule = NONE_BY_TIME;
@@ -34,7 +45,7 @@ final class TrackedItems {
     /** The others of {@link #unready}. */
     private TreePSet<StoredItem> byTimeOfDay = NONE_BY_TIME;
 
-    /** Those of {@link #ready} that have a time to live. */
+    /** Those of {@link #ready} and {@link #heldBack} that have a time to live. */
     private TreePSet<StoredItem> expiring = NONE_BY_EXPIRY;
 
     /** The numbers of those that came from elsewhere. */
@@ -50,7 +61,11 @@ final class TrackedItems {
     /** Sum of the lengths of the bodies that could go to disk. */
     private long movableBytes;
 
-    /** How many of {@link #unready} a worker has. */
+    // Of the waiting items: those of heldBack that can go to disk with their records.
+private int waitingCount;
+private long waitingBytes;
+
+/** How many of {@link #unready} a worker has. */
     private int leased;
 
     /** How many have a time to live, ready or not. */
@@ -63,7 +78,7 @@ final class TrackedItems {
 
     TrackedItems copy() {
         TrackedItems copy = new TrackedItems();
-        copy.ready = ready;
+        copy.ready = ready; copy.heldBack = heldBack; copy.groups = groups; copy.waitingCount = waitingCount; copy.waitingBytes = waitingBytes;
         copy.unready = unready;
         copy.schedule = schedule;
         copy.byTimeOfDay = byTimeOfDay;
@@ -80,11 +95,13 @@ final class TrackedItems {
         return copy;
     }
 
-    int readyCount() {
-        return ready.size();
-    }
+    /** Returns how many are ready, also if their groups hold them back. */
+int readyCount() { return ready.size() + heldBack.size(); }
 
-    /** Returns how many ready items have a lower number. */
+/** Returns how many are ready and not held back. */
+int deliverableCount() { return ready.size(); }
+
+    /** Returns how many deliverable items have a lower number. */
     int readyCountBelow(long number) {
         return ready.headMap(number, false).size();
     }
@@ -102,7 +119,7 @@ final class TrackedItems {
     }
 
     int size() {
-        return ready.size() + unready.size();
+        return readyCount() + unready.size();
     }
 
     /** Sum of the lengths of the items. */
@@ -111,19 +128,21 @@ final class TrackedItems {
     }
 
     long heldBytes() {
-        return heapBytes
-                + size() * BYTES_PER_ITEM
+        return heapBytes + groups.heldBytes() + size() * BYTES_PER_ITEM
                 + ((long) unready.size() + expiring.size()) * HeapSize.TREE_NODE
                 + coldReady.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG)
                 + moved.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG);
     }
 
     Stream<StoredItem> all() {
-        return Stream.concat(ready.values().stream(), unready.values().stream());
+        return Stream.of(ready, heldBack, unready).flatMap(items -> items.values().stream());
     }
 
-    /** Returns the ready items from this number on. */
-    Iterator<StoredItem> readyFrom(long number) {
+    /** Returns the ready items that their groups hold back, from this number on. */
+Iterator<StoredItem> heldBackFrom(long number) { return heldBack.tailMap(number, true).values().iterator(); }
+
+/** Returns the other ready items from this number on. */ 
+Iterator<StoredItem> readyFrom(long number) {
         return ready.tailMap(number, true).values().iterator();
     }
 
@@ -135,7 +154,7 @@ final class TrackedItems {
     /** The item, or null. */
     StoredItem get(long number) {
         StoredItem item = unready.get(number);
-        return item == null ? ready.get(number) : item;
+        item = item == null ? ready.get(number) : item; return item == null ? heldBack.get(number) : item;
     }
 
     /** The item that came from elsewhere with this id, or null. */
@@ -152,14 +171,68 @@ final class TrackedItems {
         return item.leaseHolds() ? ItemState.LEASED : ItemState.DELAYED;
     }
 
-    /** The ready one with the lowest number, or null. */
+    /** The deliverable one with the lowest number, or null. */
     StoredItem firstReady() {
         return ready.isEmpty() ? null : ready.firstEntry().getValue();
     }
 
-    // ---- bodies on disk
+    // ---- groups
 
-    long movableBytes() {
+/** Returns the groups, to look at. */
+Groups groups() { return groups; }
+
+/** Returns whether an item, as it is here, is held back and can go to disk with its record. */
+boolean isWaiting(StoredItem item) { return canWait(item) && heldBack.containsKey(item.number()); }
+
+private static boolean canWait(StoredItem item) {
+    return item.deliveries() == 0 && !item.extras().expires() && !(item.body() instanceof ColdBody);
+}
+
+int waitingCount() { return waitingCount; }
+
+/** Returns the bytes of heap that the waiting items take. */
+long waitingBytes() { return waitingBytes; }
+
+/** Returns since when the first item that is held back has been ready; the largest number if there is none. */
+long heldBackSinceNanos() {
+    return Math.min(heldBack.isEmpty() ? Long.MAX_VALUE : heldBack.firstEntry().getValue().readyAtNanos(),
+        groups.parts().isEmpty() ? Long.MAX_VALUE : groups.parts().firstEntry().getValue().sinceNanos());
+}
+
+/** Adds a part on disk whose items all have one group. */
+void addPart(ColdPart part) {
+    change(Objects.requireNonNull(part.groups().only()), group -> group.withParts(group.parts().plus(part.first())));
+    groups.addPart(part);
+}
+
+/** Removes a part of {@link Groups#parts}. */
+void removePart(ColdPart part) {
+    change(Objects.requireNonNull(part.groups().only()), group -> group.withParts(group.parts().minus(part.first())));
+    groups.removePart(part);
+}
+
+/** Changes a group in a new copy of {@link #groups}, and restores the invariant. */
+private void change(Label name, UnaryOperator<Group> change) {
+    Group before = groups.get(name);
+    Group after = change.apply(before);
+    groups = groups.copy();
+    groups.replace(before, after);
+    StoredItem overtaken = before.first() == after.first() ? null : ready.get(before.first());
+    if (overtaken != null) {
+        removeReady(overtaken);
+        putHeldBack(overtaken);
+    }
+    StoredItem first = heldBack.get(after.first());
+    if (first != null) {
+        removeHeldBack(first);
+        putReady(first);
+    }
+}
+
+// ---- bodies on disk
+
+/** Returns the sum of the lengths of the bodies that could go to disk alone: not those of waiting items. */
+long movableBytes() {
         return movableBytes;
     }
 
@@ -244,18 +317,52 @@ final class TrackedItems {
 
     // ---- changes
 
-    void addReady(StoredItem item) {
-        ready = ready.plus(item.number(), item);
-        if (item.extras().expires()) {
-            expiring = expiring.plus(item);
-        }
-        if (item.body() instanceof ColdBody) {
-            coldReady = coldReady.plus(item.number());
-        }
-        added(item);
-    }
+    void addReady(StoredItem given) {
+StoredItem item = sharingGroup(given);
+if (item.extras().group() == null) { putReady(item); } else { putHeldBack(item); }
+if (item.extras().expires()) { expiring = expiring.plus(item); }
+added(item); }
 
-    void addUnready(StoredItem item) {
+private StoredItem sharingGroup(StoredItem item) {
+    Label name = item.extras().group();
+    return name == null ? item : item.with(item.extras().withGroup(groups.get(name).name()));
+}
+
+private void putReady(StoredItem item) {
+    ready = ready.plus(item.number(), item);
+    coldReady = item.body() instanceof ColdBody ? coldReady.plus(item.number()) : coldReady;
+}
+
+private void removeReady(StoredItem item) {
+    ready = ready.minus(item.number());
+    coldReady = item.body() instanceof ColdBody ? coldReady.minus(item.number()) : coldReady;
+}
+
+private void putHeldBack(StoredItem item) {
+    heldBack = heldBack.plus(item.number(), item);
+    countWaiting(item, 1);
+}
+
+private void removeHeldBack(StoredItem item) {
+    heldBack = heldBack.minus(item.number());
+    countWaiting(item, -1);
+}
+
+private void countWaiting(StoredItem item, int sign) {
+    if (canWait(item)) {
+        waitingCount += sign;
+        waitingBytes += sign * waitingBytes(item);
+        movableBytes -= item.hasMovableBody() ? (long) sign * item.body().length() : 0;
+    }
+}
+
+/** Returns the bytes of heap that a waiting item takes. */
+static long waitingBytes(StoredItem item) {
+    return BYTES_PER_ITEM + HeapSize.TREE_NODE + HeapSize.BOXED_LONG + item.partsHeldBytes();
+}
+
+void addUnready(StoredItem given) {
+StoredItem item = sharingGroup(given);
         unready = unready.plus(item.number(), item);
         if (item.byTimeOfDay()) {
             byTimeOfDay = byTimeOfDay.plus(item);
@@ -270,8 +377,8 @@ final class TrackedItems {
         if (item.extras().id() != null) {
             moved = moved.plus(item.extras().id(), item.number());
         }
-        count(item, 1);
-    }
+        count(item, 1); Label name = item.extras().group();
+if (name != null) { change(name, group -> group.withTracked(group.tracked().plus(item.number()))); } }
 
     /** @param item as it is here */
     void remove(StoredItem item) {
@@ -284,17 +391,15 @@ final class TrackedItems {
             }
             leased -= item.leaseHolds() ? 1 : 0;
         } else {
-            ready = ready.minus(item.number());
-            expiring = item.extras().expires() ? expiring.minus(item) : expiring;
-            coldReady = item.body() instanceof ColdBody ? coldReady.minus(item.number()) : coldReady;
-        }
+            if (heldBack.containsKey(item.number())) { removeHeldBack(item); } else { removeReady(item); }
+expiring = item.extras().expires() ? expiring.minus(item) : expiring; }
         if (item.extras().id() != null) {
             moved = moved.minus(item.extras().id());
         }
-        count(item, -1);
-    }
+        count(item, -1); Label name = item.extras().group();
+if (name != null) { change(name, group -> group.withTracked(group.tracked().minus(item.number()))); } }
 
-    private void count(StoredItem item, int sign) {
+private void count(StoredItem item, int sign) {
         bytes += (long) sign * item.body().length();
         heapBytes += sign * item.partsHeldBytes();
         withTtl += item.extras().expires() ? sign : 0;
@@ -309,7 +414,7 @@ final class TrackedItems {
     // ---- snapshots
 
     void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
-        write(out, format, ready.values());
+        write(out, format, heldBack.isEmpty() ? ready.values() : heldBack.plusAll(ready).values());
         write(out, format, unready.values());
     }
 

@@ -17,7 +17,8 @@ final class ModelItem {
     final Attributes attributes;
     final long pushedAtMillis;
 
-    long number;
+    Optional<Label> group = Optional.empty();
+long number;
     ItemState state = ItemState.READY;
 
     /** The number in its last lease. */
@@ -58,7 +59,7 @@ final class ModelItem {
     /** Returns the item as it arrives in another queue. */
     ModelItem moved() {
         ModelItem moved = new ModelItem(id, body, attributes, pushedAtMillis);
-        moved.failure = failure;
+        moved.failure = failure; moved.group = group;
         return moved;
     }
 

@@ -159,14 +159,16 @@ public final class QueueModel {
         return Expected.number(queue.items.size());
     }
 
-    private static Expected configure(ModelQueue queue, Configure change) {
+    private Expected configure(ModelQueue queue, Configure change) {
         QueueSettings old = queue.settings;
         queue.options = change.options().orElse(queue.options);
         queue.settings = new QueueSettings(
                 old.paused(),
                 change.dropExpired().orElse(old.dropExpired()),
                 change.maxItems().orElse(old.maxItems()),
-                change.maxBytes().orElse(old.maxBytes()));
+                change.maxBytes().orElse(old.maxBytes()), change.rate().orElse(old.rate()), change.maxLeased().orElse(old.maxLeased()));
+queue.fill(state.nowNanos);
+queue.tokenNanos = queue.settings.rate().limits() ? Math.max(queue.tokenNanos, -queue.spacingNanos()) : ModelQueue.BUCKET_NANOS;
         return Expected.NOTHING;
     }
 
@@ -205,7 +207,7 @@ public final class QueueModel {
         options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
         for (ModelItem item : added) {
             queue.add(item);
-            item.ttlMillis = options.ttlMillis();
+            item.ttlMillis = options.ttlMillis(); item.group = options.group();
             if (dueDay > state.dayMillis) {
                 item.state = ItemState.DELAYED;
                 item.dueDayMillis = dueDay;
@@ -224,10 +226,10 @@ public final class QueueModel {
     }
 
     /** As many of the ready items as one answer carries. */
-    private static List<ModelItem> batch(ModelQueue queue, int count, boolean withAttributes) {
+    private static List<ModelItem> batch(List<ModelItem> ready, long count, boolean withAttributes) {
         List<ModelItem> taken = new ArrayList<>();
         long bytes = 0;
-        for (ModelItem item : queue.ready()) {
+        for (ModelItem item : ready) {
             bytes += withAttributes ? item.bytes() : item.body.length;
             if (taken.size() == count || (!taken.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES)) {
                 break;
@@ -238,15 +240,13 @@ public final class QueueModel {
     }
 
     private Expected pop(ModelQueue queue, Pop pop) {
-        if (!queue.delivers()) {
+        if (!queue.delivers(state.nowNanos)) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
-        List<ModelItem> taken = batch(queue, pop.count(), false);
+        List<ModelItem> taken = batch(queue.deliverable(false), Math.min(pop.count(), queue.allowed(state.nowNanos, false)), false);
         if (pop.intOnly()
                 && taken.stream().anyMatch(item -> Item.asInt(item.body).isEmpty())) {
-            return Expected.refusal(Reason.NOT_AN_INT);
-        }
-        queue.pop(taken);
+            return Expected.refusal(Reason.NOT_AN_INT); } queue.pop(taken); queue.spend(taken.size());
         return Expected.reply(
                 ItemReplies.items(taken.stream().map(item -> item.body).toList()));
     }
@@ -255,7 +255,7 @@ public final class QueueModel {
         if (from == to) {
             return Expected.refusal(Reason.MALFORMED);
         }
-        List<ModelItem> taken = batch(from, count, true);
+        List<ModelItem> taken = batch(from.deliverable(false), count, true);
         if (!taken.isEmpty() && !state.fits(to, taken)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         }
@@ -275,11 +275,11 @@ public final class QueueModel {
             return Expected.refusal(Reason.NO_SUCH_QUEUE);
         }
         ModelQueue queue =
-                queues.stream().filter(ModelQueue::delivers).findFirst().orElse(null);
+                queues.stream().filter(each -> each.delivers(state.nowNanos)).findFirst().orElse(null);
         if (queue == null) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
-        List<ModelItem> taken = batch(queue, take.count(), false);
+        boolean leasing = take.leaseMillis() > 0; List<ModelItem> taken = batch(queue.deliverable(leasing), Math.min(take.count(), queue.allowed(state.nowNanos, leasing)), false); queue.spend(taken.size());
         List<TakenItem> reply = new ArrayList<>();
         for (ModelItem item : taken) {
             item.delivery++;
@@ -317,7 +317,7 @@ public final class QueueModel {
         }
         if (settlement instanceof Acknowledge) {
             queue.pop(List.of(item));
-        } else if (settlement instanceof Extend extend) {
+        } else if (settlement instanceof Extend extend) { if (item.state != ItemState.LEASED && queue.freeLeases() == 0) { return Expected.refusal(Reason.LEASE_LOST); }
             item.state = ItemState.LEASED;
             item.dueNanos = state.after(extend.leaseMillis());
         } else if (settlement instanceof GiveBack back) {
@@ -430,10 +430,10 @@ public final class QueueModel {
         }
         Query.Top top = (Query.Top) query;
         return on(top.queue(), queue -> {
-            if (queue.ready().isEmpty()) {
+            if (queue.deliverable(false).isEmpty()) {
                 return Expected.refusal(Reason.QUEUE_EMPTY);
             }
-            byte[] head = queue.ready().get(0).body;
+            byte[] head = queue.deliverable(false).get(0).body;
             return top.intOnly() && Item.asInt(head).isEmpty()
                     ? Expected.refusal(Reason.NOT_AN_INT)
                     : Expected.reply(ItemReplies.items(List.of(head)));

@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
+import java.util.OptionalInt;
+import org.ftqueue.api.Rate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,13 +45,22 @@ public final class RandomCommands {
     /** Texts of attributes, reasons and workers, and what listings search for. */
     private static final List<String> WORDS = List.of("", "", "a", "aab", "ab", "größe", "re", "1", "#");
 
-    private final Random random;
+    private static final List<Label> GROUPS = List.of(Label.of("g"), Label.of("größe"), Label.of("re"));
+
+private static final List<Rate> RATES = List.of(Rate.NONE, Rate.NONE, Rate.NONE, new Rate(1, 1_000), new Rate(7, 1_000), new Rate(100, 3_000));
+
+private final Random random;
     private final int labels;
     private final List<Lease> leases = new ArrayList<>();
     private final List<Known> known = new ArrayList<>();
     private int lastItem;
     private long dayMillis = FIRST_DAY_MILLIS;
     private String padding = "";
+
+/** How many of ten pushes have a group. */
+private int grouped = 2;
+
+private boolean single;
 
     /** An item, and a queue through which it could once be reached. */
     private record Known(QueueRef queue, ItemId id) {}
@@ -69,7 +80,15 @@ public final class RandomCommands {
         padding = ".".repeat(ColdBody.SHORT_BYTES);
     }
 
-    /** Returns a leader's time of day after so long. Now and then it is another leader, whose clock is a little or far off. */
+    /** From now on, so many of ten pushes have a group. */
+void groupItems(int ofTen) { grouped = ofTen; }
+
+/** From now on, each request asks for one item. With groups on disk, a longer one may get fewer than there are. */
+void askForSingleItems() { single = true; }
+
+private int count(int most) { return single ? 1 : 1 + random.nextInt(most); }
+
+/** Returns a leader's time of day after so long. Now and then it is another leader, whose clock is a little or far off. */
     public long dayMillisAfter(long nanos) {
         dayMillis += TimeUnit.NANOSECONDS.toMillis(nanos);
         int dice = random.nextInt(200);
@@ -142,8 +161,7 @@ public final class RandomCommands {
         if (dice >= 100) {
             return steering();
         } else if (dice < (records ? 35 : 55)) {
-            return ofFirstLevel();
-        } else if (dice < 55) {
+            return records && dice < 3 * grouped ? taggedPush() : ofFirstLevel(); } else if (dice < 55) {
             return taggedPush();
         } else if (dice < 72) {
             return take(records);
@@ -152,7 +170,7 @@ public final class RandomCommands {
         } else if (dice < 92) {
             return new QueueCommand.Push(queue(), items(), options());
         } else if (dice < 94) {
-            return new QueueCommand.Move(queue(), queue(), 1 + random.nextInt(3));
+            return new QueueCommand.Move(queue(), queue(), count(3));
         } else if (dice < 96) {
             return new QueueCommand.SetOptions(queue(), queueOptions());
         }
@@ -170,7 +188,7 @@ public final class RandomCommands {
         } else if (dice < 55) {
             return new QueueCommand.Push(queue(), items());
         } else if (dice < 95) {
-            return new QueueCommand.Pop(queue(), random.nextInt(4) == 0 ? 1 + random.nextInt(5) : 1, dice < 70);
+            return new QueueCommand.Pop(queue(), random.nextInt(4) == 0 ? count(5) : 1, dice < 70);
         } else if (dice < 97) {
             return new QueueCommand.Purge(queue());
         }
@@ -180,7 +198,7 @@ public final class RandomCommands {
 
     private QueueCommand take(boolean records) {
         List<QueueRef> queues = random.nextInt(4) == 0 ? List.of(queue(), queue()) : List.of(queue());
-        QueueCommand.Take take = new QueueCommand.Take(queues, 1 + random.nextInt(3), random.nextInt(4) * 1_000L);
+        QueueCommand.Take take = new QueueCommand.Take(queues, count(3), random.nextInt(4) * 1_000L);
         return records && random.nextBoolean() ? new QueueCommand.TakeItems(take, word()) : take;
     }
 
@@ -210,7 +228,8 @@ public final class RandomCommands {
             long ahead = random.nextInt(10) == 0 ? PushOptions.MAX_MILLIS + random.nextInt(2) : millis() - 500;
             options = options.delayedBy(0).at(Instant.ofEpochMilli(dayMillis + ahead));
         }
-        QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
+        if (random.nextInt(10) < grouped) { options = (random.nextBoolean() ? options : PushOptions.NONE).inGroup(oneOf(GROUPS)); }
+QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
         return random.nextBoolean() ? push : new QueueCommand.PushForIds(push);
     }
 
@@ -251,7 +270,7 @@ public final class RandomCommands {
             return new QueueCommand.ForgetKey(queue(), key());
         }
         return new QueueCommand.Configure(
-                queue(), sometimes(queueOptions()), sometimes(random.nextInt(3) == 0), limit(20), limit(200));
+                queue(), sometimes(queueOptions()), sometimes(random.nextInt(3) == 0), limit(20), limit(200), sometimes(oneOf(RATES)), random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)));
     }
 
     private OptionalLong limit(int most) {

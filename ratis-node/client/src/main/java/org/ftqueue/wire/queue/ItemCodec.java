@@ -37,6 +37,7 @@ public final class ItemCodec {
     private static final int EXPIRES_AT = 3;
     private static final int HOLDER = 4;
     private static final int FAILURE = 5;
+private static final int GROUP = 6;
     private static final int NOT_FOUND = 0;
 
     private ItemCodec() {}
@@ -132,8 +133,7 @@ public final class ItemCodec {
             long dueAtMillis,
             long expiresAtMillis,
             byte[] holder,
-            byte[] failure,
-            int attributeBytes,
+            byte[] failure, Optional<Label> group, int attributeBytes,
             int length) {
 
         /** Writes it for an item of whose body so many bytes are sent. */
@@ -147,7 +147,7 @@ public final class ItemCodec {
             Tags.putNonZero(out, DUE_AT, dueAtMillis);
             Tags.putNonZero(out, EXPIRES_AT, expiresAtMillis);
             Tags.putNonEmpty(out, HOLDER, holder);
-            Tags.putNonEmpty(out, FAILURE, failure);
+            Tags.putNonEmpty(out, FAILURE, failure); group.ifPresent(name -> Tags.putNonEmpty(out, GROUP, name.utf8()));
             return Tags.end(out).u16(attributeBytes).u32(bodyBytes);
         }
     }
@@ -158,7 +158,7 @@ public final class ItemCodec {
         ItemState state = state(in.u8("state"));
         int deliveries = in.i32("deliveries");
         int length = in.count32("length", Item.MAX_BYTES);
-        Tags tags = Tags.ofReply(in, FAILURE);
+        Tags tags = Tags.ofReply(in, GROUP);
         int attributeBytes = in.u16("attribute bytes");
         int bodyBytes = in.count32("body bytes", length);
         return new QueuedItem(
@@ -170,7 +170,7 @@ public final class ItemCodec {
                 time(tags.nonZero(DUE_AT, "due at")),
                 time(tags.nonZero(EXPIRES_AT, "expires at")),
                 tags.get(HOLDER, "holder", ItemCodec::holder),
-                tags.get(FAILURE, "failure", ItemCodec::failure),
+                tags.get(FAILURE, "failure", ItemCodec::failure), tags.get(GROUP, "group", name -> Label.ofUtf8(name.rest())),
                 attributes(new WireReader(in.raw(attributeBytes, "attributes"))),
                 length,
                 in.raw(bodyBytes, "body"));

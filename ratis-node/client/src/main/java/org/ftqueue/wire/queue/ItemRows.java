@@ -38,12 +38,15 @@ final class ItemRows {
     private static final int ATTRIBUTES = 4;
     private static final int DUE_AT = 5;
     private static final int TIME_TO_LIVE = 6;
+private static final int GROUP = 7;
 
     // The tags of a change of settings.
     private static final int OPTIONS = 1;
     private static final int DROP_EXPIRED = 2;
     private static final int MAX_ITEMS = 3;
     private static final int MAX_BYTES = 4;
+private static final int RATE = 5;
+private static final int MAX_LEASED = 6;
 
     // The tags of a listing.
     private static final int MATCH = 1;
@@ -61,20 +64,20 @@ final class ItemRows {
         Tags.putNonZero(out, KEY_TIME, options.keyMillis());
         Tags.putNonEmpty(out, ATTRIBUTES, ItemCodec.attributes(options.attributes()));
         options.dueAt().ifPresent(time -> Tags.put(out, DUE_AT, time.toEpochMilli()));
-        Tags.putNonZero(out, TIME_TO_LIVE, options.ttlMillis());
+        Tags.putNonZero(out, TIME_TO_LIVE, options.ttlMillis()); options.group().ifPresent(group -> Tags.putNonEmpty(out, GROUP, group.utf8()));
         QueueFields.items(Tags.end(out), push.items());
     }
 
     static Push readPush(WireReader in) {
         QueueRef queue = QueueFields.ref(in);
-        Tags tags = Tags.ofCommand(in, TIME_TO_LIVE);
+        Tags tags = Tags.ofCommand(in, GROUP);
         PushOptions options = new PushOptions(
                 tags.nonZero(DELAY, "delay"),
                 tags.get(KEY, "key", key -> Label.ofUtf8(key.rest())),
                 tags.nonZero(KEY_TIME, "key time"),
                 tags.get(ATTRIBUTES, "attributes", ItemCodec::attributes).orElse(Attributes.NONE),
                 tags.get(DUE_AT, "due at", time -> Instant.ofEpochMilli(time.i64("due at"))),
-                tags.nonZero(TIME_TO_LIVE, "time to live"));
+                tags.nonZero(TIME_TO_LIVE, "time to live"), tags.get(GROUP, "group", group -> Label.ofUtf8(group.rest())));
         return new Push(queue, QueueFields.items(in), options);
     }
 
@@ -82,7 +85,7 @@ final class ItemRows {
     static Push readTaggedPush(WireReader in) {
         Push push = readPush(in);
         if (!push.options().needsLevel3()) {
-            throw new WireException("a push without attributes, a time of day or a time to live has opcode "
+            throw new WireException("a push without attributes, a time of day, a time to live or a group has opcode "
                     + QueueOps.of(push).opcode());
         }
         return push;
@@ -93,7 +96,7 @@ final class ItemRows {
         int count = push.items().size();
         boolean tracked = options.delayMillis() > 0 || options.dueAt().isPresent() || options.ttlMillis() > 0;
         int records =
-                (options.key().isPresent() ? 1 : 0) + (options.attributes().isEmpty() ? 0 : 1);
+                (options.key().isPresent() ? 1 : 0) + (options.attributes().isEmpty() && options.group().isEmpty() ? 0 : 1);
         return new Growth(
                 Growth.Kind.ADDS,
                 0,
@@ -108,7 +111,8 @@ final class ItemRows {
         return LongRows.text(push, payload)
                 + options.dueAt().map(time -> ", ready at " + time).orElse("")
                 + (options.ttlMillis() == 0 ? "" : ", expires after " + options.ttlMillis() + " ms")
-                + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
+                + options.group().map(group -> ", in " + (payload ? "group '" + group + "'" : "a group")).orElse("")
+ + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
     }
 
     // ---- take and give back
@@ -202,19 +206,19 @@ final class ItemRows {
                         QueueFields.options(new WireWriter(16), options).toByteArray()));
         change.dropExpired().ifPresent(drop -> out.u8(DROP_EXPIRED).u16(1).flag(drop));
         change.maxItems().ifPresent(most -> Tags.put(out, MAX_ITEMS, most));
-        change.maxBytes().ifPresent(most -> Tags.put(out, MAX_BYTES, most));
+        change.maxBytes().ifPresent(most -> Tags.put(out, MAX_BYTES, most)); change.rate().ifPresent(rate -> Tags.put(out, RATE, rate)); change.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED, most));
         Tags.end(out);
     }
 
     static Configure readConfigure(WireReader in) {
         QueueRef queue = QueueFields.ref(in);
-        Tags tags = Tags.ofCommand(in, MAX_BYTES);
+        Tags tags = Tags.ofCommand(in, MAX_LEASED);
         return new Configure(
                 queue,
                 tags.get(OPTIONS, "options", QueueFields::options),
                 tags.get(DROP_EXPIRED, "drop expired", drop -> drop.flag("drop expired")),
                 tags.number(MAX_ITEMS, "max items"),
-                tags.number(MAX_BYTES, "max bytes"));
+                tags.number(MAX_BYTES, "max bytes"), tags.rate(RATE), tags.maxLeased(MAX_LEASED));
     }
 
     static String text(Configure change) {
@@ -222,7 +226,7 @@ final class ItemRows {
         change.options().ifPresent(options -> parts.add(LongRows.text(options)));
         change.dropExpired().ifPresent(drop -> parts.add(drop ? "drops expired items" : "keeps expired items"));
         change.maxItems().ifPresent(most -> parts.add("max items " + most));
-        change.maxBytes().ifPresent(most -> parts.add("max bytes " + most));
+        change.maxBytes().ifPresent(most -> parts.add("max bytes " + most)); change.rate().ifPresent(rate -> parts.add("rate " + rate)); change.maxLeased().ifPresent(most -> parts.add("max leased " + most));
         return change.queue() + ": " + String.join("; ", parts);
     }
 

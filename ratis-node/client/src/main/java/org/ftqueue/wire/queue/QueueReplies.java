@@ -1,5 +1,6 @@
 package org.ftqueue.wire.queue;
 
+import org.ftqueue.api.Rate;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.BiConsumer;
@@ -46,6 +47,8 @@ public final class QueueReplies {
     // The tags of a description.
     private static final int MAX_ITEMS = 1;
     private static final int MAX_BYTES = 2;
+private static final int RATE = 3;
+private static final int MAX_LEASED = 4;
 
     private QueueReplies() {}
 
@@ -253,7 +256,7 @@ public final class QueueReplies {
         QueueSettings settings = queue.settings();
         details(out, queue).flag(settings.paused()).flag(settings.dropExpired());
         Tags.putNonZero(out, MAX_ITEMS, settings.maxItems());
-        Tags.putNonZero(out, MAX_BYTES, settings.maxBytes());
+        Tags.putNonZero(out, MAX_BYTES, settings.maxBytes()); if (settings.rate().limits()) { Tags.put(out, RATE, settings.rate()); } Tags.putNonZero(out, MAX_LEASED, settings.maxLeased());
         return Tags.end(out);
     }
 
@@ -261,9 +264,9 @@ public final class QueueReplies {
         QueueDetails queue = details(in);
         boolean paused = in.flag("paused");
         boolean dropExpired = in.flag("drop expired");
-        Tags tags = Tags.ofReply(in, MAX_BYTES);
+        Tags tags = Tags.ofReply(in, MAX_LEASED);
         QueueSettings settings = new QueueSettings(
-                paused, dropExpired, tags.nonZero(MAX_ITEMS, "max items"), tags.nonZero(MAX_BYTES, "max bytes"));
+                paused, dropExpired, tags.nonZero(MAX_ITEMS, "max items"), tags.nonZero(MAX_BYTES, "max bytes"), tags.rate(RATE).orElse(Rate.NONE), tags.maxLeased(MAX_LEASED).orElse(0));
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),

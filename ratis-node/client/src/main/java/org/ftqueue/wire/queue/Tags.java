@@ -1,5 +1,8 @@
 package org.ftqueue.wire.queue;
 
+import java.util.OptionalInt;
+import org.ftqueue.api.Rate;
+import org.ftqueue.api.QueueCommand;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -39,6 +42,10 @@ final class Tags {
         if (value.length > 0) {
             out.u8(tag).bytes16(value);
         }
+    }
+
+    static void put(WireWriter out, int tag, Rate rate) {
+        out.u8(tag).u16(2 * Integer.BYTES).u32(rate.count()).u32((int) rate.periodMillis());
     }
 
     static WireWriter end(WireWriter out) {
@@ -91,6 +98,27 @@ final class Tags {
             throw new WireException(field + " is 0; leave it out");
         }
         return value.orElse(0);
+    }
+
+    Optional<Rate> rate(int tag) {
+        return get(tag, "rate", in -> {
+            int count = in.i32("count of the rate");
+            int periodMillis = in.i32("period of the rate");
+            Rate rate = new Rate(count, periodMillis);
+            if (rate.periodMillis() != periodMillis) {
+                throw new WireException("a rate with the count 0 has a period of " + rate.periodMillis() + " ms");
+            }
+            return rate;
+        });
+    }
+
+    /** Reads a field of eight bytes that limits leased items. */
+    OptionalInt maxLeased(int tag) {
+        OptionalLong most = number(tag, "max leased");
+        if (most.orElse(0) < 0 || most.orElse(0) > QueueCommand.MAX_UNREADY) {
+            throw new WireException("max leased is " + most.orElse(0) + ", 0 to " + QueueCommand.MAX_UNREADY + " is allowed");
+        }
+        return most.isPresent() ? OptionalInt.of((int) most.getAsLong()) : OptionalInt.empty();
     }
 
     OptionalLong number(int tag, String field) {

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.store;
 
+import org.ftqueue.api.Label;
 import org.ftqueue.api.ItemId;
 import org.jspecify.annotations.Nullable;
 
@@ -10,33 +11,30 @@ import org.jspecify.annotations.Nullable;
  * @param attributeBytes how many of the stored bytes are attributes
  * @param ttlNanos       how long it may be ready without being delivered, or {@link #NO_TTL}
  * @param failure        null if no attempt has failed
+ * @param group          null if it is in none
  */
 public record ItemExtras(
         @Nullable ItemId id,
         int attributeBytes,
         long ttlNanos,
-        @Nullable StoredFailure failure) {
-    /** The item never expires. */
+        @Nullable StoredFailure failure, @Nullable Label group) {
+/** The item never expires. */
     public static final long NO_TTL = -1;
 
     /** Shared by all items without extras. */
-    public static final ItemExtras NONE = new ItemExtras(null, 0, NO_TTL, null);
+    public static final ItemExtras NONE = new ItemExtras(null, 0, NO_TTL, null, null);
 
-    private static final int OBJECT_BYTES = 32;
+    private static final int OBJECT_BYTES = 40;
     private static final int ID_BYTES = 32;
 
     /** Returns these extras; {@link #NONE} itself if there are none. */
     public static ItemExtras of(
-            @Nullable ItemId id, int attributeBytes, long ttlNanos, @Nullable StoredFailure failure) {
-        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null
-                ? NONE
-                : new ItemExtras(id, attributeBytes, ttlNanos, failure);
+            @Nullable ItemId id, int attributeBytes, long ttlNanos, @Nullable StoredFailure failure, @Nullable Label group) { ItemExtras extras = new ItemExtras(id, attributeBytes, ttlNanos, failure, group); return extras.isEmpty() ? NONE : extras;
     }
 
     /** Returns whether there are none. */
     public boolean isEmpty() {
-        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null;
-    }
+        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null && group == null; }
 
     /** Returns whether the item has a time to live. */
     public boolean expires() {
@@ -50,26 +48,27 @@ public record ItemExtras(
 
     /** Returns them with another time to live, or {@link #NO_TTL}. */
     public ItemExtras withTtl(long nanos) {
-        return nanos == ttlNanos ? this : of(id, attributeBytes, nanos, failure);
+        return nanos == ttlNanos ? this : of(id, attributeBytes, nanos, failure, group);
     }
 
     /** Returns them with another last failure. */
     public ItemExtras withFailure(StoredFailure last) {
-        return new ItemExtras(id, attributeBytes, ttlNanos, last);
-    }
+        return new ItemExtras(id, attributeBytes, ttlNanos, last, group); }
+
+/** Returns them with this object for the name of their group, so that items share it. */
+public ItemExtras withGroup(Label name) { return new ItemExtras(id, attributeBytes, ttlNanos, failure, name); }
 
     /** Returns them for an item that leaves its queue, keeps this id, and is a dead letter where it arrives or not. */
     public ItemExtras moved(ItemId lasting, boolean dead) {
         return new ItemExtras(
-                lasting, attributeBytes, dead ? NO_TTL : ttlNanos, failure == null ? null : failure.asDead(dead));
+                lasting, attributeBytes, dead ? NO_TTL : ttlNanos, failure == null ? null : failure.asDead(dead), group);
     }
 
     /** Returns those of the item so many places later in a run of equal items with consecutive ids. */
     public ItemExtras plus(long places) {
-        return id == null || places == 0 ? this : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure);
-    }
+        return id == null || places == 0 ? this : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure, group); }
 
-    /** Returns the bytes of heap that they take if no other item shares them. */
+ /** Returns the bytes of heap that they take if no other item shares them, without the name of the group. */
     public long heldBytes() {
         return isEmpty() ? 0 : OBJECT_BYTES + (id == null ? 0 : ID_BYTES) + (failure == null ? 0 : failure.heldBytes());
     }

@@ -106,10 +106,6 @@ final class QueueSet extends ShellCommand implements DashedWords {
     }
 
     private static QueueSettings after(QueueSettings old, QueueCommand.Configure changes) {
-        return new QueueSettings(
-                old.paused(),
-                changes.dropExpired().orElse(old.dropExpired()),
-                changes.maxItems().orElse(old.maxItems()),
-                changes.maxBytes().orElse(old.maxBytes()));
+        return changes.appliedTo(old);
     }
 }

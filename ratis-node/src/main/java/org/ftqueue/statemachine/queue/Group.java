@@ -1,0 +1,58 @@
+package org.ftqueue.statemachine.queue;
+
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
+
+/**
+ * Those items of one group that are not in the queue's {@link FreshList}. Only the first item of a group is ever delivered. Immutable.
+ *
+ * @param tracked the numbers of those that are {@link TrackedItems}
+ * @param parts   the first numbers of its parts on disk
+ */
+record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts) {
+    private static final TreePSet<Long> NO_NUMBERS = TreePSet.empty();
+
+    /** Returns a group without items. */
+    static Group named(Label name) {
+        return new Group(name, NO_NUMBERS, NO_NUMBERS);
+    }
+
+    /** Returns the bytes of heap that the name of a group takes; 0 for null. */
+    static long heldBytes(@Nullable Label name) {
+        return name == null ? 0 : HeapSize.WRAPPER + HeapSize.bytes(name.utf8().length);
+    }
+
+    /** Returns the lowest number; {@link FreshList#NONE} if it has no item. */
+    long first() {
+        return Math.min(tracked.isEmpty() ? FreshList.NONE : tracked.first(), firstOnDisk());
+    }
+
+    /** Returns the lowest number in a part on disk, or {@link FreshList#NONE}. */
+    long firstOnDisk() {
+        return parts.isEmpty() ? FreshList.NONE : parts.first();
+    }
+
+    /** Returns whether its first item is in a part on disk. */
+    boolean beginsOnDisk() {
+        return !parts.isEmpty() && parts.first() == first();
+    }
+
+    /** Returns whether its first item is tracked, and the next one is in a part on disk. */
+    boolean continuesOnDisk() {
+        if (parts.isEmpty() || beginsOnDisk()) {
+            return false;
+        }
+        Long second = tracked.higher(first());
+        return second == null || second > parts.first();
+    }
+
+    Group withTracked(TreePSet<Long> numbers) {
+        return new Group(name, numbers.isEmpty() ? NO_NUMBERS : numbers, parts);
+    }
+
+    Group withParts(TreePSet<Long> firstNumbers) {
+        return new Group(name, tracked, firstNumbers.isEmpty() ? NO_NUMBERS : firstNumbers);
+    }
+}

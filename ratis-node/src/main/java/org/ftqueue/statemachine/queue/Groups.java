@@ -1,0 +1,150 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The groups of one queue that have a tracked item or a part of their own on disk. Other groups cost nothing here. Only
+ * {@link TrackedItems} changes them. Each change costs O(log n); a copy costs nothing.
+ */
+final class Groups {
+    /** The record, one set of numbers, and its place by name. */
+    private static final long BYTES_PER_GROUP = 24 + 24 + HeapSize.TREE_NODE;
+
+    private static final long BYTES_PER_NUMBER = HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
+
+    /** Of a queue without groups. It is never changed. */
+    static final Groups NONE = new Groups();
+
+    private TreePMap<Label, Group> byName = TreePMap.empty();
+
+    /** The parts of all groups, by their first numbers. Their ranges may overlap. */
+    private TreePMap<Long, ColdPart> parts = TreePMap.empty();
+
+    /** The keys of those parts with which a group begins. */
+    private TreePSet<Long> firstParts = TreePSet.empty();
+
+    private int groupsWithParts;
+    private long partItems;
+    private long partBytes;
+    private long referenceBytes;
+    private long groupBytes;
+
+    Groups copy() {
+        Groups copy = new Groups();
+        copy.byName = byName;
+        copy.parts = parts;
+        copy.firstParts = firstParts;
+        copy.groupsWithParts = groupsWithParts;
+        copy.partItems = partItems;
+        copy.partBytes = partBytes;
+        copy.referenceBytes = referenceBytes;
+        copy.groupBytes = groupBytes;
+        return copy;
+    }
+
+    boolean isEmpty() {
+        return byName.isEmpty();
+    }
+
+    /** Returns the group with this name, which may have no item. */
+    Group get(Label name) {
+        Group group = byName.get(name);
+        return group == null ? Group.named(name) : group;
+    }
+
+    Collection<Group> all() {
+        return byName.values();
+    }
+
+    /** Returns whether an item of this group, if it has one, must wait for one with a lower number. */
+    boolean holdBack(@Nullable Label name, long number) {
+        return name != null && get(name).first() < number;
+    }
+
+    /** Returns the parts on disk by their first numbers. */
+    NavigableMap<Long, ColdPart> parts() {
+        return parts;
+    }
+
+    /** Returns the part on disk that begins with this number, which must exist. */
+    ColdPart part(long first) {
+        return Objects.requireNonNull(parts.get(first));
+    }
+
+    /** Returns the first numbers of the groups that begin on disk. Nothing holds these items back. */
+    NavigableSet<Long> firstParts() {
+        return firstParts;
+    }
+
+    /** Returns the lowest of {@link #firstParts}, or {@link FreshList#NONE}. */
+    long firstOnDisk() {
+        return firstParts.isEmpty() ? FreshList.NONE : firstParts.first();
+    }
+
+    int groupsWithParts() {
+        return groupsWithParts;
+    }
+
+    /** Returns how many items the parts have. */
+    long partItems() {
+        return partItems;
+    }
+
+    /** Returns the sum of their lengths. */
+    long partBytes() {
+        return partBytes;
+    }
+
+    /** Returns the bytes of heap that the parts take. */
+    long referenceBytes() {
+        return referenceBytes;
+    }
+
+    long heldBytes() {
+        return referenceBytes + groupBytes;
+    }
+
+    // ---- changes
+
+    /** @param before as {@link #get} returned it */
+    void replace(Group before, Group after) {
+        byName = after.first() == FreshList.NONE ? byName.minus(after.name()) : byName.plus(after.name(), after);
+        firstParts = before.beginsOnDisk() ? firstParts.minus(before.first()) : firstParts;
+        firstParts = after.beginsOnDisk() ? firstParts.plus(after.first()) : firstParts;
+        count(before, -1);
+        count(after, 1);
+    }
+
+    private void count(Group group, int sign) {
+        if (group.first() != FreshList.NONE) {
+            groupsWithParts += group.parts().isEmpty() ? 0 : sign;
+            groupBytes += sign * (BYTES_PER_GROUP + Group.heldBytes(group.name()) + group.tracked().size() * BYTES_PER_NUMBER);
+        }
+    }
+
+    /** Its group must be {@linkplain #replace replaced} too. */
+    void addPart(ColdPart part) {
+        parts = parts.plus(part.first(), part);
+        count(part, 1);
+    }
+
+    /** Likewise. */
+    void removePart(ColdPart part) {
+        parts = parts.minus(part.first());
+        count(part, -1);
+    }
+
+    private void count(ColdPart part, int sign) {
+        partItems += (long) sign * part.size();
+        partBytes += (long) sign * part.bytes();
+        referenceBytes += sign * (part.heldBytes() + BYTES_PER_NUMBER);
+    }
+}

@@ -1,0 +1,126 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.Iterator;
+import java.util.TreeSet;
+
+/**
+ * Keeps the next item of each queue known: an item at the head of a {@link FreshList} that its group holds back is set aside, to wait
+ * with that group. This follows each change, so a request that is rejected changes nothing, and a waiting consumer is woken only for an
+ * item that it can get. What exceeds the limits of one command is left to the following entries.
+ */
+final class Heads {
+    /** Most items or parts that one command, or the beginning of one entry, sets aside. */
+    static final int MOST_STEPS = 10_000;
+
+    /** Of all queues together. Beyond it, nothing is set aside until waiting items have gone to disk or were delivered. */
+    static final int MOST_WAITING = 20_000;
+
+    /** The leader writes waiting items to disk when all queues together have more. */
+    static final int MANY_WAITING = MOST_WAITING / 2;
+
+    /** The same limit for the references to the parts of groups. */
+    static final long MOST_REFERENCE_BYTES = 16 << 20;
+
+    // Each queue may have so much whatever the others have.
+    private static final int OWN_WAITING = 64;
+    private static final long OWN_REFERENCE_BYTES = 16 << 10;
+
+    private final QueueTable queues;
+    private final Timers timers;
+    private final QueueStateMachine.Changes changes;
+
+    /** Has at least the queues whose search is not finished. Derived. */
+    private final TreeSet<Integer> searching = new TreeSet<>();
+
+    private int stepsLeft;
+
+    Heads(QueueTable queues, Timers timers, QueueStateMachine.Changes changes) {
+        this.queues = queues;
+        this.timers = timers;
+        this.changes = changes;
+    }
+
+    /** Must be called before each command. */
+    void beginCommand() {
+        stepsLeft = MOST_STEPS;
+    }
+
+    /** Must be called after each operation, also within a transaction. */
+void after(Result result) {
+        if (result instanceof Result.Rejected) {
+            queues.forgetWritten();
+        } else {
+            advanceWritten(); } }
+
+    /** Must be called last when an entry begins. */
+    void timePasses(long stampNanos) {
+        timers.paced().runUntil(stampNanos, queue -> queue.setPace(queue.pace().woken()));
+        beginCommand();
+        for (Iterator<Integer> ids = searching.iterator(); ids.hasNext(); ) {
+            Queue queue = queues.read(ids.next());
+            if (queue == null || !isSearching(queue)) {
+                ids.remove();
+            } else if (canGoOn(queue)) {
+                queues.write(queue.id());
+            }
+        }
+        advanceWritten();
+    }
+
+    private void advanceWritten() {
+        // All are counted first, so that the limits do not depend on the order.
+        queues.forEachWritten(Queue::countGroups);
+        queues.forEachWritten(queue -> {
+            if (queue.needsHeads()) {
+                advance(queue);
+                note(queue);
+                if (NextItem.searchesOnDisk(queue)) {
+                    var unused = queues.wants().needFirst(queue, 1);
+                }
+                changes.itemsArrived(queue.id());
+                queue.headsAreDone();
+            }
+        });
+        queues.forgetWritten();
+    }
+
+    /** Sets items aside until the next one is known, as far as the limits allow. For a queue that may be changed. */
+    void advance(Queue queue) {
+        while (stepsLeft > 0 && NextItem.isBehindHead(queue) && hasSpace(queue)) {
+            stepsLeft--;
+            queue.setHeadAside();
+        }
+    }
+
+    private boolean hasSpace(Queue queue) {
+        Totals totals = queues.totals();
+        return queue.fresh().coldHead() != null
+                || ((totals.waitingItems() < MOST_WAITING || queue.tracked().waitingCount() < OWN_WAITING)
+                        && (totals.referenceBytes() < MOST_REFERENCE_BYTES || queue.groups().referenceBytes() < OWN_REFERENCE_BYTES));
+    }
+
+    /** Must be called for a queue that was read from a snapshot. */
+    void note(Queue queue) {
+        timers.paced().note(queue);
+        if (isSearching(queue)) {
+            searching.add(queue.id());
+        }
+    }
+
+    private static boolean isSearching(Queue queue) {
+        return NextItem.isBehindHead(queue) || NextItem.searchesOnDisk(queue);
+    }
+
+    private boolean canGoOn(Queue queue) {
+        return NextItem.isBehindHead(queue) ? hasSpace(queue) : NextItem.searchesOnDisk(queue) && !queue.isStalled();
+    }
+
+    /** Returns whether an entry would carry a search on. */
+    boolean needEntry() {
+        return !searching.isEmpty() && searching.stream().map(queues::read).anyMatch(queue -> queue != null && canGoOn(queue));
+    }
+
+    void clear() {
+        searching.clear();
+    }
+}
