@@ -27,20 +27,22 @@ public interface Backlog {
      * @param movableBytes of heap that spills could free
      * @param anyChunk     whether the state has ever made a chunk
      * @param anyWant      whether {@link #takeWants} has something
- * @param manyWait     whether so many items wait behind their groups that they must go to disk, however little heap they take
- */
-record Memory(long movableBytes, boolean anyChunk, boolean anyWant, boolean manyWait) {}
+     * @param manyWait     whether so many items wait behind their groups that they must go to disk, however little heap they take
+     */
+    record Memory(long movableBytes, boolean anyChunk, boolean anyWant, boolean manyWait) {}
 
     /**
      * Says that a request has used a queue with items on disk.
      *
      * @param count how many of the first ready items it waits for; 0 if it does not
      * @param ids   of the items that it waits for
- * @param place the number of an item of a group that it waits for, or -1. A transaction that was undone had freed that group itself
- */
-record Want(int queueId, int count, List<ItemId> ids, long place) {
-/** A want that concerns no group. */
-public Want(int queueId, int count, List<ItemId> ids) { this(queueId, count, ids, -1); }
+     * @param place the number of an item of a group that it waits for, or -1. A transaction that was undone had freed that group itself
+     */
+    record Want(int queueId, int count, List<ItemId> ids, long place) {
+        /** A want that concerns no group. */
+        public Want(int queueId, int count, List<ItemId> ids) {
+            this(queueId, count, ids, -1);
+        }
 
         /** Returns whether a request waits. */
         public boolean isUrgent() {

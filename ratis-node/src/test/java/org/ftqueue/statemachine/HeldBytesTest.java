@@ -153,6 +153,19 @@ class HeldBytesTest {
                             PushOptions.NONE.expiringAfter(HOUR).withAttribute("a", "x".repeat(i % 2)))));
             test.rig.after(Duration.ofMillis(HOUR)).deliver();
         });
+        for (int length : new int[] {4, Label.MAX_BYTES}) {
+            Consumer<HeldBytesTest> groups = test -> times(
+                    MANY,
+                    i -> test.apply(new Push(JOBS, items(1, 1), PushOptions.NONE.inGroup(Label.of(name(i, length))))));
+            all.put("groups named by " + length, groups);
+            all.put(
+                    "leased groups named by " + length,
+                    groups.andThen(test -> test.apply(new Take(List.of(JOBS), MANY, HOUR))));
+            all.put("items that wait behind a group named by " + length, test -> {
+                test.apply(new Push(JOBS, items(MANY, 1), PushOptions.NONE.inGroup(Label.of(name(0, length)))));
+                test.apply(new Take(List.of(JOBS), 1, HOUR));
+            });
+        }
         all.put("moved items between deleted ones", test -> {
             QueueRef other = test.create("other");
             test.push(JOBS, MANY, 1);
@@ -213,13 +226,20 @@ class HeldBytesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ready", "delayed", "dead"})
+    @ValueSource(strings = {"ready", "delayed", "dead", "waiting"})
     void referencesToChunks(String state) throws IOException {
         rig.one(Rig.raiseLevel());
         session = rig.open();
         create("jobs");
         Size empty = Size.of(rig);
-        apply(new Push(JOBS, items(MANY, 100), state.equals("delayed") ? delayed() : PushOptions.NONE));
+        PushOptions grouped = PushOptions.NONE.inGroup(Label.of("g"));
+        apply(new Push(
+                JOBS,
+                items(MANY, 100),
+                state.equals("delayed") ? delayed() : state.equals("waiting") ? grouped : PushOptions.NONE));
+        if (state.equals("waiting")) {
+            apply(new Take(List.of(JOBS), 1, HOUR));
+        }
         if (state.equals("dead")) {
             apply(new Take(List.of(JOBS), MANY, HOUR));
             times(MANY, i -> apply(new QueueCommand.Reject(new Lease(1, i, 1))));

@@ -69,11 +69,13 @@ class EveryDecoderTest {
             "snapshot-3-level-3",
             "queues-snapshot-level-3",
             "queues-snapshot-chunks",
+            "queues-snapshot-groups",
             "chunk-of-items",
             "backlog-spill",
             "backlog-spill-bodies",
             "backlog-load",
             "backlog-load-bodies",
+            "backlog-spill-group",
             "backlog-stall",
             "chat-snapshot",
             "backup");

@@ -21,7 +21,8 @@ public record PushOptions(
         long keyMillis,
         Attributes attributes,
         Optional<Instant> dueAt,
-        long ttlMillis, Optional<Label> group) {
+        long ttlMillis,
+        Optional<Label> group) {
     /** Longest delay of an item, and longest memory of a key. */
     public static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1000;
 
@@ -30,7 +31,8 @@ public record PushOptions(
     public static final PushOptions NONE = new PushOptions(0, Optional.empty(), 0);
 
     public PushOptions {
-        Objects.requireNonNull(key, "key"); Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(key, "key");
+        Objects.requireNonNull(group, "group");
         Objects.requireNonNull(attributes, "attributes");
         if (delayMillis < 0 || delayMillis > MAX_MILLIS || keyMillis < 0 || keyMillis > MAX_MILLIS) {
             throw new IllegalArgumentException("items are delayed, and keys remembered, for at most 366 days");
@@ -55,9 +57,10 @@ public record PushOptions(
 
     /** Options that a cluster accepts from level 2 on. */
     public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
-        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty()); }
+        this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty());
+    }
 
- public PushOptions delayedBy(long millis) {
+    public PushOptions delayedBy(long millis) {
         return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis, group);
     }
 

@@ -1,9 +1,9 @@
 package org.ftqueue.api;
 
-import java.util.OptionalInt;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** What a client can ask of the queue machine. Commands change state and are numbered; queries do neither. */
@@ -288,27 +288,49 @@ public sealed interface QueueCommand {
             Optional<QueueOptions> options,
             Optional<Boolean> dropExpired,
             OptionalLong maxItems,
-            OptionalLong maxBytes, Optional<Rate> rate, OptionalInt maxLeased) implements QueueCommand {
+            OptionalLong maxBytes,
+            Optional<Rate> rate,
+            OptionalInt maxLeased)
+            implements QueueCommand {
         public Configure {
             if (maxItems.orElse(0) < 0 || maxBytes.orElse(0) < 0) {
-                throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit"); }
-maxLeased.ifPresent(QueueSettings::requireMaxLeased);
-}
+                throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
+            }
+            maxLeased.ifPresent(QueueSettings::requireMaxLeased);
+        }
 
-/** A change that leaves the limits on the pace as they are. */
-public Configure(QueueRef queue, Optional<QueueOptions> options, Optional<Boolean> dropExpired, OptionalLong maxItems, OptionalLong maxBytes) {
-    this(queue, options, dropExpired, maxItems, maxBytes, Optional.empty(), OptionalInt.empty());
-}
+        /** A change that leaves the limits on the pace as they are. */
+        public Configure(
+                QueueRef queue,
+                Optional<QueueOptions> options,
+                Optional<Boolean> dropExpired,
+                OptionalLong maxItems,
+                OptionalLong maxBytes) {
+            this(queue, options, dropExpired, maxItems, maxBytes, Optional.empty(), OptionalInt.empty());
+        }
 
-/** Returns a change of both limits on the pace, and of nothing else. */
-public static Configure pace(QueueRef queue, Rate rate, int maxLeased) {
-    return new Configure(queue, Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), Optional.of(rate), OptionalInt.of(maxLeased));
-}
+        /** Returns a change of both limits on the pace, and of nothing else. */
+        public static Configure pace(QueueRef queue, Rate rate, int maxLeased) {
+            return new Configure(
+                    queue,
+                    Optional.empty(),
+                    Optional.empty(),
+                    OptionalLong.empty(),
+                    OptionalLong.empty(),
+                    Optional.of(rate),
+                    OptionalInt.of(maxLeased));
+        }
 
-/** Returns the settings after this change. */
-public QueueSettings appliedTo(QueueSettings before) {
-    return new QueueSettings(before.paused(), dropExpired.orElse(before.dropExpired()), maxItems.orElse(before.maxItems()), maxBytes.orElse(before.maxBytes()), rate.orElse(before.rate()), maxLeased.orElse(before.maxLeased()));
-}
+        /** Returns the settings after this change. */
+        public QueueSettings appliedTo(QueueSettings before) {
+            return new QueueSettings(
+                    before.paused(),
+                    dropExpired.orElse(before.dropExpired()),
+                    maxItems.orElse(before.maxItems()),
+                    maxBytes.orElse(before.maxBytes()),
+                    rate.orElse(before.rate()),
+                    maxLeased.orElse(before.maxLeased()));
+        }
     }
 
     /** Reads; ordered when strict, from one node's applied state when stale. */

@@ -10,24 +10,28 @@ package org.ftqueue.api;
  * @param rate        most deliveries in a period, by take and pop together
  * @param maxLeased   most items that are leased at once; 0 for no limit
  */
-public record QueueSettings(boolean paused, boolean dropExpired, long maxItems, long maxBytes, Rate rate, int maxLeased) {
+public record QueueSettings(
+        boolean paused, boolean dropExpired, long maxItems, long maxBytes, Rate rate, int maxLeased) {
     /** Of a new queue, and of every queue below level 3. */
     public static final QueueSettings DEFAULT = new QueueSettings(false, false, 0, 0, Rate.NONE, 0);
 
     /** @throws IllegalArgumentException if a limit is negative */
     public QueueSettings {
         if (maxItems < 0 || maxBytes < 0) {
-            throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit"); }
-requireMaxLeased(maxLeased);
-}
-
-static void requireMaxLeased(int most) {
-    if (most < 0 || most > QueueCommand.MAX_UNREADY) {
-        throw new IllegalArgumentException("the limit on leased items is 1 to " + QueueCommand.MAX_UNREADY + ", or 0 for none");
+            throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
+        }
+        requireMaxLeased(maxLeased);
     }
-}
+
+    static void requireMaxLeased(int most) {
+        if (most < 0 || most > QueueCommand.MAX_UNREADY) {
+            throw new IllegalArgumentException(
+                    "the limit on leased items is 1 to " + QueueCommand.MAX_UNREADY + ", or 0 for none");
+        }
+    }
 
     /** Returns these settings, paused or not. */
     public QueueSettings withPaused(boolean now) {
-        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased); }
+        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased);
+    }
 }

@@ -30,7 +30,8 @@ public record QueuedItem(
         Optional<Instant> expiresAt,
         Optional<Holder> holder,
         Optional<Failure> failure,
-        Optional<Label> group, Attributes attributes,
+        Optional<Label> group,
+        Attributes attributes,
         int length,
         byte[] body) {
 

@@ -30,8 +30,8 @@ public record Rate(int count, long periodMillis) {
     /** @throws IllegalArgumentException if the count or the period is out of range */
     public Rate {
         if (count < 0 || count > MAX_COUNT || periodMillis < SECOND || periodMillis > DAY) {
-            throw new IllegalArgumentException(
-                    "a rate is at most " + MAX_COUNT + " deliveries in a period of 1 second to 24 hours, such as 100/s");
+            throw new IllegalArgumentException("a rate is at most " + MAX_COUNT
+                    + " deliveries in a period of 1 second to 24 hours, such as 100/s");
         }
         periodMillis = count == 0 ? SECOND : periodMillis;
     }
@@ -54,11 +54,13 @@ public record Rate(int count, long periodMillis) {
         Matcher form = FORM.matcher(plain);
         long unit = form.matches() ? unitMillis(form.group(3)) : 0;
         if (unit == 0) {
-            throw new IllegalArgumentException("a rate is a count for a period, such as 100/s, 5/m, 1000/h or 1/10s; or none");
+            throw new IllegalArgumentException(
+                    "a rate is a count for a period, such as 100/s, 5/m, 1000/h or 1/10s; or none");
         }
         int count = Integer.parseInt(form.group(1));
         if (count == 0) {
-            throw new IllegalArgumentException("a rate is at least 1 in its period; to deliver nothing, pause the queue");
+            throw new IllegalArgumentException(
+                    "a rate is at least 1 in its period; to deliver nothing, pause the queue");
         }
         return new Rate(count, unit * (form.group(2) == null ? 1 : Long.parseLong(form.group(2))));
     }

@@ -1,6 +1,5 @@
 package org.ftqueue.wire;
 
-import org.ftqueue.api.Rate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.wire.Golden.assertGolden;
@@ -46,6 +45,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
@@ -242,7 +242,9 @@ class GoldenQueueTest {
                 never,
                 ann,
                 Optional.empty(),
-                Optional.empty(), ATTRIBUTES, 2,
+                Optional.empty(),
+                ATTRIBUTES,
+                2,
                 Item.of(42));
         assertGolden("reply-taken", List.of(new TakenItem(LEASE, leased)), ItemReplies::taken, ItemCodec::decodeTaken);
 
@@ -257,7 +259,9 @@ class GoldenQueueTest {
                 never,
                 Optional.empty(),
                 Optional.of(failure),
-                Optional.empty(), Attributes.NONE, 500,
+                Optional.empty(),
+                Attributes.NONE,
+                500,
                 Item.of(42));
         QueuedItem ready = new QueuedItem(
                 ItemId.parse("1-8"),
@@ -269,7 +273,10 @@ class GoldenQueueTest {
                 Optional.of(TIME),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(), Attributes.NONE, 0, new byte[0]);
+                Optional.empty(),
+                Attributes.NONE,
+                0,
+                new byte[0]);
         assertGolden(
                 "reply-item-page",
                 new ItemPage(List.of(dead, ready), Optional.of(CURSOR)),
@@ -292,7 +299,7 @@ class GoldenQueueTest {
                 .toByteArray();
         assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
                 .isInstanceOf(WireException.class)
-                .hasMessage("tag 9 is unknown; 1 to 4 are allowed");
+                .hasMessage("tag 9 is unknown; 1 to 6 are allowed");
     }
 
     @Test

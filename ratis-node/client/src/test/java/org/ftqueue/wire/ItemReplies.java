@@ -67,7 +67,9 @@ public final class ItemReplies {
                         millis(item.dueAt()),
                         millis(item.expiresAt()),
                         holder(item.holder()),
-                        failure, item.group(), item.attributes().storedBytes(),
+                        failure,
+                        item.group(),
+                        item.attributes().storedBytes(),
                         item.length())
                 .writeTo(out, item.body().length)
                 .toByteArray();

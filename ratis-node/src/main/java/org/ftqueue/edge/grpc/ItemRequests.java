@@ -40,7 +40,8 @@ final class ItemRequests {
                 request.hasDueAtMillis()
                         ? Optional.of(Instant.ofEpochMilli(request.getDueAtMillis()))
                         : Optional.empty(),
-                request.getTtlMillis(), Optional.empty());
+                request.getTtlMillis(),
+                Optional.empty());
         return new QueueCommand.PushForIds(new QueueCommand.Push(
                 Requests.queue(request.getQueue()), WorkRequests.items(request.getItemsList()), options));
     }

@@ -97,8 +97,8 @@ final class Pager {
 
     private volatile boolean exhausted;
 
-/** Whether the last look could spill no waiting items although there were many; only ticks look again then. */
-private volatile boolean exhaustedWaiting;
+    /** Whether the last look could spill no waiting items although there were many; only ticks look again then. */
+    private volatile boolean exhaustedWaiting;
 
     /**
      * @param spareDiskBytes how much further chunks may take of this node's disk
@@ -134,7 +134,8 @@ private volatile boolean exhaustedWaiting;
     void applied() {
         if (leading.getAsBoolean()) {
             Backlog.Memory memory = state.backlog().memory();
-            boolean due = memory.anyWant() || (memory.manyWait() && !exhaustedWaiting) || memory.movableBytes() > lookAtBytes;
+            boolean due =
+                    memory.anyWant() || (memory.manyWait() && !exhaustedWaiting) || memory.movableBytes() > lookAtBytes;
             if (due && budget.isUsed(memory) && !lookPending.getAndSet(true)) {
                 run(this::look);
             }
@@ -205,8 +206,10 @@ private volatile boolean exhaustedWaiting;
         wants.merge(
                 want.queueId(),
                 want,
-                (old, next) ->
-                        old.ids().isEmpty() && (!next.ids().isEmpty() || next.count() > old.count() || next.place() > old.place()) ? next : old);
+                (old, next) -> old.ids().isEmpty()
+                                && (!next.ids().isEmpty() || next.count() > old.count() || next.place() > old.place())
+                        ? next
+                        : old);
     }
 
     // ---- to disk
@@ -239,7 +242,9 @@ private volatile boolean exhaustedWaiting;
         exhausted = tight
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
-        exhaustedWaiting = memory.manyWait() && commands.isEmpty(); if (!commands.isEmpty()) { spilling = true;
+        exhaustedWaiting = memory.manyWait() && commands.isEmpty();
+        if (!commands.isEmpty()) {
+            spilling = true;
             order(commands, applied -> {
                 spilling = false;
                 if (applied) {

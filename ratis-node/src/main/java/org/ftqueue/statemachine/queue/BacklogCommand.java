@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -28,7 +28,7 @@ sealed interface BacklogCommand {
     int LOAD = 3;
     int LOAD_BODIES = 4;
     int STALL = 5;
-int SPILL_GROUP = 6;
+    int SPILL_GROUP = 6;
 
     int queueId();
 
@@ -63,9 +63,9 @@ int SPILL_GROUP = 6;
     record Stall(int queueId, ChunkName chunk) implements BacklogCommand {}
 
     /** Packs the waiting items of a group whose numbers are in this range into chunks. */
-record SpillGroup(int queueId, Label group, long first, long last, int chunkBytes) implements BacklogCommand {}
+    record SpillGroup(int queueId, Label group, long first, long last, int chunkBytes) implements BacklogCommand {}
 
-/** Returns the bytes of this command. */
+    /** Returns the bytes of this command. */
     default byte[] encode(ItemStore store) {
         ByteArrayOutputStream bytes =
                 new ByteArrayOutputStream(this instanceof Load load ? load.pack().length + 256 : 256);
@@ -100,8 +100,14 @@ record SpillGroup(int queueId, Label group, long first, long last, int chunkByte
             out.writeByte(LOAD_BODIES);
             writeList(out, load.numbers(), out::writeLong);
             writeList(out, load.bodies(), body -> SnapshotFormat.writeBytes(out, body));
-        } else if (this instanceof SpillGroup spill) { out.writeByte(SPILL_GROUP); SnapshotFormat.writeBytes(out, spill.group().utf8()); out.writeLong(spill.first()); out.writeLong(spill.last()); out.writeInt(spill.chunkBytes());
-} else { out.writeByte(STALL);
+        } else if (this instanceof SpillGroup spill) {
+            out.writeByte(SPILL_GROUP);
+            SnapshotFormat.writeBytes(out, spill.group().utf8());
+            out.writeLong(spill.first());
+            out.writeLong(spill.last());
+            out.writeInt(spill.chunkBytes());
+        } else {
+            out.writeByte(STALL);
             ((Stall) this).chunk().writeTo(out);
         }
     }
@@ -134,8 +140,9 @@ record SpillGroup(int queueId, Label group, long first, long last, int chunkByte
                         readList(in, in::readLong),
                         readList(in, () -> SnapshotFormat.readBytes(in, "body", bytes.length)));
             case STALL -> new Stall(queueId, ChunkName.read(in));
-            case SPILL_GROUP -> new SpillGroup(queueId, format.readLabel(in), in.readLong(), in.readLong(), in.readInt());
-default -> throw new IOException("opcode " + opcode + " is no command for the backlog");
+            case SPILL_GROUP ->
+                new SpillGroup(queueId, format.readLabel(in), in.readLong(), in.readLong(), in.readInt());
+            default -> throw new IOException("opcode " + opcode + " is no command for the backlog");
         };
         if (in.available() > 0) {
             throw new IOException(in.available() + " bytes follow a command for the backlog");

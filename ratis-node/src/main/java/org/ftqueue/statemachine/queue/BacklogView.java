@@ -50,16 +50,22 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ReadyOnDisk.lacking(queue, want.count());
         Loads loads = new Loads(queue, store, chunks);
-GroupLoads ofGroups = new GroupLoads(queue, loads);
-if (!ofGroups.addNeeded(want.place())) { addFirst(loads, queue, ahead, lacking > 0 ? lacking : want.count()); }
-ofGroups.addAhead();
-return loads.finish(true); }
+        GroupLoads ofGroups = new GroupLoads(queue, loads);
+        if (!ofGroups.addNeeded(want.place())) {
+            addFirst(loads, queue, ahead, lacking > 0 ? lacking : want.count());
+        }
+        ofGroups.addAhead();
+        return loads.finish(true);
+    }
 
-/** Returns a load of the first ready item that is on disk. */
-private List<Backlog.Load> first(Queue queue) {
-Loads loads = new Loads(queue, store, chunks);
-if (!new GroupLoads(queue, loads).addNeeded(ReadyOnDisk.firstNumber(queue))) { addFirst(loads, queue, 0, 1); }
-return loads.finish(true); }
+    /** Returns a load of the first ready item that is on disk. */
+    private List<Backlog.Load> first(Queue queue) {
+        Loads loads = new Loads(queue, store, chunks);
+        if (!new GroupLoads(queue, loads).addNeeded(ReadyOnDisk.firstNumber(queue))) {
+            addFirst(loads, queue, 0, 1);
+        }
+        return loads.finish(true);
+    }
 
     /** Adds the first ready items that are on disk, apart from groups' parts: so many bytes, and so many items unless fewer fill a reply. */
     private static void addFirst(Loads loads, Queue queue, long bytes, long count) {
@@ -77,13 +83,18 @@ return loads.finish(true); }
                 leftItems--;
                 item = items.hasNext() ? items.next() : null;
             } else if (part != null) {
-                long left = Math.max((bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(), leftItems * (part.packedBytes() / part.size() + 1));
+                long left = Math.max(
+                        (bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(),
+                        leftItems * (part.packedBytes() / part.size() + 1));
                 leftItems -= part.size();
                 // A small rest would cost another read of the whole chunk.
                 loads.addFront(part, 2 * left >= part.packedBytes() ? part.packedBytes() : left);
                 part = parts.hasNext() ? parts.next() : null;
             } else {
-                break; } } }
+                break;
+            }
+        }
+    }
 
     @Override
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts) {
@@ -100,8 +111,12 @@ return loads.finish(true); }
         int stalledQueues = 0;
         List<String> stalled = new ArrayList<>();
         for (Queue queue : queues.values()) {
-            items += queue.fresh().coldItems() + queue.groups().partItems() + queue.tracked().coldCount();
-            bytes += queue.fresh().coldBytes() + queue.groups().partBytes() + queue.tracked().coldBytes();
+            items += queue.fresh().coldItems()
+                    + queue.groups().partItems()
+                    + queue.tracked().coldCount();
+            bytes += queue.fresh().coldBytes()
+                    + queue.groups().partBytes()
+                    + queue.tracked().coldBytes();
             if (ReadyOnDisk.isMissing(queue) && stalledQueues++ < MOST_STALLED_LINES) {
                 stalled.add(ReadyOnDisk.describeMissing(queue));
             }

@@ -36,7 +36,7 @@ record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
         int runs = 0;
         for (ItemPack.Entry entry : items) {
             Label group = entry.item().extras().group();
-            runs += group == null || group.equals(previous) ? 0 : 1;
+            runs += group == null || Objects.equals(group, previous) ? 0 : 1;
             same &= Objects.equals(group, first);
             previous = group;
         }
@@ -86,6 +86,9 @@ record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
     static ColdGroups read(DataInputStream in) throws IOException {
         int runs = SnapshotFormat.readCount(in, "runs of groups", ItemPack.MAX_ITEMS);
         byte[] only = SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES);
-        return new ColdGroups(runs, only.length == 0 ? null : Label.ofUtf8(only), SnapshotFormat.readBytes(in, "gaps", ChunkName.MAX_BYTES));
+        return new ColdGroups(
+                runs,
+                only.length == 0 ? null : Label.ofUtf8(only),
+                SnapshotFormat.readBytes(in, "gaps", ChunkName.MAX_BYTES));
     }
 }

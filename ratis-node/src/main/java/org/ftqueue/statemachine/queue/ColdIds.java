@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ftqueue.api.ItemId;
@@ -22,21 +23,36 @@ final class ColdIds {
         TreeSet<ItemId> wanted = new TreeSet<>();
         ids.stream().filter(id -> queue.find(id) == null).forEach(wanted::add);
         TreeSet<Long> ownNumbers = new TreeSet<>();
-for (ItemId id : wanted) { if (id.queueId() == queue.id()) { ownNumbers.add(id.number()); } Map.Entry<Long, ColdPart> part = id.queueId() == queue.id() ? cold.ceilingEntry(id.number()) : null;
+        for (ItemId id : wanted) {
+            if (id.queueId() == queue.id()) {
+                ownNumbers.add(id.number());
+            }
+            Map.Entry<Long, ColdPart> part = id.queueId() == queue.id() ? cold.ceilingEntry(id.number()) : null;
             if (part != null && part.getValue().ceiling(id.number()) == id.number()) {
                 parts.put(part.getKey(), part.getValue());
             }
         }
         if (!wanted.isEmpty()) {
-            queue.parts().filter(part -> !part.moved().isEmpty() && !part.moved().among(wanted).isEmpty()).forEach(part -> parts.put(part.last(), part));
-queue.groups().parts().values().stream().filter(part -> hasAny(part, ownNumbers)).forEach(part -> parts.put(part.last(), part));
-} return parts; }
+            queue.parts()
+                    .filter(part -> !part.moved().isEmpty()
+                            && !part.moved().among(wanted).isEmpty())
+                    .forEach(part -> parts.put(part.last(), part));
+            queue.groups().parts().values().stream()
+                    .filter(part -> hasAny(part, ownNumbers))
+                    .forEach(part -> parts.put(part.last(), part));
+        }
+        return parts;
+    }
 
-private static boolean hasAny(ColdPart part, TreeSet<Long> numbers) {
-Long number = numbers.ceiling(part.first());
-while (number != null && part.covers(number)) {
-long next = part.ceiling(number);
-if (next == number) { return true; }
-number = numbers.ceiling(next); }
-return false; }
+    private static boolean hasAny(ColdPart part, NavigableSet<Long> numbers) {
+        Long number = numbers.ceiling(part.first());
+        while (number != null && part.covers(number)) {
+            long next = part.ceiling(number);
+            if (next == number) {
+                return true;
+            }
+            number = numbers.ceiling(next);
+        }
+        return false;
+    }
 }

@@ -25,18 +25,19 @@ record ColdPart(
         int packedBytes,
         int longestBytes,
         long sinceNanos,
-        MovedIds moved, ColdGroups groups) {
+        MovedIds moved,
+        ColdGroups groups) {
 
     /** The record, the name and its place in a map. */
     static final long HEAP_BYTES = 64 + 32 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
     /** Set in the stored size if the groups follow. */
-private static final int HAS_GROUPS = 1 << 30;
+    private static final int HAS_GROUPS = 1 << 30;
 
-/** What a run of items with a group takes in the heap once it is loaded, about. */
-private static final int LOADED_RUN_BYTES = 200;
+    /** What a run of items with a group takes in the heap once it is loaded, about. */
+    private static final int LOADED_RUN_BYTES = 200;
 
-/** Returns the part with these items of the chunk, of which there must be one at least. */
+    /** Returns the part with these items of the chunk, of which there must be one at least. */
     static ColdPart of(ChunkName chunk, List<ItemPack.Entry> items) {
         int bytes = 0;
         int packedBytes = 0;
@@ -55,7 +56,8 @@ private static final int LOADED_RUN_BYTES = 200;
                 packedBytes,
                 longestBytes,
                 items.get(0).time().stampNanos(),
-                MovedIds.of(items), ColdGroups.of(items));
+                MovedIds.of(items),
+                ColdGroups.of(items));
     }
 
     /** Returns whether this number is in its range; the item may be elsewhere or gone all the same. */
@@ -64,13 +66,17 @@ private static final int LOADED_RUN_BYTES = 200;
     }
 
     /** Returns the lowest number from this one on that an item of the part may have; {@link FreshList#NONE} if there is none. */
-long ceiling(long number) { return number > last ? FreshList.NONE : groups.ceiling(first, number); }
+    long ceiling(long number) {
+        return number > last ? FreshList.NONE : groups.ceiling(first, number);
+    }
 
-/** Returns the bytes of heap that its items take once they are loaded, about. */
-long loadedBytes() { return packedBytes + (long) groups.runs() * LOADED_RUN_BYTES; }
+    /** Returns the bytes of heap that its items take once they are loaded, about. */
+    long loadedBytes() {
+        return packedBytes + (long) groups.runs() * LOADED_RUN_BYTES;
+    }
 
-/**
- * Returns its items from the bytes of its chunk.
+    /**
+     * Returns its items from the bytes of its chunk.
      *
      * @throws IOException if they are not there
      */
@@ -97,15 +103,27 @@ long loadedBytes() { return packedBytes + (long) groups.runs() * LOADED_RUN_BYTE
         out.writeInt(packedBytes);
         out.writeInt(longestBytes);
         out.writeLong(sinceNanos);
-        moved.writeTo(out); if (groups.runs() > 0) { groups.writeTo(out); }
+        moved.writeTo(out);
+        if (groups.runs() > 0) {
+            groups.writeTo(out);
+        }
     }
 
     static ColdPart read(DataInputStream in) throws IOException {
-        ChunkName chunk = ChunkName.read(in); long first = in.readLong(); long last = in.readLong(); int size = in.readInt(); return new ColdPart(chunk, first, last, size & ~HAS_GROUPS,
+        ChunkName chunk = ChunkName.read(in);
+        long first = in.readLong();
+        long last = in.readLong();
+        int size = in.readInt();
+        return new ColdPart(
+                chunk,
+                first,
+                last,
+                size & ~HAS_GROUPS,
                 in.readInt(),
                 in.readInt(),
                 in.readInt(),
                 in.readLong(),
-                MovedIds.read(in), (size & HAS_GROUPS) == 0 ? ColdGroups.NONE : ColdGroups.read(in));
+                MovedIds.read(in),
+                (size & HAS_GROUPS) == 0 ? ColdGroups.NONE : ColdGroups.read(in));
     }
 }

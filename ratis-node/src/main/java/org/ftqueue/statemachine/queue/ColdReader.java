@@ -1,13 +1,13 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.PriorityQueue;
-import java.util.Comparator;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -112,27 +112,43 @@ final class ColdReader {
     }
 
     /** Returns the items in the parts of groups from this number on. A chunk is read when its first item is asked for. */
-Iterator<StoredItem> from(Groups groups, long number) {
-PriorityQueue<Next> parts = new PriorityQueue<>(Comparator.comparingLong(Next::number));
-for (ColdPart part : groups.parts().values()) { if (part.last() >= number) { parts.add(new Next(part.ceiling(number), part, List.of())); } }
-return new Iterator<>() {
-@Override public boolean hasNext() { return !parts.isEmpty(); }
+    Iterator<StoredItem> from(Groups groups, long number) {
+        PriorityQueue<Next> parts = new PriorityQueue<>(Comparator.comparingLong(Next::number));
+        for (ColdPart part : groups.parts().values()) {
+            if (part.last() >= number) {
+                parts.add(new Next(part.ceiling(number), part, List.of()));
+            }
+        }
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return !parts.isEmpty();
+            }
 
-@Override public StoredItem next() {
-Next first = parts.remove();
-List<ItemPack.Entry> items = first.rest().isEmpty() ? itemsOf(first.part()).stream().filter(entry -> entry.item().number() >= number).toList() : first.rest();
-if (items.size() > 1) { parts.add(new Next(items.get(1).item().number(), first.part(), items.subList(1, items.size()))); }
-return items.get(0).item(); } };
-}
+            @Override
+            public StoredItem next() {
+                Next first = parts.remove();
+                List<ItemPack.Entry> items = first.rest().isEmpty()
+                        ? itemsOf(first.part()).stream()
+                                .filter(entry -> entry.item().number() >= number)
+                                .toList()
+                        : first.rest();
+                if (items.size() > 1) {
+                    parts.add(new Next(items.get(1).item().number(), first.part(), items.subList(1, items.size())));
+                }
+                return items.get(0).item();
+            }
+        };
+    }
 
-/**
- * The next item of a part.
- *
- * @param rest that item and those after it; empty until the chunk is read
- */
-private record Next(long number, ColdPart part, List<ItemPack.Entry> rest) {}
+    /**
+     * The next item of a part.
+     *
+     * @param rest that item and those after it; empty until the chunk is read
+     */
+    private record Next(long number, ColdPart part, List<ItemPack.Entry> rest) {}
 
-private List<ItemPack.Entry> itemsOf(ColdPart part) {
+    private List<ItemPack.Entry> itemsOf(ColdPart part) {
         try {
             return part.itemsIn(await(part.chunk(), chunks.read(part.chunk())), store);
         } catch (IOException e) {

@@ -1,11 +1,11 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.ItemState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
@@ -48,7 +48,8 @@ final class Deliveries {
     List<Handler<?>> handlers() {
         return List.of(
                 settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.settle(item)),
-                new Handler<>(QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
+                new Handler<>(
+                        QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
                 settlement(
                         QueueOps.RELEASE,
                         (release, queue, item, stampNanos) -> giveBack(
@@ -156,13 +157,22 @@ final class Deliveries {
     }
 
     private Result extend(Extend extend, long stampNanos) {
-StoredItem item = held(extend.lease());
-if (item == null) { return lost(extend.lease()); }
-Queue queue = queues.write(extend.lease().queueId());
-if (NextItem.freeLeases(queue) == 0 && queue.tracked().stateOf(item) != ItemState.LEASED) {
-return new Result.Rejected(Reason.LEASE_LOST, "lease " + extend.lease() + " has expired, and queue '" + queue.label() + "' has since reached its limit on leased items, " + queue.settings().maxLeased()); }
+        StoredItem item = held(extend.lease());
+        if (item == null) {
+            return lost(extend.lease());
+        }
+        Queue queue = queues.write(extend.lease().queueId());
+        if (NextItem.freeLeases(queue) == 0 && queue.tracked().stateOf(item) != ItemState.LEASED) {
+            return new Result.Rejected(
+                    Reason.LEASE_LOST,
+                    "lease " + extend.lease() + " has expired, and queue '" + queue.label()
+                            + "' has since reached its limit on leased items, "
+                            + queue.settings().maxLeased());
+        }
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
-        queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0)); timers.unready().note(queue); return Result.DONE;
+        queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
+        timers.unready().note(queue);
+        return Result.DONE;
     }
 
     private static boolean isExhausted(Queue queue, StoredItem item) {

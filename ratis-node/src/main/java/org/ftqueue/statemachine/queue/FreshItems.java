@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
@@ -90,6 +90,11 @@ final class FreshItems {
         return bodies.bytes() - tombstones.bytes();
     }
 
+    /** Returns the bytes of heap that the extras of the items take. */
+    long extrasBytes() {
+        return runs.heldBytes();
+    }
+
     long heldBytes() {
         return bodies.heldBytes()
                 + numbering.heldBytes()
@@ -146,9 +151,13 @@ final class FreshItems {
     }
 
     /** Returns the group of the first item, or null. */
-@Nullable Label firstGroup() { Runs.Run run = runs.of(first()); return run == null ? null : run.extras().group(); }
+    @Nullable
+    Label firstGroup() {
+        Runs.Run run = runs.of(first());
+        return run == null ? null : run.extras().group();
+    }
 
-private int firstAttributeBytes() {
+    private int firstAttributeBytes() {
         Runs.Run run = runs.of(first());
         return run == null ? 0 : run.extras().attributeBytes();
     }

@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.Body;
@@ -128,7 +128,8 @@ final class FreshList {
     }
 
     /** Returns the first part if it is on disk, otherwise null. */
-    @Nullable ColdPart coldHead() {
+    @Nullable
+    ColdPart coldHead() {
         return !cold.isEmpty() && (loaded.isEmpty() || cold.firstKey() < loaded.firstKey()) ? firstCold() : null;
     }
 
@@ -139,12 +140,13 @@ final class FreshList {
     }
 
     /** Returns the group of the first item, which must exist; null if it has none, or is on disk among items of other groups. */
-@Nullable Label firstGroup() {
-    ColdPart head = coldHead();
-    return head == null ? firstInHeap().firstGroup() : head.groups().only();
-}
+    @Nullable
+    Label firstGroup() {
+        ColdPart head = coldHead();
+        return head == null ? firstInHeap().firstGroup() : head.groups().only();
+    }
 
-/** Returns since when the first item has been here; the largest number if there is none, or nobody knows. */
+    /** Returns since when the first item has been here; the largest number if there is none, or nobody knows. */
     long firstSinceNanos() {
         ColdPart head = coldHead();
         if (head != null) {

@@ -62,7 +62,10 @@ final class GroupLoads {
     private boolean add(long first) {
         if (added.add(first)) {
             int sharing = queue.groups().groupsWithParts();
-            loads.addOfGroup(queue.groups().part(first), Math.max(1, Math.min(MOST_ITEMS_OF_A_GROUP, SHARED_ITEMS / sharing)), Math.max(1, SHARED_BYTES / sharing));
+            loads.addOfGroup(
+                    queue.groups().part(first),
+                    Math.max(1, Math.min(MOST_ITEMS_OF_A_GROUP, SHARED_ITEMS / sharing)),
+                    Math.max(1, SHARED_BYTES / sharing));
         }
         return true;
     }

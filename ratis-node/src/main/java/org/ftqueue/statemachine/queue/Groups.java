@@ -126,7 +126,10 @@ final class Groups {
     private void count(Group group, int sign) {
         if (group.first() != FreshList.NONE) {
             groupsWithParts += group.parts().isEmpty() ? 0 : sign;
-            groupBytes += sign * (BYTES_PER_GROUP + Group.heldBytes(group.name()) + group.tracked().size() * BYTES_PER_NUMBER);
+            groupBytes += sign
+                    * (BYTES_PER_GROUP
+                            + Group.heldBytes(group.name())
+                            + group.tracked().size() * BYTES_PER_NUMBER);
         }
     }
 

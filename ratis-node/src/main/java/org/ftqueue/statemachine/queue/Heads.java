@@ -46,11 +46,13 @@ final class Heads {
     }
 
     /** Must be called after each operation, also within a transaction. */
-void after(Result result) {
+    void after(Result result) {
         if (result instanceof Result.Rejected) {
             queues.forgetWritten();
         } else {
-            advanceWritten(); } }
+            advanceWritten();
+        }
+    }
 
     /** Must be called last when an entry begins. */
     void timePasses(long stampNanos) {
@@ -96,7 +98,8 @@ void after(Result result) {
         Totals totals = queues.totals();
         return queue.fresh().coldHead() != null
                 || ((totals.waitingItems() < MOST_WAITING || queue.tracked().waitingCount() < OWN_WAITING)
-                        && (totals.referenceBytes() < MOST_REFERENCE_BYTES || queue.groups().referenceBytes() < OWN_REFERENCE_BYTES));
+                        && (totals.referenceBytes() < MOST_REFERENCE_BYTES
+                                || queue.groups().referenceBytes() < OWN_REFERENCE_BYTES));
     }
 
     /** Must be called for a queue that was read from a snapshot. */
@@ -117,7 +120,8 @@ void after(Result result) {
 
     /** Returns whether an entry would carry a search on. */
     boolean needEntry() {
-        return !searching.isEmpty() && searching.stream().map(queues::read).anyMatch(queue -> queue != null && canGoOn(queue));
+        return !searching.isEmpty()
+                && searching.stream().map(queues::read).anyMatch(queue -> queue != null && canGoOn(queue));
     }
 
     void clear() {

@@ -46,12 +46,17 @@ final class ItemPack {
      * @param packedBytes what its record and its body take there
      */
     record Entry(StoredItem item, PushTimes.Time time, int packedBytes) {
-/** Returns the item as a ready one that can be tracked. */
-StoredItem tracked() { return StoredItem.of(item.number(), item.body().retained(), time.stampNanos(), item.pushedAtMillis(), item.extras()); }
+        /** Returns the item as a ready one that can be tracked. */
+        StoredItem tracked() {
+            return StoredItem.of(
+                    item.number(), item.body().retained(), time.stampNanos(), item.pushedAtMillis(), item.extras());
+        }
 
-/** Returns the time with which a waiting item is packed. */
-static PushTimes.Time timeOf(StoredItem waiting) { return new PushTimes.Time(waiting.readyAtNanos(), waiting.pushedAtMillis()); }
-}
+        /** Returns the time with which a waiting item is packed. */
+        static PushTimes.Time timeOf(StoredItem waiting) {
+            return new PushTimes.Time(waiting.readyAtNanos(), waiting.pushedAtMillis());
+        }
+    }
 
     private final ItemStore store;
     private final RecordFormat format;

@@ -1,8 +1,8 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
@@ -60,7 +60,9 @@ final class ItemReply {
                                         failure.queue(),
                                         failure.deliveries(),
                                         failure.reason(),
-                                        failure.holder()), Optional.ofNullable(item.extras().group()), attributeBytes,
+                                        failure.holder()),
+                        Optional.ofNullable(item.extras().group()),
+                        attributeBytes,
                         length)
                 .writeTo(head, sent);
         long withIt = bytes + head.length() + attributeBytes + sent;

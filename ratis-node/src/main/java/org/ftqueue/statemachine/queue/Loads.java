@@ -75,14 +75,22 @@ final class Loads {
 
     /** Adds the first items of a part, until they have so many bytes in the chunk; one at least. */
     void addFront(ColdPart part, long wantedBytes) {
-        bytes += Math.min(wantedBytes + part.longestBytes(), part.packedBytes()) * part.loadedBytes() / part.packedBytes() + RECORD_BYTES;
-addStep(part, pack -> add(front(part, pack, wantedBytes, part.size()))); }
+        bytes += Math.min(wantedBytes + part.longestBytes(), part.packedBytes())
+                        * part.loadedBytes()
+                        / part.packedBytes()
+                + RECORD_BYTES;
+        addStep(part, pack -> add(front(part, pack, wantedBytes, part.size())));
+    }
 
-/** Adds the first items of a group's part: so many, or fewer if they have so many bytes in the chunk; one at least. */
-void addOfGroup(ColdPart part, int wantedItems, long wantedBytes) {
-int items = Math.min(Math.min(wantedItems, part.size()), Spills.MOST_LOADED_OF_GROUP);
-bytes += Math.min(Math.min(wantedBytes + part.longestBytes(), (long) items * part.longestBytes()), part.packedBytes()) + (long) items * RECORD_BYTES;
-addStep(part, pack -> add(front(part, pack, wantedBytes, items))); }
+    /** Adds the first items of a group's part: so many, or fewer if they have so many bytes in the chunk; one at least. */
+    void addOfGroup(ColdPart part, int wantedItems, long wantedBytes) {
+        int items = Math.min(Math.min(wantedItems, part.size()), Spills.MOST_LOADED_OF_GROUP);
+        bytes += Math.min(
+                        Math.min(wantedBytes + part.longestBytes(), (long) items * part.longestBytes()),
+                        part.packedBytes())
+                + (long) items * RECORD_BYTES;
+        addStep(part, pack -> add(front(part, pack, wantedBytes, items)));
+    }
 
     private BacklogCommand front(ColdPart part, byte[] pack, long wantedBytes, int mostItems) throws IOException {
         if (wantedBytes >= part.packedBytes() && mostItems == part.size() && ItemPack.isAllOf(part)) {
@@ -90,7 +98,7 @@ addStep(part, pack -> add(front(part, pack, wantedBytes, items))); }
         }
         List<ItemPack.Entry> items = part.itemsIn(pack, store);
         int count = 0;
-        for (long sum = 0; count < mostItems && sum < wantedBytes; count++) {
+        for (long sum = 0; count < mostItems && (count == 0 || sum < wantedBytes); count++) {
             sum += items.get(count).packedBytes();
         }
         List<ColdPart> rest = new ArrayList<>();

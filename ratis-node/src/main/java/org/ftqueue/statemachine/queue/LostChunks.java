@@ -31,8 +31,7 @@ final class LostChunks {
     }
 
     private static List<ColdPart> partsIn(Queue queue, ChunkName chunk) {
-        return queue.parts().filter(part -> part.chunk().equals(chunk))
-                .toList();
+        return queue.parts().filter(part -> part.chunk().equals(chunk)).toList();
     }
 
     private static List<StoredItem> trackedIn(Queue queue, ChunkName chunk) {

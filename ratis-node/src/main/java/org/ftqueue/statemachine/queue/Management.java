@@ -11,7 +11,6 @@ import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.QueueCommand.SetOptions;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.wire.queue.QueueOps;
@@ -42,7 +41,8 @@ final class Management {
                         (access, purge) -> access.needs(Right.MANAGE, purge.queue()),
                         (call, purge) -> purge(purge.queue())),
                 new Handler<>(QueueOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
-                new Handler<>(QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change, call.stampNanos())),
+                new Handler<>(
+                        QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change, call.stampNanos())),
                 new Handler<>(
                         QueueOps.PAUSE,
                         (access, pause) -> access.needs(Right.MANAGE, pause.queue()),
@@ -141,9 +141,10 @@ final class Management {
         if (queue == null) {
             return Result.noSuchQueue(change.queue());
         }
-        
+
         change.options().ifPresent(queue::setOptions);
-        queue.setSettings(change.appliedTo(queue.settings())); change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
+        queue.setSettings(change.appliedTo(queue.settings()));
+        change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
         return Result.DONE;
     }
 

@@ -19,12 +19,16 @@ final class NextItem {
         if (queue.groups().isEmpty()) {
             return queue.readyCount() > 0;
         }
-        return isFresh(queue) ? !freshIsHeldBack(queue) && !searchesOnDisk(queue) : firstOutsideList(queue) != FreshList.NONE;
+        return isFresh(queue)
+                ? !freshIsHeldBack(queue) && !searchesOnDisk(queue)
+                : firstOutsideList(queue) != FreshList.NONE;
     }
 
     private static long firstOutsideList(Queue queue) {
         StoredItem tracked = queue.tracked().firstReady();
-        return Math.min(tracked == null ? FreshList.NONE : tracked.number(), queue.groups().firstOnDisk());
+        return Math.min(
+                tracked == null ? FreshList.NONE : tracked.number(),
+                queue.groups().firstOnDisk());
     }
 
     private static boolean isFresh(Queue queue) {
@@ -42,7 +46,10 @@ final class NextItem {
 
     /** Returns whether a long search for the next item goes on with the head of the list, which is on disk. */
     static boolean searchesOnDisk(Queue queue) {
-        return queue.setAsideBytes() >= LONG_SEARCH_BYTES && !queue.groups().isEmpty() && isFresh(queue) && queue.fresh().coldHead() != null;
+        return queue.setAsideBytes() >= LONG_SEARCH_BYTES
+                && !queue.groups().isEmpty()
+                && isFresh(queue)
+                && queue.fresh().coldHead() != null;
     }
 
     /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */
@@ -52,7 +59,9 @@ final class NextItem {
         }
         long known = queue.groups().isEmpty()
                 ? queue.readyCount()
-                : queue.tracked().deliverableCount() + queue.groups().firstParts().size() + Math.min(1, queue.fresh().size());
+                : queue.tracked().deliverableCount()
+                        + queue.groups().firstParts().size()
+                        + Math.min(1, queue.fresh().size());
         return Math.min(known, allowed(queue, stampNanos));
     }
 
@@ -87,7 +96,9 @@ final class NextItem {
             return null;
         }
         return isFresh(queue)
-                ? "queue '" + queue.label() + "' is still searching for an item that no earlier item of its group holds back"
-                : "each ready item of queue '" + queue.label() + "' waits for an earlier item of its group, which is leased or delayed";
+                ? "queue '" + queue.label()
+                        + "' is still searching for an item that no earlier item of its group holds back"
+                : "each ready item of queue '" + queue.label()
+                        + "' waits for an earlier item of its group, which is leased or delayed";
     }
 }

@@ -31,7 +31,9 @@ record Pace(long evenNanos, long wakeAtNanos) {
 
     /** Returns it for a rate that was just set. A higher rate counts at once, and setting one again allows nothing more. */
     Pace changedTo(Rate rate, long stampNanos) {
-        return rate.limits() ? at(Math.min(evenNanos, stampNanos + EARLY_NANOS + spacingNanos(rate)), stampNanos) : FREE;
+        return rate.limits()
+                ? at(Math.min(evenNanos, stampNanos + EARLY_NANOS + spacingNanos(rate)), stampNanos)
+                : FREE;
     }
 
     /** Returns it after {@link #wakeAtNanos} has come. */

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class Pops {
     private final QueueTable queues;
     private final Pushes pushes;
-private final Heads heads;
+    private final Heads heads;
 
-    Pops(QueueTable queues, Pushes pushes, Heads heads) { this.heads = heads;
+    Pops(QueueTable queues, Pushes pushes, Heads heads) {
+        this.heads = heads;
         this.queues = queues;
         this.pushes = pushes;
     }
@@ -48,14 +49,20 @@ private final Heads heads;
         if (!queue.delivers(stampNanos)) {
             return Result.nothingDelivered(queue, stampNanos, empty(queue));
         }
-        int count = (int) Math.min(pop.count(), NextItem.allowed(queue, stampNanos));
-Result refusal = refusal(queue, count, pop.intOnly());
+        int count = (int)
+                Math.min(pop.count(), queue.pace().allowed(queue.settings().rate(), stampNanos));
+        Result refusal = refusal(queue, count, pop.intOnly());
         if (refusal != null) {
             return refusal;
         }
-        return new Result.Items(pop.count() == 1 ? List.of(deliver(queue, stampNanos)) : removeFirst(queue, stampNanos, pop)); }
+        return new Result.Items(
+                pop.count() == 1 ? List.of(deliver(queue, stampNanos)) : removeFirst(queue, stampNanos, pop));
+    }
 
-private static Body deliver(Queue queue, long stampNanos) { queue.countDelivery(stampNanos); return queue.pop(); }
+    private static Body deliver(Queue queue, long stampNanos) {
+        queue.countDelivery(stampNanos);
+        return queue.pop();
+    }
 
     private Result top(Query.Top top) {
         Queue queue = queues.read(top.queue());
@@ -68,7 +75,9 @@ private static Body deliver(Queue queue, long stampNanos) { queue.countDelivery(
 
     /** Returns null if the queue has a ready item, and its first {@code count} are in the heap and of the kind that was asked for. */
     private @Nullable Result refusal(Queue queue, int count, boolean intOnly) {
-        if (!NextItem.exists(queue)) { return Result.emptyBecause(NextItem.groupObstacle(queue), empty(queue)); }
+        if (!NextItem.exists(queue)) {
+            return Result.emptyBecause(NextItem.groupObstacle(queue), empty(queue));
+        }
         Result onDisk = queues.wants().needFirst(queue, count);
         if (onDisk != null) {
             return onDisk;
@@ -88,11 +97,18 @@ private static Body deliver(Queue queue, long stampNanos) { queue.countDelivery(
     }
 
     /** Removes ready items up to the count of the pop, as many as one reply carries: at least one if there is one. */
-    private List<Body> removeFirst(Queue queue, long stampNanos, Pop pop) { List<Body> items = new ArrayList<>(Math.min(pop.count(), 16));
+    private List<Body> removeFirst(Queue queue, long stampNanos, Pop pop) {
+        List<Body> items = new ArrayList<>(Math.min(pop.count(), 16));
         long bytes = 0;
         while (items.size() < pop.count() && queue.delivers(stampNanos) && queue.firstIsInHeap()) {
             bytes += queue.top().length();
-            if (!items.isEmpty() && (bytes > QueueCommand.MAX_BATCH_BYTES || (pop.intOnly() && !queue.top().isInt()))) { break; } items.add(deliver(queue, stampNanos)); heads.advance(queue);
+            if (!items.isEmpty()
+                    && (bytes > QueueCommand.MAX_BATCH_BYTES
+                            || (pop.intOnly() && !queue.top().isInt()))) {
+                break;
+            }
+            items.add(deliver(queue, stampNanos));
+            heads.advance(queue);
         }
         return items;
     }
@@ -128,7 +144,8 @@ private static Body deliver(Queue queue, long stampNanos) { queue.countDelivery(
                 break;
             }
             items.add(queues.isAt(Level.THIRD) ? item.with(item.extras().moved(queue.idOf(item), false)) : item);
-            queue.settle(item); heads.advance(queue);
+            queue.settle(item);
+            heads.advance(queue);
         }
         return items;
     }

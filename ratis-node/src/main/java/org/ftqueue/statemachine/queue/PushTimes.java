@@ -43,7 +43,8 @@ final class PushTimes {
     void note(long number, long first, long stampNanos, long dayMillis) {
         if (!times.isEmpty()
                 && stampNanos < last.stampNanos() + RESOLUTION_NANOS
-                && Math.abs(dayMillis - last.dayMillis()) < RESOLUTION_MILLIS) {
+                && dayMillis >= last.dayMillis()
+                && dayMillis - last.dayMillis() < RESOLUTION_MILLIS) {
             return;
         }
         last = new Time(stampNanos, dayMillis);

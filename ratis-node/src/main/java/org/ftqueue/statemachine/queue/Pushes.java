@@ -181,7 +181,14 @@ final class Pushes {
             timers.note(queue);
         } else {
             queues.noteArrival(queue, stampNanos);
-            queue.push(stored, ItemExtras.of(null, attributeBytes, ItemExtras.NO_TTL, null, options.group().orElse(null)));
+            queue.push(
+                    stored,
+                    ItemExtras.of(
+                            null,
+                            attributeBytes,
+                            ItemExtras.NO_TTL,
+                            null,
+                            options.group().orElse(null)));
         }
         if (!delayed) {
             changes.itemsArrived(queue.id());
@@ -208,7 +215,8 @@ final class Pushes {
                 store.add(stored),
                 stampNanos + TimeUnit.MILLISECONDS.toNanos(options.delayMillis()),
                 queues.timeOfDay().millis(),
-                ItemExtras.of(null, attributeBytes, ttlNanos, null, options.group().orElse(null)));
+                ItemExtras.of(
+                        null, attributeBytes, ttlNanos, null, options.group().orElse(null)));
         return options.dueAt().isPresent() && isDelayed(options)
                 ? item.delayedUntilTimeOfDay(
                         TimeUnit.MILLISECONDS.toNanos(options.dueAt().get().toEpochMilli()))

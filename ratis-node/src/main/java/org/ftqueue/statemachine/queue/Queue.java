@@ -1,11 +1,11 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
@@ -29,8 +29,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** The objects of an empty queue, and its places in the tables by id and by label. */
     private static final long EMPTY_BYTES = 1_000;
 
-/** Is added to {@link #setAsideBytes} for each item, so that a search through short items counts as long too. */
-private static final int SET_ASIDE_RECORD_BYTES = 200;
+    /** Is added to {@link #setAsideBytes} for each item, so that a search through short items counts as long too. */
+    private static final int SET_ASIDE_RECORD_BYTES = 200;
 
     private final int id;
     private final Label label;
@@ -41,17 +41,17 @@ private static final int SET_ASIDE_RECORD_BYTES = 200;
     private QueueOptions options;
     private QueueSettings settings = QueueSettings.DEFAULT;
     private ItemIds ids = ItemIds.FIRST;
-private Pace pace = Pace.FREE;
+    private Pace pace = Pace.FREE;
 
-/** How much was set aside, item by item, since the list last delivered an item or was empty. */
-private long setAsideBytes;
+    /** How much was set aside, item by item, since the list last delivered an item or was empty. */
+    private long setAsideBytes;
 
-// What the totals have of this queue's groups.
-private int countedWaiting;
-private long countedReferenceBytes;
+    // What the totals have of this queue's groups.
+    private int countedWaiting;
+    private long countedReferenceBytes;
 
-/** Whether it had groups or limits on its pace when {@link Heads} last saw it. No part of the state. */
-private boolean wasRestricted;
+    /** Whether it had groups or limits on its pace when {@link Heads} last saw it. No part of the state. */
+    private boolean wasRestricted;
 
     /** The chunk that no node gave the leader when it was needed for the first ready items; otherwise null. */
     private @Nullable ChunkName missingChunk;
@@ -76,7 +76,9 @@ private boolean wasRestricted;
     /** What a queue holds. */
     record Content(FreshList fresh, TrackedItems tracked, PushKeys keys) {
         long items() {
-            return fresh.size() + tracked.size() + tracked.groups().partItems(); } }
+            return fresh.size() + tracked.size() + tracked.groups().partItems();
+        }
+    }
 
     /** @throws IllegalArgumentException if more items are there than ever came */
     Queue(int id, Label label, QueueOptions options, Totals totals, Content content, long pushed, long popped) {
@@ -103,7 +105,12 @@ private boolean wasRestricted;
     private Queue with(Content content) {
         Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
         queue.settings = settings;
-        queue.ids = ids; queue.pace = pace; queue.setAsideBytes = setAsideBytes; queue.countedWaiting = countedWaiting; queue.countedReferenceBytes = countedReferenceBytes; queue.wasRestricted = wasRestricted;
+        queue.ids = ids;
+        queue.pace = pace;
+        queue.setAsideBytes = setAsideBytes;
+        queue.countedWaiting = countedWaiting;
+        queue.countedReferenceBytes = countedReferenceBytes;
+        queue.wasRestricted = wasRestricted;
         queue.missingChunk = missingChunk;
         return queue;
     }
@@ -122,7 +129,7 @@ private boolean wasRestricted;
     }
 
     /** Adds ready items, each of which begins with its attributes. */
-void push(List<byte[]> added, ItemExtras extras) {
+    void push(List<byte[]> added, ItemExtras extras) {
         long first = pushed;
         BodyList items = fresh.tail().addingFrom(first);
         for (int i = 0; i < added.size(); i++) {
@@ -175,7 +182,8 @@ void push(List<byte[]> added, ItemExtras extras) {
     // ---- ready items
 
     /** Returns how many items are ready, also if their groups hold them back. */
-long readyCount() { return fresh.size() + tracked.readyCount() + groups().partItems();
+    long readyCount() {
+        return fresh.size() + tracked.readyCount() + groups().partItems();
     }
 
     /**
@@ -183,7 +191,9 @@ long readyCount() { return fresh.size() + tracked.readyCount() + groups().partIt
      */
     boolean delivers(long stampNanos) {
         return !settings.paused()
-                && NextItem.exists(this) && NextItem.allowed(this, stampNanos) > 0 && (tracked.nextExpiryNanos() > stampNanos
+                && NextItem.exists(this)
+                && NextItem.allowed(this, stampNanos) > 0
+                && (tracked.nextExpiryNanos() > stampNanos
                         || firstIsFresh()
                         || tracked.firstReady().expiresAtNanos() > stampNanos)
                 && !isStalled();
@@ -191,17 +201,22 @@ long readyCount() { return fresh.size() + tracked.readyCount() + groups().partIt
 
     /** Returns whether the body of any ready item is on disk, apart from those that wait with their groups. */
     boolean hasReadyOnDisk() {
-        return !fresh.cold().isEmpty() || tracked.firstColdReadyNumber() != FreshList.NONE || !groups().firstParts().isEmpty();
+        return !fresh.cold().isEmpty()
+                || tracked.firstColdReadyNumber() != FreshList.NONE
+                || !groups().firstParts().isEmpty();
     }
 
     /** Returns whether the first ready item, which must exist, is in the heap. Only then may it be looked at or removed. */
     boolean firstIsInHeap() {
-        return !hasReadyOnDisk()
-                || firstNumber() < ReadyOnDisk.firstNumber(this); }
+        return !hasReadyOnDisk() || firstNumber() < ReadyOnDisk.firstNumber(this);
+    }
 
-private long firstNumber() {
-if (firstIsFresh()) { return fresh.size() == 0 ? FreshList.NONE : fresh.first(); }
-return tracked.firstReady().number(); }
+    private long firstNumber() {
+        if (firstIsFresh()) {
+            return fresh.size() == 0 ? FreshList.NONE : fresh.first();
+        }
+        return tracked.firstReady().number();
+    }
 
     /** Returns whether the first ready item is in a chunk that is missing. */
     boolean isStalled() {
@@ -235,7 +250,10 @@ return tracked.firstReady().number(); }
     Body pop() {
         popped++;
         if (firstIsFresh()) {
-            setAsideBytes = 0; totals.add(-1); totals.countPopped(); long before = fresh.bytes();
+            setAsideBytes = 0;
+            totals.add(-1);
+            totals.countPopped();
+            long before = fresh.bytes();
             Body content = fresh.removeFirst();
             totals.countUnsent(before - fresh.bytes() - content.length());
             return content;
@@ -269,8 +287,14 @@ return tracked.firstReady().number(); }
         Queue look = new Queue(
                 id, label, options, new Totals(), new Content(otherFresh, otherTracked, keys), pushed, popped);
         int steps = 0;
-for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) { if (!test.test(look.pop())) { return false; }
-while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) { look.setHeadAside(); } }
+        for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) {
+            if (!test.test(look.pop())) {
+                return false;
+            }
+            while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) {
+                look.setHeadAside();
+            }
+        }
         return true;
     }
 
@@ -280,7 +304,9 @@ while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) { look.setHead
      */
     long readySinceNanos() {
         StoredItem cameBack = tracked.firstReady();
-        return Math.min(Math.min(fresh.firstSinceNanos(), tracked.heldBackSinceNanos()), cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
+        return Math.min(
+                Math.min(fresh.firstSinceNanos(), tracked.heldBackSinceNanos()),
+                cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
     }
 
     /** The items that are here have an age from now on, if they had none. */
@@ -292,54 +318,74 @@ while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) { look.setHead
 
     // ---- groups and pace
 
-Groups groups() { return tracked.groups(); }
-
-/** Moves the head of the list to its group: one item, or a part on disk without reading it. */
-void setHeadAside() {
-    ColdPart part = fresh.coldHead();
-    if (part != null) {
-        fresh.removeCold(part);
-        tracked.addPart(part);
-    } else {
-        FreshItems head = fresh.firstInHeap();
-        StoredItem item = new ItemPack.Entry(head.firstItem(), head.firstTime(), 0).tracked();
-        fresh.removeFirst();
-        tracked.addReady(item);
-        setAsideBytes += item.body().length() + SET_ASIDE_RECORD_BYTES;
+    Groups groups() {
+        return tracked.groups();
     }
-    setAsideBytes = fresh.size() == 0 ? 0 : setAsideBytes;
-    countGroups();
-}
 
-long setAsideBytes() { return setAsideBytes; }
+    /** Moves the head of the list to its group: one item, or a part on disk without reading it. */
+    void setHeadAside() {
+        ColdPart part = fresh.coldHead();
+        if (part != null) {
+            fresh.removeCold(part);
+            tracked.addPart(part);
+        } else {
+            FreshItems head = fresh.firstInHeap();
+            StoredItem item = new ItemPack.Entry(head.firstItem(), head.firstTime(), 0).tracked();
+            fresh.removeFirst();
+            tracked.addReady(item);
+            setAsideBytes += item.body().length() + SET_ASIDE_RECORD_BYTES;
+        }
+        setAsideBytes = fresh.size() == 0 ? 0 : setAsideBytes;
+        countGroups();
+    }
 
-/** For a queue that was read from a snapshot. */
-void restoreSetAside(long bytes) { setAsideBytes = bytes; }
+    long setAsideBytes() {
+        return setAsideBytes;
+    }
 
-/** Brings its part of the totals of groups up to date. */
-void countGroups() { countGroups(tracked.waitingCount(), groups().referenceBytes()); }
+    /** For a queue that was read from a snapshot. */
+    void restoreSetAside(long bytes) {
+        setAsideBytes = bytes;
+    }
 
-private void countGroups(int waiting, long referenceBytes) {
-    totals.addOfGroups((long) waiting - countedWaiting, referenceBytes - countedReferenceBytes);
-    countedWaiting = waiting;
-    countedReferenceBytes = referenceBytes;
-}
+    /** Brings its part of the totals of groups up to date. */
+    void countGroups() {
+        countGroups(tracked.waitingCount(), groups().referenceBytes());
+    }
 
-/** Returns whether a change of it can concern {@link Heads}. */
-boolean needsHeads() { return wasRestricted || isRestricted(); }
+    private void countGroups(int waiting, long referenceBytes) {
+        totals.addOfGroups((long) waiting - countedWaiting, referenceBytes - countedReferenceBytes);
+        countedWaiting = waiting;
+        countedReferenceBytes = referenceBytes;
+    }
 
-void headsAreDone() { wasRestricted = isRestricted(); }
+    /** Returns whether a change of it can concern {@link Heads}. */
+    boolean needsHeads() {
+        return wasRestricted || isRestricted();
+    }
 
-private boolean isRestricted() { return !groups().isEmpty() || settings.rate().limits() || settings.maxLeased() > 0; }
+    void headsAreDone() {
+        wasRestricted = isRestricted();
+    }
 
-Pace pace() { return pace; }
+    private boolean isRestricted() {
+        return !groups().isEmpty() || settings.rate().limits() || settings.maxLeased() > 0;
+    }
 
-void setPace(Pace next) { pace = next; }
+    Pace pace() {
+        return pace;
+    }
 
-/** Must be called for each item that a take or a pop gets. */
-void countDelivery(long stampNanos) { pace = pace.delivered(settings.rate(), stampNanos); }
+    void setPace(Pace next) {
+        pace = next;
+    }
 
-// ---- single items; each is passed as it is here
+    /** Must be called for each item that a take or a pop gets. */
+    void countDelivery(long stampNanos) {
+        pace = pace.delivered(settings.rate(), stampNanos);
+    }
+
+    // ---- single items; each is passed as it is here
 
     TrackedItems tracked() {
         return tracked;
@@ -368,7 +414,10 @@ void countDelivery(long stampNanos) { pace = pace.delivered(settings.rate(), sta
             return Collections.emptyIterator();
         }
         return new ByNumber(
-                ready ? new ByNumber(new ByNumber(reader.from(fresh, number), reader.from(groups(), number)), new ByNumber(tracked.readyFrom(number), tracked.heldBackFrom(number)))
+                ready
+                        ? new ByNumber(
+                                new ByNumber(reader.from(fresh, number), reader.from(groups(), number)),
+                                new ByNumber(tracked.readyFrom(number), tracked.heldBackFrom(number)))
                         : Collections.emptyIterator(),
                 unready ? tracked.unreadyFrom(number) : Collections.emptyIterator());
     }
@@ -399,7 +448,10 @@ void countDelivery(long stampNanos) { pace = pace.delivered(settings.rate(), sta
     private void remove(StoredItem item) {
         if (item.deliveries() > 0 || tracked.get(item.number()) != null) {
             tracked.remove(item);
-        } else { setAsideBytes = item.number() == fresh.first() ? 0 : setAsideBytes; fresh.remove(item); }
+        } else {
+            setAsideBytes = item.number() == fresh.first() ? 0 : setAsideBytes;
+            fresh.remove(item);
+        }
     }
 
     /** Frees the bodies of deleted items if that pays. Not in a transaction, which would keep the old ones meanwhile. */
@@ -410,7 +462,8 @@ void countDelivery(long stampNanos) { pace = pace.delivered(settings.rate(), sta
     // ---- all
 
     /** Ready or not. */
-    long itemCount() { return fresh.size() + tracked.size() + groups().partItems();
+    long itemCount() {
+        return fresh.size() + tracked.size() + groups().partItems();
     }
 
     /** Sum of the lengths of all items. */
@@ -424,7 +477,8 @@ void countDelivery(long stampNanos) { pace = pace.delivered(settings.rate(), sta
         return EMPTY_BYTES
                 + HeapSize.bytes(label.utf8().length)
                 + (named == null ? 0 : 24 + 2 * HeapSize.WRAPPER + HeapSize.bytes(named.utf8().length))
-                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 40) + (settings.rate().limits() ? 56 : 0)
+                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 40)
+                + (settings.rate().limits() ? 56 : 0)
                 + ids.heldBytes()
                 + fresh.heldBytes()
                 + tracked.heldBytes()
@@ -433,29 +487,44 @@ void countDelivery(long stampNanos) { pace = pace.delivered(settings.rate(), sta
 
     /** The part of {@link #heldBytes} that could go to disk. */
     long movableBytes() {
-        return fresh.movableBytes() + tracked.movableBytes() + tracked.waitingBytes(); }
+        return fresh.movableBytes() + tracked.movableBytes() + tracked.waitingBytes();
+    }
 
-/** Returns the parts on disk of its list and of its groups. */
-Stream<ColdPart> parts() { return Stream.concat(fresh.cold().values().stream(), groups().parts().values().stream()); }
+    /** Returns the parts on disk of its list and of its groups. */
+    Stream<ColdPart> parts() {
+        return Stream.concat(fresh.cold().values().stream(), groups().parts().values().stream());
+    }
 
-/** Removes one of {@link #parts}. */
-void removePart(ColdPart part) { if (groups().parts().containsKey(part.first())) { tracked.removePart(part); } else { fresh.removeCold(part); } }
+    /** Removes one of {@link #parts}. */
+    void removePart(ColdPart part) {
+        if (groups().parts().containsKey(part.first())) {
+            tracked.removePart(part);
+        } else {
+            fresh.removeCold(part);
+        }
+    }
 
     /** Adds its part to the totals, after it was read from a snapshot. */
     void joinTotals() {
         totals.add(itemCount());
-        countGroups(); headsAreDone(); fresh.forEachLength(totals::noteLength); groups().parts().values().forEach(part -> totals.noteLength(part.longestBytes()));
+        countGroups();
+        headsAreDone();
+        fresh.forEachLength(totals::noteLength);
+        groups().parts().values().forEach(part -> totals.noteLength(part.longestBytes()));
         tracked.all().forEach(item -> totals.noteLength(item.body().length()));
     }
 
     /** Removes its part of the totals; nothing may be done to the queue afterwards. */
     void leaveTotals() {
-        totals.add(-itemCount()); countGroups(0, 0);
+        totals.add(-itemCount());
+        countGroups(0, 0);
     }
 
     /** The queue without items. */
     Queue purged(BodyList empty) {
-        leaveTotals(); setAsideBytes = 0; return with(new Content(new FreshList(new FreshItems(empty, pushed)), new TrackedItems(), keys.copy()));
+        leaveTotals();
+        setAsideBytes = 0;
+        return with(new Content(new FreshList(new FreshItems(empty, pushed)), new TrackedItems(), keys.copy()));
     }
 
     /** Items ever pushed. */

@@ -13,7 +13,8 @@ record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) implement
         return new Memory(
                 queues.movableBytes(),
                 queues.lastChunkNumber() > 0,
-                !queues.wants().isEmpty(), queues.totals().waitingItems() > Heads.MANY_WAITING);
+                !queues.wants().isEmpty(),
+                queues.totals().waitingItems() > Heads.MANY_WAITING);
     }
 
     @Override

@@ -1,8 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Rate;
-import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueRef;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -13,9 +10,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.Rate;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -30,11 +30,11 @@ record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Que
         implements QueueStateMachine.FrozenQueues {
 
     // The bits that say which optional parts of a queue follow.
-private static final int MISSING_CHUNK = 1;
-private static final int PACE = 2;
-private static final int GROUPS = 4;
+    private static final int MISSING_CHUNK = 1;
+    private static final int PACE = 2;
+    private static final int GROUPS = 4;
 
-/** What stands before the queues; the last three from level 3 on. */
+    /** What stands before the queues; the last three from level 3 on. */
     record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra, long lastChunkNumber) {}
 
     @Override
@@ -90,33 +90,59 @@ private static final int GROUPS = 4;
                 out.writeLong(queue.settings().maxItems());
                 out.writeLong(queue.settings().maxBytes());
                 queue.ids().writeTo(out);
-                writeOptional(out, queue); } } }
+                writeOptional(out, queue);
+            }
+        }
+    }
 
-private static void writeOptional(DataOutputStream out, Queue queue) throws IOException {
-ChunkName missing = queue.missingChunk();
-QueueSettings settings = queue.settings();
-boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
-boolean groups = queue.setAsideBytes() > 0 || !queue.groups().parts().isEmpty();
-out.writeByte((missing == null ? 0 : MISSING_CHUNK) | (pace ? PACE : 0) | (groups ? GROUPS : 0));
-if (missing != null) { missing.writeTo(out); }
-if (pace) { out.writeInt(settings.rate().count()); out.writeLong(settings.rate().periodMillis()); out.writeInt(settings.maxLeased()); out.writeLong(queue.pace().evenNanos()); out.writeLong(queue.pace().wakeAtNanos()); }
-if (groups) { out.writeLong(queue.setAsideBytes()); out.writeInt(queue.groups().parts().size()); for (ColdPart part : queue.groups().parts().values()) { part.writeTo(out); } }
-}
+    private static void writeOptional(DataOutputStream out, Queue queue) throws IOException {
+        ChunkName missing = queue.missingChunk();
+        QueueSettings settings = queue.settings();
+        boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
+        boolean groups = queue.setAsideBytes() > 0 || !queue.groups().parts().isEmpty();
+        out.writeByte((missing == null ? 0 : MISSING_CHUNK) | (pace ? PACE : 0) | (groups ? GROUPS : 0));
+        if (missing != null) {
+            missing.writeTo(out);
+        }
+        if (pace) {
+            out.writeInt(settings.rate().count());
+            out.writeLong(settings.rate().periodMillis());
+            out.writeInt(settings.maxLeased());
+            out.writeLong(queue.pace().evenNanos());
+            out.writeLong(queue.pace().wakeAtNanos());
+        }
+        if (groups) {
+            out.writeLong(queue.setAsideBytes());
+            out.writeInt(queue.groups().parts().size());
+            for (ColdPart part : queue.groups().parts().values()) {
+                part.writeTo(out);
+            }
+        }
+    }
 
-private static void readOptional(DataInputStream in, Queue queue) throws IOException {
-int parts = in.readUnsignedByte();
-if (parts > (MISSING_CHUNK | PACE | GROUPS)) { throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts); }
-queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
-if ((parts & PACE) != 0) {
-queue.setSettings(QueueCommand.Configure.pace(QueueRef.of(queue.id()), new Rate(in.readInt(), in.readLong()), in.readInt()).appliedTo(queue.settings()));
-queue.setPace(new Pace(in.readLong(), in.readLong())); }
-if ((parts & GROUPS) != 0) {
-queue.restoreSetAside(in.readLong());
-for (int left = SnapshotFormat.readCount(in, "parts of groups", Integer.MAX_VALUE); left > 0; left--) {
-ColdPart part = ColdPart.read(in);
-if (part.groups().only() == null) { throw new IOException("snapshot is damaged: a part of a group has no group"); }
-queue.tracked().addPart(part); } }
-}
+    private static void readOptional(DataInputStream in, Queue queue) throws IOException {
+        int parts = in.readUnsignedByte();
+        if (parts > (MISSING_CHUNK | PACE | GROUPS)) {
+            throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts);
+        }
+        queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
+        if ((parts & PACE) != 0) {
+            queue.setSettings(QueueCommand.Configure.pace(
+                            QueueRef.of(queue.id()), new Rate(in.readInt(), in.readLong()), in.readInt())
+                    .appliedTo(queue.settings()));
+            queue.setPace(new Pace(in.readLong(), in.readLong()));
+        }
+        if ((parts & GROUPS) != 0) {
+            queue.restoreSetAside(in.readLong());
+            for (int left = SnapshotFormat.readCount(in, "parts of groups", Integer.MAX_VALUE); left > 0; left--) {
+                ColdPart part = ColdPart.read(in);
+                if (part.groups().only() == null) {
+                    throw new IOException("snapshot is damaged: a part of a group has no group");
+                }
+                queue.tracked().addPart(part);
+            }
+        }
+    }
 
     static Header read(DataInputStream in, Level level, ItemStore store, Totals totals, Consumer<Queue> queues)
             throws IOException {
@@ -154,7 +180,9 @@ queue.tracked().addPart(part); } }
                 maxDeliveries, deadLetters.length == 0 ? Optional.empty() : Optional.of(Label.ofUtf8(deadLetters)));
         Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
         if (format.hasRecords()) {
-            queue.setSettings(new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong(), Rate.NONE, 0)); queue.restoreIds(ItemIds.read(in));
+            queue.setSettings(
+                    new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong(), Rate.NONE, 0));
+            queue.restoreIds(ItemIds.read(in));
             readOptional(in, queue);
         }
         return queue;

@@ -43,7 +43,7 @@ public final class QueueStateMachine implements StateMachine {
     private final Handlers handlers = new Handlers(queues);
     private final Timers timers = new Timers(queues);
     private final Heads heads;
-private final Deliveries deliveries;
+    private final Deliveries deliveries;
     private final Expiries expiries;
     private final Pushes pushes;
     private final Spills spills;
@@ -78,7 +78,8 @@ private final Deliveries deliveries;
         this.spills = new Spills(queues, store, chunks, changes);
         this.backlog = new QueueBacklog(queues, store, chunks);
         this.staleTops = new StaleTops(store, chunks);
-        this.traffic = traffic; this.heads = new Heads(queues, timers, changes);
+        this.traffic = traffic;
+        this.heads = new Heads(queues, timers, changes);
         DeadLetters deadLetters = new DeadLetters(queues, changes);
         this.deliveries = new Deliveries(queues, timers, deadLetters, changes);
         this.expiries = new Expiries(timers, deadLetters, new Failures(queues));
@@ -144,7 +145,8 @@ private final Deliveries deliveries;
         nowNanos = stampNanos;
         deliveries.timePasses(stampNanos, excusedBeforeNanos);
         expiries.timePasses(stampNanos);
-        pushes.timePasses(stampNanos); heads.timePasses(stampNanos);
+        pushes.timePasses(stampNanos);
+        heads.timePasses(stampNanos);
     }
 
     /** The time at which the next item may become ready or expire; the largest number if none does by itself. */
@@ -172,7 +174,10 @@ private final Deliveries deliveries;
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }
-        heads.beginCommand(); Result result = handlers.run(handlers.of(command), new Handler.Call(stampNanos, caller), decoded); heads.after(result); return outcome(at, result);
+        heads.beginCommand();
+        Result result = handlers.run(handlers.of(command), new Handler.Call(stampNanos, caller), decoded);
+        heads.after(result);
+        return outcome(at, result);
     }
 
     /** Null if the caller may do that; bytes that are no command are refused elsewhere. */
@@ -205,7 +210,9 @@ private final Deliveries deliveries;
             return Outcome.rejected(at, Reason.MALFORMED, "items go to disk from level 3 on");
         }
         try {
-            spills.apply(command); heads.beginCommand(); heads.after(Result.DONE);
+            spills.apply(command);
+            heads.beginCommand();
+            heads.after(Result.DONE);
             return outcome(at, Result.DONE);
         } catch (IOException | IllegalArgumentException malformed) {
             return Outcome.rejected(at, Reason.MALFORMED, "a command for the backlog is malformed: " + malformed);
@@ -300,9 +307,7 @@ private final Deliveries deliveries;
     /** How many items a queue can deliver now, if there is such a queue. */
     public OptionalLong sizeOf(int queueId) {
         Queue queue = queues.read(queueId);
-        return queue == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(NextItem.deliverable(queue, nowNanos));
+        return queue == null ? OptionalLong.empty() : OptionalLong.of(NextItem.deliverable(queue, nowNanos));
     }
 
     public int queueCount() {
@@ -362,10 +367,12 @@ private final Deliveries deliveries;
     @Override
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
-        schedules().forEach(Schedule::clear); heads.clear();
+        schedules().forEach(Schedule::clear);
+        heads.clear();
         QueueSnapshot.Header header = QueueSnapshot.read(in, queues.level(), store, queues.totals(), queue -> {
             queues.restore(queue);
-            timers.note(queue); heads.note(queue);
+            timers.note(queue);
+            heads.note(queue);
             pushes.schedule(queue);
         });
         queues.restore(header);

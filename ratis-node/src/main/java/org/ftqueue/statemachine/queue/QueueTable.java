@@ -1,9 +1,9 @@
 package org.ftqueue.statemachine.queue;
 
 import java.util.Arrays;
-import java.util.function.Consumer;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -40,11 +40,11 @@ final class QueueTable {
     private boolean noteChanges;
 
     /** The ids of the queues that were handed out to be changed since {@link #forgetWritten}; some may be there twice. */
-private int[] written = new int[8];
+    private int[] written = new int[8];
 
-private int writtenCount;
+    private int writtenCount;
 
-/** A state to return to. */
+    /** A state to return to. */
     private record Savepoint(
             TreePMap<Integer, Queue> queues,
             TreePMap<Label, Integer> ids,
@@ -82,15 +82,25 @@ private int writtenCount;
             changed.add(id);
         }
         if (writtenCount == 0 || written[writtenCount - 1] != id) {
-written = writtenCount == written.length ? Arrays.copyOf(written, 2 * writtenCount) : written;
-written[writtenCount++] = id; }
-return queues.write(id); }
+            written = writtenCount == written.length ? Arrays.copyOf(written, 2 * writtenCount) : written;
+            written[writtenCount++] = id;
+        }
+        return queues.write(id);
+    }
 
-/** Passes the queues that were handed out to be changed, to be changed further. */
-void forEachWritten(Consumer<Queue> action) {
-for (int i = 0; i < writtenCount; i++) { Queue queue = queues.write(written[i]); if (queue != null) { action.accept(queue); } } }
+    /** Passes the queues that were handed out to be changed, to be changed further. */
+    void forEachWritten(Consumer<Queue> action) {
+        for (int i = 0; i < writtenCount; i++) {
+            Queue queue = queues.write(written[i]);
+            if (queue != null) {
+                action.accept(queue);
+            }
+        }
+    }
 
-void forgetWritten() { writtenCount = 0; }
+    void forgetWritten() {
+        writtenCount = 0;
+    }
 
     private Integer id(QueueRef ref) {
         return ref instanceof QueueRef.ById byId ? (Integer) byId.id() : ids.get(((QueueRef.ByLabel) ref).label());
@@ -286,7 +296,8 @@ void forgetWritten() { writtenCount = 0; }
     // ---- snapshots
 
     void clear() {
-        queues.clear(); forgetWritten();
+        queues.clear();
+        forgetWritten();
         ids = TreePMap.empty();
         totals.clear();
     }

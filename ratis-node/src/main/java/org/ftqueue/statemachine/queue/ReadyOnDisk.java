@@ -16,15 +16,25 @@ final class ReadyOnDisk {
     /** Returns the number of the first ready item whose body is on disk, or {@link FreshList#NONE}. */
     static long firstNumber(Queue queue) {
         ColdPart part = queue.fresh().firstCold();
-        return Math.min(Math.min(part == null ? FreshList.NONE : part.first(), queue.groups().firstOnDisk()), queue.tracked().firstColdReadyNumber()); }
+        return Math.min(
+                Math.min(
+                        part == null ? FreshList.NONE : part.first(),
+                        queue.groups().firstOnDisk()),
+                queue.tracked().firstColdReadyNumber());
+    }
 
-/** Returns the part that begins with that item; null if that item is tracked, or there is none. */
-static @Nullable ColdPart firstPart(Queue queue) { return partAt(queue, firstNumber(queue)); }
+    /** Returns the part that begins with that item; null if that item is tracked, or there is none. */
+    static @Nullable ColdPart firstPart(Queue queue) {
+        return partAt(queue, firstNumber(queue));
+    }
 
-/** Returns the part of the list or of a group that begins with this number, or null. */
-static @Nullable ColdPart partAt(Queue queue, long first) {
-Map.Entry<Long, ColdPart> ofList = queue.fresh().cold().ceilingEntry(first);
-return ofList != null && ofList.getValue().first() == first ? ofList.getValue() : queue.groups().parts().get(first); }
+    /** Returns the part of the list or of a group that begins with this number, or null. */
+    static @Nullable ColdPart partAt(Queue queue, long first) {
+        Map.Entry<Long, ColdPart> ofList = queue.fresh().cold().ceilingEntry(first);
+        return ofList != null && ofList.getValue().first() == first
+                ? ofList.getValue()
+                : queue.groups().parts().get(first);
+    }
 
     /** Returns the chunk of that item, or null. */
     static @Nullable ChunkName firstChunk(Queue queue) {
@@ -32,7 +42,8 @@ return ofList != null && ofList.getValue().first() == first ? ofList.getValue() 
         if (tracked != null) {
             return ((ColdBody) tracked.body()).chunk();
         }
-        ColdPart part = firstPart(queue); return part == null ? null : part.chunk();
+        ColdPart part = firstPart(queue);
+        return part == null ? null : part.chunk();
     }
 
     /** Returns whether the leader has found no good copy of that chunk. */
@@ -55,13 +66,13 @@ return ofList != null && ofList.getValue().first() == first ? ofList.getValue() 
     }
 
     /**
-     * Returns the bytes of the ready items that come before that item.
+     * Returns the bytes of the ready items that come before that item, with their extras.
      *
      * @return {@code enoughBytes} or more if there are so many, or {@code enoughItems}
      */
     static long bytesBefore(Queue queue, long enoughItems, long enoughBytes) {
         Sum sum = before(queue, enoughItems, enoughBytes);
-        return sum.isEnough() ? Math.max(sum.bytes, enoughBytes) : sum.bytes;
+        return sum.isEnough() ? Math.max(sum.bytes, enoughBytes) : sum.bytes + sum.extrasBytes;
     }
 
     private static Sum before(Queue queue, long enoughItems, long enoughBytes) {
@@ -92,6 +103,7 @@ return ofList != null && ofList.getValue().first() == first ? ofList.getValue() 
         private final long enoughBytes;
         private long items;
         private long bytes;
+        private long extrasBytes;
 
         Sum(long end, long enoughItems, long enoughBytes) {
             this.end = end;
@@ -108,6 +120,7 @@ return ofList != null && ofList.getValue().first() == first ? ofList.getValue() 
             if (key < end) {
                 items += part.size();
                 bytes += part.bytes();
+                extrasBytes += part.extrasBytes();
             } else if (part.size() > 0 && part.first() < end) {
                 add(part.from(0));
             }

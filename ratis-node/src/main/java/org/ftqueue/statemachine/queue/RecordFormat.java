@@ -26,7 +26,7 @@ final class RecordFormat {
     private static final int ATTRIBUTES = 2;
     private static final int TIME_TO_LIVE = 4;
     private static final int FAILURE = 8;
-private static final int GROUP = 16;
+    private static final int GROUP = 16;
 
     private final boolean hasRecords;
     private final ItemStore store;
@@ -140,11 +140,13 @@ private static final int GROUP = 16;
 
     void write(DataOutputStream out, ItemExtras extras) throws IOException {
         ItemId id = extras.id();
-        StoredFailure failure = extras.failure(); Label group = extras.group();
+        StoredFailure failure = extras.failure();
+        Label group = extras.group();
         out.writeByte((id == null ? 0 : ID)
                 | (extras.attributeBytes() == 0 ? 0 : ATTRIBUTES)
                 | (extras.expires() ? TIME_TO_LIVE : 0)
-                | (failure == null ? 0 : FAILURE) | (group == null ? 0 : GROUP));
+                | (failure == null ? 0 : FAILURE)
+                | (group == null ? 0 : GROUP));
         if (id != null) {
             out.writeInt(id.queueId());
             out.writeLong(id.number());
@@ -162,7 +164,11 @@ private static final int GROUP = 16;
             SnapshotFormat.writeBytes(out, failure.holder());
             SnapshotFormat.writeBytes(out, failure.queue().utf8());
             out.writeInt(failure.deliveries());
-            out.writeBoolean(failure.dead()); } if (group != null) { SnapshotFormat.writeBytes(out, group.utf8()); }
+            out.writeBoolean(failure.dead());
+        }
+        if (group != null) {
+            SnapshotFormat.writeBytes(out, group.utf8());
+        }
     }
 
     ItemExtras readExtras(DataInputStream in) throws IOException {
@@ -176,7 +182,8 @@ private static final int GROUP = 16;
                         ? 0
                         : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
                 (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
-                (parts & FAILURE) == 0 ? null : readFailure(in), (parts & GROUP) == 0 ? null : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)));
+                (parts & FAILURE) == 0 ? null : readFailure(in),
+                (parts & GROUP) == 0 ? null : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)));
     }
 
     private StoredFailure readFailure(DataInputStream in) throws IOException {

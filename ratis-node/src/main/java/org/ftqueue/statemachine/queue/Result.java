@@ -1,6 +1,5 @@
 package org.ftqueue.statemachine.queue;
 
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -11,6 +10,7 @@ import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.jspecify.annotations.Nullable;
 
 /** The outcome of an operation, before it has a position and before the bodies of its items are read. */
 sealed interface Result {
@@ -29,16 +29,21 @@ sealed interface Result {
     /** Says why a queue delivers nothing. Clients of every version wait or go on to other queues when they hear that one is empty. */
     static Result nothingDelivered(Queue queue, long stampNanos, Result ifEmpty) {
         if (!queue.settings().paused()) {
-            return queue.isStalled() ? Wants.stalled(queue) : emptyBecause(NextItem.obstacle(queue, stampNanos), ifEmpty); }
+            return queue.isStalled()
+                    ? Wants.stalled(queue)
+                    : emptyBecause(NextItem.obstacle(queue, stampNanos), ifEmpty);
+        }
         return new Rejected(
                 Reason.QUEUE_EMPTY,
                 "queue '" + queue.label() + "' is paused; 'ftq queue resume' lets it deliver again");
     }
 
     /** Returns "empty" with this hint, or the other result if there is no hint. */
-static Result emptyBecause(@Nullable String hint, Result otherwise) { return hint == null ? otherwise : new Rejected(Reason.QUEUE_EMPTY, hint); }
+    static Result emptyBecause(@Nullable String hint, Result otherwise) {
+        return hint == null ? otherwise : new Rejected(Reason.QUEUE_EMPTY, hint);
+    }
 
-/** The operation changed nothing. Replicas compare the hint, so a changed wording needs a new level. */
+    /** The operation changed nothing. Replicas compare the hint, so a changed wording needs a new level. */
     record Rejected(Reason reason, String hint) implements Result {}
 
     /** The reply to a query, which another thread computes from a frozen state. */

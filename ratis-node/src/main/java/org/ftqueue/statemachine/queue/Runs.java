@@ -42,7 +42,10 @@ record Runs(TreePMap<Long, Run> byNumber, TreePMap<ItemId, Long> byId, long held
         }
 
         private long heldBytes() {
-            return BYTES_PER_RUN + extras.heldBytes() + (extras.id() == null ? 0 : HeapSize.TREE_NODE) + Group.heldBytes(extras.group());
+            return BYTES_PER_RUN
+                    + extras.heldBytes()
+                    + (extras.id() == null ? 0 : HeapSize.TREE_NODE)
+                    + Group.heldBytes(extras.group());
         }
     }
 

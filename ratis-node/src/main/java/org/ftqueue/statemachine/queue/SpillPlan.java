@@ -23,13 +23,13 @@ final class SpillPlan {
     private static final int MOST_COMMANDS = 2_048;
 
     /** Of a queue that is being read, so many waiting items stay in the heap: the first of each group. */
-private static final int KEPT_WAITING = Heads.MANY_WAITING / 4;
+    private static final int KEPT_WAITING = Heads.MANY_WAITING / 4;
 
-private static final long BODIES = -1;
-private static final long WAITING = -2;
+    private static final long BODIES = -1;
+    private static final long WAITING = -2;
 
-/**
- * Something that can be spilled.
+    /**
+     * Something that can be spilled.
      *
      * @param fromKey of the first part that goes; or {@link #BODIES} of tracked items, or {@link #WAITING} items
      */
@@ -46,10 +46,18 @@ private static final long WAITING = -2;
     }
 
     List<BacklogCommand> commands(Collection<Queue> queues, long freedBytes, long mostBytes) {
-        boolean manyWait = queues.stream().mapToLong(queue -> queue.tracked().waitingCount()).sum() > Heads.MANY_WAITING;
-if (manyWait) {
-queues.stream().filter(queue -> queue.tracked().waitingCount() > 0).sorted(Comparator.comparingInt((Queue queue) -> -queue.tracked().waitingCount())).forEach(queue -> addWaiting(queue, mostBytes)); }
-List<Candidate> candidates = new ArrayList<>();
+        boolean manyWait = queues.stream()
+                        .mapToLong(queue -> queue.tracked().waitingCount())
+                        .sum()
+                > Heads.MANY_WAITING;
+        if (manyWait) {
+            queues.stream()
+                    .filter(queue -> queue.tracked().waitingCount() > 0)
+                    .sorted(Comparator.comparingInt(
+                            (Queue queue) -> -queue.tracked().waitingCount()))
+                    .forEach(queue -> addWaiting(queue, mostBytes));
+        }
+        List<Candidate> candidates = new ArrayList<>();
         for (Queue queue : queues) {
             FreshItems tail = queue.fresh().tail();
             long tailBytes = tail.size() == 0 ? 0 : tail.heldBytes();
@@ -58,7 +66,9 @@ List<Candidate> candidates = new ArrayList<>();
             if (goesAnyway) {
                 add(new Candidate(queue, FreshList.NONE, tailBytes), mostBytes);
             }
-            if (freedBytes > 0 && queue.movableBytes() > 0) { candidates.add(new Candidate(queue, WAITING, manyWait ? 0 : queue.tracked().waitingBytes()));
+            if (freedBytes > 0 && queue.movableBytes() > 0) {
+                candidates.add(new Candidate(
+                        queue, WAITING, manyWait ? 0 : queue.tracked().waitingBytes()));
                 candidates.add(parts(queue, goesAnyway ? tailBytes : 0));
                 candidates.add(new Candidate(queue, BODIES, queue.tracked().movableBytes()));
             }
@@ -94,7 +104,9 @@ List<Candidate> candidates = new ArrayList<>();
         if (left <= 0 || commands.size() >= MOST_COMMANDS) {
             return;
         }
-        if (candidate.fromKey() == WAITING) { addWaiting(candidate.queue(), mostBytes); } else if (candidate.fromKey() == BODIES) {
+        if (candidate.fromKey() == WAITING) {
+            addWaiting(candidate.queue(), mostBytes);
+        } else if (candidate.fromKey() == BODIES) {
             addBodies(candidate.queue(), mostBytes);
         } else {
             // Also what is pushed until the command is applied: an empty tail lets go of all its arrays.
@@ -106,37 +118,54 @@ List<Candidate> candidates = new ArrayList<>();
     }
 
     /** The groups with the most waiting items go first, since they make the longest chunks. */
-private void addWaiting(Queue queue, long mostBytes) {
-if (plannedBytes >= mostBytes || commands.size() >= MOST_COMMANDS) { return; }
-List<Group> groups = queue.groups().all().stream().filter(group -> group.tracked().size() > 1 || group.beginsOnDisk())
- .sorted(Comparator.comparingInt((Group group) -> -group.tracked().size())).toList();
-for (int i = 0; i < groups.size() && plannedBytes < mostBytes && commands.size() < MOST_COMMANDS; i++) { addWaiting(queue, groups.get(i), groups.size(), mostBytes); }
-}
+    private void addWaiting(Queue queue, long mostBytes) {
+        if (plannedBytes >= mostBytes || commands.size() >= MOST_COMMANDS) {
+            return;
+        }
+        List<Group> groups = queue.groups().all().stream()
+                .filter(group -> group.tracked().size() > 1 || group.beginsOnDisk())
+                .sorted(Comparator.comparingInt(
+                        (Group group) -> -group.tracked().size()))
+                .toList();
+        for (int i = 0; i < groups.size() && plannedBytes < mostBytes && commands.size() < MOST_COMMANDS; i++) {
+            addWaiting(queue, groups.get(i), groups.size(), mostBytes);
+        }
+    }
 
-/** @param sharing how many groups share what the queue keeps */
-private void addWaiting(Queue queue, Group group, int sharing, long mostBytes) {
-long keep = keptBytes.applyAsLong(queue.id());
-// What was loaded for a request lies before the group's parts, or was the last of them.
-boolean keepsAll = keep == Backlog.KEEP_ALL && !group.parts().isEmpty();
-long keptItems = 0;
-long kept = 0;
-long first = FreshList.NONE;
-long last = 0;
-for (Iterator<Long> numbers = group.tracked().iterator(); numbers.hasNext() && plannedBytes < mostBytes; ) {
-StoredItem item = queue.tracked().get(numbers.next());
-if (!queue.tracked().isWaiting(item)) { continue; }
-kept += TrackedItems.waitingBytes(item);
-boolean isShare = ++keptItems <= KEPT_WAITING / sharing && kept <= Math.min(keep, MOST_KEPT_BODY_BYTES) / sharing;
-if (item.number() > group.firstOnDisk() || !(isShare || keepsAll)) {
-first = Math.min(first, item.number());
-last = item.number();
-plannedBytes += TrackedItems.waitingBytes(item); } }
-if (first != FreshList.NONE) { commands.add(new BacklogCommand.SpillGroup(queue.id(), group.name(), first, last, chunkBytes)); }
-}
+    /** @param sharing how many groups share what the queue keeps */
+    private void addWaiting(Queue queue, Group group, int sharing, long mostBytes) {
+        long keep = keptBytes.applyAsLong(queue.id());
+        // What was loaded for a request lies before the group's parts, or was the last of them.
+        boolean keepsAll = keep == Backlog.KEEP_ALL && !group.parts().isEmpty();
+        long keptItems = 0;
+        long kept = 0;
+        long first = FreshList.NONE;
+        long last = 0;
+        for (Iterator<Long> numbers = group.tracked().iterator(); numbers.hasNext() && plannedBytes < mostBytes; ) {
+            StoredItem item = queue.tracked().get(numbers.next());
+            if (!queue.tracked().isWaiting(item)) {
+                continue;
+            }
+            kept += TrackedItems.waitingBytes(item);
+            boolean isShare =
+                    ++keptItems <= KEPT_WAITING / sharing && kept <= Math.min(keep, MOST_KEPT_BODY_BYTES) / sharing;
+            if (item.number() > group.firstOnDisk() || !(isShare || keepsAll)) {
+                first = Math.min(first, item.number());
+                last = item.number();
+                plannedBytes += TrackedItems.waitingBytes(item);
+            }
+        }
+        if (first != FreshList.NONE) {
+            commands.add(new BacklogCommand.SpillGroup(queue.id(), group.name(), first, last, chunkBytes));
+        }
+    }
 
-/** Delayed and leased items go first, since ready ones are needed next. */
+    /** Delayed and leased items go first, since ready ones are needed next. */
     private void addBodies(Queue queue, long mostBytes) {
-        addBodies(queue, queue.tracked().unreadyFrom(0), 0, mostBytes); long keep = keptBytes.applyAsLong(queue.id()); addBodies(queue, queue.tracked().heldBackFrom(0), keep == Backlog.KEEP_ALL ? MOST_KEPT_BODY_BYTES : 0, mostBytes);
+        addBodies(queue, queue.tracked().unreadyFrom(0), 0, mostBytes);
+        long keep = keptBytes.applyAsLong(queue.id());
+        addBodies(
+                queue, queue.tracked().heldBackFrom(0), keep == Backlog.KEEP_ALL ? MOST_KEPT_BODY_BYTES : 0, mostBytes);
         addBodies(queue, queue.tracked().readyFrom(0), Math.min(keep, MOST_KEPT_BODY_BYTES), mostBytes);
     }
 

@@ -1,11 +1,12 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -19,9 +20,9 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 final class Spills {
 
     /** Each item that is loaded for a group gets a record of its own, so a load brings no more of one part. */
-static final int MOST_LOADED_OF_GROUP = 4_096;
+    static final int MOST_LOADED_OF_GROUP = 4_096;
 
-private final QueueTable queues;
+    private final QueueTable queues;
     private final ItemStore store;
     private final Chunks chunks;
     private final QueueStateMachine.Changes changes;
@@ -44,7 +45,9 @@ private final QueueTable queues;
             spill(queue.fresh(), spill);
         } else if (command instanceof BacklogCommand.SpillBodies spill) {
             spillBodies(queue.tracked(), spill.numbers());
-        } else if (command instanceof BacklogCommand.SpillGroup spill) { spillGroup(queue.tracked(), spill); } else if (command instanceof BacklogCommand.Load load) {
+        } else if (command instanceof BacklogCommand.SpillGroup spill) {
+            spillGroup(queue.tracked(), spill);
+        } else if (command instanceof BacklogCommand.Load load) {
             load(queue, load);
         } else if (command instanceof BacklogCommand.LoadBodies load) {
             loadBodies(queue, load);
@@ -86,28 +89,38 @@ private final QueueTable queues;
     }
 
     private void spillGroup(TrackedItems tracked, BacklogCommand.SpillGroup spill) {
-int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
-ItemPack pack = new ItemPack(store);
-for (long number : tracked.groups().get(spill.group()).tracked().tailSet(spill.first(), true)) {
-if (number > spill.last()) { break; }
-StoredItem item = tracked.get(number);
-if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
-replace(tracked, pack);
-pack = new ItemPack(store);
-pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes); } }
-replace(tracked, pack); }
+        int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
+        ItemPack pack = new ItemPack(store);
+        for (long number : tracked.groups().get(spill.group()).tracked().tailSet(spill.first(), true)) {
+            if (number > spill.last()) {
+                break;
+            }
+            StoredItem item = tracked.get(number);
+            if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
+                replace(tracked, pack);
+                pack = new ItemPack(store);
+                pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes);
+            }
+        }
+        replace(tracked, pack);
+    }
 
-private void replace(TrackedItems tracked, ItemPack pack) {
-if (!pack.entries().isEmpty()) {
-tracked.addPart(ColdPart.of(add(pack.bytes()), pack.entries()));
-pack.entries().forEach(entry -> tracked.remove(entry.item())); } }
+    private void replace(TrackedItems tracked, ItemPack pack) {
+        if (!pack.entries().isEmpty()) {
+            tracked.addPart(ColdPart.of(add(pack.bytes()), pack.entries()));
+            pack.entries().forEach(entry -> tracked.remove(entry.item()));
+        }
+    }
 
-private void spillBodies(TrackedItems tracked, List<Long> numbers) {
+    private void spillBodies(TrackedItems tracked, List<Long> numbers) {
         List<StoredItem> items = new ArrayList<>();
         int length = 0;
         for (long number : new TreeSet<>(numbers)) {
             StoredItem item = tracked.get(number);
-            if (item != null && item.hasMovableBody() && !tracked.isWaiting(item) && length + item.body().length() <= ChunkName.MAX_BYTES) {
+            if (item != null
+                    && item.hasMovableBody()
+                    && !tracked.isWaiting(item)
+                    && length + item.body().length() <= ChunkName.MAX_BYTES) {
                 items.add(item);
                 length += item.body().length();
             }
@@ -139,19 +152,25 @@ private void spillBodies(TrackedItems tracked, List<Long> numbers) {
 
     private void load(Queue queue, BacklogCommand.Load load) throws IOException {
         FreshList list = queue.fresh();
-        ColdPart part = ReadyOnDisk.partAt(queue, load.first()); if (part == null || !part.chunk().equals(load.chunk()) || part.last() != load.last()) {
+        ColdPart part = ReadyOnDisk.partAt(queue, load.first());
+        if (part == null || !part.chunk().equals(load.chunk()) || part.last() != load.last()) {
             return;
         }
         List<ItemPack.Entry> front = load.pack().length == 0 ? List.of() : ItemPack.read(load.pack(), store);
         requireSameItems(part, front, load);
         boolean ofGroup = queue.groups().parts().containsKey(part.first());
-if (ofGroup && front.size() > MOST_LOADED_OF_GROUP) {
-// It was planned while the part was in the list.
-return; }
-queue.removePart(part);
-if (ofGroup) { front.forEach(entry -> queue.tracked().addReady(entry.tracked())); }
-else if (!front.isEmpty()) { list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store)); }
-load.picked().forEach(queue.tracked()::addReady); load.rest().forEach(ofGroup ? queue.tracked()::addPart : list::addCold);
+        if (ofGroup && front.size() > MOST_LOADED_OF_GROUP) {
+            // It was planned while the part was in the list.
+            return;
+        }
+        queue.removePart(part);
+        if (ofGroup) {
+            front.forEach(entry -> queue.tracked().addReady(entry.tracked()));
+        } else if (!front.isEmpty()) {
+            list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store));
+        }
+        load.picked().forEach(queue.tracked()::addReady);
+        load.rest().forEach(ofGroup ? queue.tracked()::addPart : list::addCold);
         loaded(queue, part.chunk());
     }
 
@@ -162,15 +181,19 @@ load.picked().forEach(queue.tracked()::addReady); load.rest().forEach(ofGroup ? 
         front.forEach(entry -> single.add(entry.item()));
         long size = single.size();
         long bytes = 0;
-        boolean inRange = true; Label group = part.groups().only();
+        boolean inRange = true;
+        Label group = part.groups().only();
         for (StoredItem item : single) {
             bytes += item.body().length();
-            inRange &= part.covers(item.number()) && (group == null || group.equals(item.extras().group()));
+            inRange &= part.covers(item.number())
+                    && (group == null || Objects.equals(group, item.extras().group()));
         }
         for (ColdPart rest : load.rest()) {
             size += rest.size();
             bytes += rest.bytes();
-            inRange &= part.covers(rest.first()) && part.covers(rest.last()) && (group == null || group.equals(rest.groups().only()));
+            inRange &= part.covers(rest.first())
+                    && part.covers(rest.last())
+                    && (group == null || Objects.equals(group, rest.groups().only()));
         }
         if (size != part.size() || bytes != part.bytes() || !inRange) {
             throw new IOException("a load has other items than chunk " + part.chunk());

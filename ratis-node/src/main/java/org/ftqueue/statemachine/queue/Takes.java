@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class Takes {
     private final QueueTable queues;
     private final Timers timers;
-private final Heads heads;
+    private final Heads heads;
 
-    Takes(QueueTable queues, Timers timers, Heads heads) { this.heads = heads;
+    Takes(QueueTable queues, Timers timers, Heads heads) {
+        this.heads = heads;
         this.queues = queues;
         this.timers = timers;
     }
@@ -80,7 +81,9 @@ private final Heads heads;
                     Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready");
         }
         Queue queue = queues.read(refs.get(0));
-        return Result.nothingDelivered(queue, stampNanos,
+        return Result.nothingDelivered(
+                queue,
+                stampNanos,
                 new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready"));
     }
 
@@ -102,7 +105,13 @@ private final Heads heads;
                 break;
             }
             queue.setUnready(first, leased);
-            queue.countDelivery(stampNanos); if (leaseMillis == 0) { queue.settle(leased); } else { queues.wants().leased(queue, leased); } heads.advance(queue);
+            queue.countDelivery(stampNanos);
+            if (leaseMillis == 0) {
+                queue.settle(leased);
+            } else {
+                queues.wants().leased(queue, leased);
+            }
+            heads.advance(queue);
         }
         if (leaseMillis > 0) {
             timers.unready().note(queue);

@@ -1,7 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
 import java.nio.charset.StandardCharsets;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
@@ -54,10 +54,12 @@ final class TextSearch {
         }
         store.copy(item.body(), buffer, 0);
         int attributeBytes = item.extras().attributeBytes();
-        StoredFailure failure = item.extras().failure(); Label group = item.extras().group();
+        StoredFailure failure = item.extras().failure();
+        Label group = item.extras().group();
         return isIn(buffer, attributeBytes, length)
                 || (attributeBytes > 0 && isInAttributes(attributeBytes))
-                || (group != null && group.toString().contains(text)) || (failure != null && isIn(failure.reason(), 0, failure.reason().length))
+                || (group != null && group.toString().contains(text))
+                || (failure != null && isIn(failure.reason(), 0, failure.reason().length))
                 || (leased && item.holder().length > 0 && isInHolder(item.holder()));
     }
 

@@ -7,14 +7,15 @@ final class Timers {
     private final Schedule unready;
     private final Schedule byTimeOfDay;
     private final Schedule expiring;
-private final Schedule paced;
+    private final Schedule paced;
     private final TimeOfDay timeOfDay;
 
     Timers(QueueTable queues) {
         unready = new Schedule(queues, queue -> queue.tracked().nextReadyNanos());
         byTimeOfDay = new Schedule(queues, queue -> queue.tracked().nextTimeOfDayNanos());
         expiring = new Schedule(queues, queue -> queue.tracked().nextExpiryNanos());
-        paced = new Schedule(queues, queue -> queue.pace().wakeAtNanos()); timeOfDay = queues.timeOfDay();
+        paced = new Schedule(queues, queue -> queue.pace().wakeAtNanos());
+        timeOfDay = queues.timeOfDay();
     }
 
     /** Leases and delays, in replicated time. */
@@ -33,9 +34,12 @@ private final Schedule paced;
     }
 
     /** Rates that allow a delivery again, in replicated time. */
-Schedule paced() { return paced; }
+    Schedule paced() {
+        return paced;
+    }
 
-List<Schedule> all() { return List.of(unready, byTimeOfDay, expiring, paced);
+    List<Schedule> all() {
+        return List.of(unready, byTimeOfDay, expiring, paced);
     }
 
     /** Must be called after a queue got a tracked item, or one of its items changed its state. */

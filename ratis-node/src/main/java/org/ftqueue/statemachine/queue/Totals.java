@@ -16,18 +16,25 @@ final class Totals {
     private long unsentBytes;
 
     // Of the groups of all queues. The state decides by them, so they must follow from it.
-private long waitingItems;
-private long referenceBytes;
+    private long waitingItems;
+    private long referenceBytes;
 
-void addOfGroups(long items, long bytes) { waitingItems += items; referenceBytes += bytes; }
+    void addOfGroups(long items, long bytes) {
+        waitingItems += items;
+        referenceBytes += bytes;
+    }
 
-/** Returns the sum of {@link TrackedItems#waitingCount}. */
-long waitingItems() { return waitingItems; }
+    /** Returns the sum of {@link TrackedItems#waitingCount}. */
+    long waitingItems() {
+        return waitingItems;
+    }
 
-/** Returns the sum of {@link Groups#referenceBytes}. */
-long referenceBytes() { return referenceBytes; }
+    /** Returns the sum of {@link Groups#referenceBytes}. */
+    long referenceBytes() {
+        return referenceBytes;
+    }
 
-/** Counts the attributes of a delivered item whose reply has none. */
+    /** Counts the attributes of a delivered item whose reply has none. */
     void countUnsent(long attributeBytes) {
         unsentBytes += attributeBytes;
     }
@@ -86,7 +93,9 @@ long referenceBytes() { return referenceBytes; }
     }
 
     void set(Totals other) {
-        items = other.items; waitingItems = other.waitingItems; referenceBytes = other.referenceBytes;
+        items = other.items;
+        waitingItems = other.waitingItems;
+        referenceBytes = other.referenceBytes;
         longestBytes = other.longestBytes;
         pushed = other.pushed;
         popped = other.popped;
@@ -94,6 +103,9 @@ long referenceBytes() { return referenceBytes; }
 
     /** Nothing is held any more; what happened has happened. */
     void clear() {
-        items = 0; longestBytes = 0; waitingItems = 0; referenceBytes = 0;
+        items = 0;
+        longestBytes = 0;
+        waitingItems = 0;
+        referenceBytes = 0;
     }
 }

@@ -1,17 +1,17 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.Objects;
-import java.util.function.UnaryOperator;
-import org.ftqueue.api.Label;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.Body;
@@ -34,10 +34,10 @@ final class TrackedItems {
 
     private TreePMap<Long, StoredItem> ready = TreePMap.empty();
     private TreePMap<Long, StoredItem> heldBack = TreePMap.empty();
-private TreePMap<Long, StoredItem> unready = TreePMap.empty();
+    private TreePMap<Long, StoredItem> unready = TreePMap.empty();
 
-/** Is copied before each change, so that a queue without groups has no object of its own. */
-private Groups groups = Groups.NONE;
+    /** Is copied before each change, so that a queue without groups has no object of its own. */
+    private Groups groups = Groups.NONE;
 
     /** Those of {@link #unready} that wait for replicated time. */
     private TreePSet<StoredItem> schedule = NONE_BY_TIME;
@@ -62,10 +62,10 @@ private Groups groups = Groups.NONE;
     private long movableBytes;
 
     // Of the waiting items: those of heldBack that can go to disk with their records.
-private int waitingCount;
-private long waitingBytes;
+    private int waitingCount;
+    private long waitingBytes;
 
-/** How many of {@link #unready} a worker has. */
+    /** How many of {@link #unready} a worker has. */
     private int leased;
 
     /** How many have a time to live, ready or not. */
@@ -78,7 +78,11 @@ private long waitingBytes;
 
     TrackedItems copy() {
         TrackedItems copy = new TrackedItems();
-        copy.ready = ready; copy.heldBack = heldBack; copy.groups = groups; copy.waitingCount = waitingCount; copy.waitingBytes = waitingBytes;
+        copy.ready = ready;
+        copy.heldBack = heldBack;
+        copy.groups = groups;
+        copy.waitingCount = waitingCount;
+        copy.waitingBytes = waitingBytes;
         copy.unready = unready;
         copy.schedule = schedule;
         copy.byTimeOfDay = byTimeOfDay;
@@ -96,10 +100,14 @@ private long waitingBytes;
     }
 
     /** Returns how many are ready, also if their groups hold them back. */
-int readyCount() { return ready.size() + heldBack.size(); }
+    int readyCount() {
+        return ready.size() + heldBack.size();
+    }
 
-/** Returns how many are ready and not held back. */
-int deliverableCount() { return ready.size(); }
+    /** Returns how many are ready and not held back. */
+    int deliverableCount() {
+        return ready.size();
+    }
 
     /** Returns how many deliverable items have a lower number. */
     int readyCountBelow(long number) {
@@ -128,7 +136,9 @@ int deliverableCount() { return ready.size(); }
     }
 
     long heldBytes() {
-        return heapBytes + groups.heldBytes() + size() * BYTES_PER_ITEM
+        return heapBytes
+                + groups.heldBytes()
+                + size() * BYTES_PER_ITEM
                 + ((long) unready.size() + expiring.size()) * HeapSize.TREE_NODE
                 + coldReady.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG)
                 + moved.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG);
@@ -139,10 +149,12 @@ int deliverableCount() { return ready.size(); }
     }
 
     /** Returns the ready items that their groups hold back, from this number on. */
-Iterator<StoredItem> heldBackFrom(long number) { return heldBack.tailMap(number, true).values().iterator(); }
+    Iterator<StoredItem> heldBackFrom(long number) {
+        return heldBack.tailMap(number, true).values().iterator();
+    }
 
-/** Returns the other ready items from this number on. */ 
-Iterator<StoredItem> readyFrom(long number) {
+    /** Returns the other ready items from this number on. */
+    Iterator<StoredItem> readyFrom(long number) {
         return ready.tailMap(number, true).values().iterator();
     }
 
@@ -154,7 +166,8 @@ Iterator<StoredItem> readyFrom(long number) {
     /** The item, or null. */
     StoredItem get(long number) {
         StoredItem item = unready.get(number);
-        item = item == null ? ready.get(number) : item; return item == null ? heldBack.get(number) : item;
+        item = item == null ? ready.get(number) : item;
+        return item == null ? heldBack.get(number) : item;
     }
 
     /** The item that came from elsewhere with this id, or null. */
@@ -178,61 +191,78 @@ Iterator<StoredItem> readyFrom(long number) {
 
     // ---- groups
 
-/** Returns the groups, to look at. */
-Groups groups() { return groups; }
-
-/** Returns whether an item, as it is here, is held back and can go to disk with its record. */
-boolean isWaiting(StoredItem item) { return canWait(item) && heldBack.containsKey(item.number()); }
-
-private static boolean canWait(StoredItem item) {
-    return item.deliveries() == 0 && !item.extras().expires() && !(item.body() instanceof ColdBody);
-}
-
-int waitingCount() { return waitingCount; }
-
-/** Returns the bytes of heap that the waiting items take. */
-long waitingBytes() { return waitingBytes; }
-
-/** Returns since when the first item that is held back has been ready; the largest number if there is none. */
-long heldBackSinceNanos() {
-    return Math.min(heldBack.isEmpty() ? Long.MAX_VALUE : heldBack.firstEntry().getValue().readyAtNanos(),
-        groups.parts().isEmpty() ? Long.MAX_VALUE : groups.parts().firstEntry().getValue().sinceNanos());
-}
-
-/** Adds a part on disk whose items all have one group. */
-void addPart(ColdPart part) {
-    change(Objects.requireNonNull(part.groups().only()), group -> group.withParts(group.parts().plus(part.first())));
-    groups.addPart(part);
-}
-
-/** Removes a part of {@link Groups#parts}. */
-void removePart(ColdPart part) {
-    change(Objects.requireNonNull(part.groups().only()), group -> group.withParts(group.parts().minus(part.first())));
-    groups.removePart(part);
-}
-
-/** Changes a group in a new copy of {@link #groups}, and restores the invariant. */
-private void change(Label name, UnaryOperator<Group> change) {
-    Group before = groups.get(name);
-    Group after = change.apply(before);
-    groups = groups.copy();
-    groups.replace(before, after);
-    StoredItem overtaken = before.first() == after.first() ? null : ready.get(before.first());
-    if (overtaken != null) {
-        removeReady(overtaken);
-        putHeldBack(overtaken);
+    /** Returns the groups, to look at. */
+    Groups groups() {
+        return groups;
     }
-    StoredItem first = heldBack.get(after.first());
-    if (first != null) {
-        removeHeldBack(first);
-        putReady(first);
+
+    /** Returns whether an item, as it is here, is held back and can go to disk with its record. */
+    boolean isWaiting(StoredItem item) {
+        return canWait(item) && heldBack.containsKey(item.number());
     }
-}
 
-// ---- bodies on disk
+    private static boolean canWait(StoredItem item) {
+        return item.deliveries() == 0 && !item.extras().expires() && !(item.body() instanceof ColdBody);
+    }
 
-/** Returns the sum of the lengths of the bodies that could go to disk alone: not those of waiting items. */
-long movableBytes() {
+    int waitingCount() {
+        return waitingCount;
+    }
+
+    /** Returns the bytes of heap that the waiting items take. */
+    long waitingBytes() {
+        return waitingBytes;
+    }
+
+    /** Returns since when the first item that is held back has been ready; the largest number if there is none. */
+    long heldBackSinceNanos() {
+        return Math.min(
+                heldBack.isEmpty()
+                        ? Long.MAX_VALUE
+                        : heldBack.firstEntry().getValue().readyAtNanos(),
+                groups.parts().isEmpty()
+                        ? Long.MAX_VALUE
+                        : groups.parts().firstEntry().getValue().sinceNanos());
+    }
+
+    /** Adds a part on disk whose items all have one group. */
+    void addPart(ColdPart part) {
+        change(
+                Objects.requireNonNull(part.groups().only()),
+                group -> group.withParts(group.parts().plus(part.first())));
+        groups.addPart(part);
+    }
+
+    /** Removes a part of {@link Groups#parts}. */
+    void removePart(ColdPart part) {
+        change(
+                Objects.requireNonNull(part.groups().only()),
+                group -> group.withParts(group.parts().minus(part.first())));
+        groups.removePart(part);
+    }
+
+    /** Changes a group in a new copy of {@link #groups}, and restores the invariant. */
+    private void change(Label name, UnaryOperator<Group> change) {
+        Group before = groups.get(name);
+        Group after = change.apply(before);
+        groups = groups.copy();
+        groups.replace(before, after);
+        StoredItem overtaken = before.first() == after.first() ? null : ready.get(before.first());
+        if (overtaken != null) {
+            removeReady(overtaken);
+            putHeldBack(overtaken);
+        }
+        StoredItem first = heldBack.get(after.first());
+        if (first != null) {
+            removeHeldBack(first);
+            putReady(first);
+        }
+    }
+
+    // ---- bodies on disk
+
+    /** Returns the sum of the lengths of the bodies that could go to disk alone: not those of waiting items. */
+    long movableBytes() {
         return movableBytes;
     }
 
@@ -318,51 +348,60 @@ long movableBytes() {
     // ---- changes
 
     void addReady(StoredItem given) {
-StoredItem item = sharingGroup(given);
-if (item.extras().group() == null) { putReady(item); } else { putHeldBack(item); }
-if (item.extras().expires()) { expiring = expiring.plus(item); }
-added(item); }
-
-private StoredItem sharingGroup(StoredItem item) {
-    Label name = item.extras().group();
-    return name == null ? item : item.with(item.extras().withGroup(groups.get(name).name()));
-}
-
-private void putReady(StoredItem item) {
-    ready = ready.plus(item.number(), item);
-    coldReady = item.body() instanceof ColdBody ? coldReady.plus(item.number()) : coldReady;
-}
-
-private void removeReady(StoredItem item) {
-    ready = ready.minus(item.number());
-    coldReady = item.body() instanceof ColdBody ? coldReady.minus(item.number()) : coldReady;
-}
-
-private void putHeldBack(StoredItem item) {
-    heldBack = heldBack.plus(item.number(), item);
-    countWaiting(item, 1);
-}
-
-private void removeHeldBack(StoredItem item) {
-    heldBack = heldBack.minus(item.number());
-    countWaiting(item, -1);
-}
-
-private void countWaiting(StoredItem item, int sign) {
-    if (canWait(item)) {
-        waitingCount += sign;
-        waitingBytes += sign * waitingBytes(item);
-        movableBytes -= item.hasMovableBody() ? (long) sign * item.body().length() : 0;
+        StoredItem item = sharingGroup(given);
+        if (item.extras().group() == null) {
+            putReady(item);
+        } else {
+            putHeldBack(item);
+        }
+        if (item.extras().expires()) {
+            expiring = expiring.plus(item);
+        }
+        added(item);
     }
-}
 
-/** Returns the bytes of heap that a waiting item takes. */
-static long waitingBytes(StoredItem item) {
-    return BYTES_PER_ITEM + HeapSize.TREE_NODE + HeapSize.BOXED_LONG + item.partsHeldBytes();
-}
+    private StoredItem sharingGroup(StoredItem item) {
+        Label name = item.extras().group();
+        return name == null
+                ? item
+                : item.with(item.extras().withGroup(groups.get(name).name()));
+    }
 
-void addUnready(StoredItem given) {
-StoredItem item = sharingGroup(given);
+    private void putReady(StoredItem item) {
+        ready = ready.plus(item.number(), item);
+        coldReady = item.body() instanceof ColdBody ? coldReady.plus(item.number()) : coldReady;
+    }
+
+    private void removeReady(StoredItem item) {
+        ready = ready.minus(item.number());
+        coldReady = item.body() instanceof ColdBody ? coldReady.minus(item.number()) : coldReady;
+    }
+
+    private void putHeldBack(StoredItem item) {
+        heldBack = heldBack.plus(item.number(), item);
+        countWaiting(item, 1);
+    }
+
+    private void removeHeldBack(StoredItem item) {
+        heldBack = heldBack.minus(item.number());
+        countWaiting(item, -1);
+    }
+
+    private void countWaiting(StoredItem item, int sign) {
+        if (canWait(item)) {
+            waitingCount += sign;
+            waitingBytes += sign * waitingBytes(item);
+            movableBytes -= item.hasMovableBody() ? (long) sign * item.body().length() : 0;
+        }
+    }
+
+    /** Returns the bytes of heap that a waiting item takes. */
+    static long waitingBytes(StoredItem item) {
+        return BYTES_PER_ITEM + HeapSize.TREE_NODE + HeapSize.BOXED_LONG + item.partsHeldBytes();
+    }
+
+    void addUnready(StoredItem given) {
+        StoredItem item = sharingGroup(given);
         unready = unready.plus(item.number(), item);
         if (item.byTimeOfDay()) {
             byTimeOfDay = byTimeOfDay.plus(item);
@@ -377,8 +416,12 @@ StoredItem item = sharingGroup(given);
         if (item.extras().id() != null) {
             moved = moved.plus(item.extras().id(), item.number());
         }
-        count(item, 1); Label name = item.extras().group();
-if (name != null) { change(name, group -> group.withTracked(group.tracked().plus(item.number()))); } }
+        count(item, 1);
+        Label name = item.extras().group();
+        if (name != null) {
+            change(name, group -> group.withTracked(group.tracked().plus(item.number())));
+        }
+    }
 
     /** @param item as it is here */
     void remove(StoredItem item) {
@@ -391,15 +434,24 @@ if (name != null) { change(name, group -> group.withTracked(group.tracked().plus
             }
             leased -= item.leaseHolds() ? 1 : 0;
         } else {
-            if (heldBack.containsKey(item.number())) { removeHeldBack(item); } else { removeReady(item); }
-expiring = item.extras().expires() ? expiring.minus(item) : expiring; }
+            if (heldBack.containsKey(item.number())) {
+                removeHeldBack(item);
+            } else {
+                removeReady(item);
+            }
+            expiring = item.extras().expires() ? expiring.minus(item) : expiring;
+        }
         if (item.extras().id() != null) {
             moved = moved.minus(item.extras().id());
         }
-        count(item, -1); Label name = item.extras().group();
-if (name != null) { change(name, group -> group.withTracked(group.tracked().minus(item.number()))); } }
+        count(item, -1);
+        Label name = item.extras().group();
+        if (name != null) {
+            change(name, group -> group.withTracked(group.tracked().minus(item.number())));
+        }
+    }
 
-private void count(StoredItem item, int sign) {
+    private void count(StoredItem item, int sign) {
         bytes += (long) sign * item.body().length();
         heapBytes += sign * item.partsHeldBytes();
         withTtl += item.extras().expires() ? sign : 0;
@@ -414,7 +466,10 @@ private void count(StoredItem item, int sign) {
     // ---- snapshots
 
     void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
-        write(out, format, heldBack.isEmpty() ? ready.values() : heldBack.plusAll(ready).values());
+        write(
+                out,
+                format,
+                heldBack.isEmpty() ? ready.values() : heldBack.plusAll(ready).values());
         write(out, format, unready.values());
     }
 

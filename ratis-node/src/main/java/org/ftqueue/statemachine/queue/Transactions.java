@@ -22,10 +22,11 @@ final class Transactions {
 
     private final QueueTable queues;
     private final Handlers handlers;
-private final Heads heads;
+    private final Heads heads;
 
     /** @param handlers of the steps */
-    Transactions(QueueTable queues, Handlers handlers, Heads heads) { this.heads = heads;
+    Transactions(QueueTable queues, Handlers handlers, Heads heads) {
+        this.heads = heads;
         this.queues = queues;
         this.handlers = handlers;
     }
@@ -102,7 +103,8 @@ private final Heads heads;
         // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
         Handler<?> handler = handlers.of(step);
         Result result = queues.isAt(Level.THIRD) ? handlers.run(handler, call, step) : handler.apply(call, step);
-        heads.after(result); boolean tookNothing = (step instanceof Take || step instanceof QueueCommand.TakeItems)
+        heads.after(result);
+        boolean tookNothing = (step instanceof Take || step instanceof QueueCommand.TakeItems)
                 && result instanceof Result.Rejected refusal
                 && refusal.reason() == Reason.QUEUE_EMPTY;
         return tookNothing ? NO_ITEMS : result;

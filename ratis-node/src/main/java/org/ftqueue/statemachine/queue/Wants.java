@@ -1,13 +1,13 @@
 package org.ftqueue.statemachine.queue;
 
-import org.ftqueue.api.Label;
-import org.ftqueue.statemachine.queue.store.StoredItem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
 /** Holds requests back whose items are on disk, and collects for the leader what they need. What it collects is no part of the state. */
@@ -23,9 +23,9 @@ final class Wants {
     private final TreeMap<Integer, Integer> heads = new TreeMap<>();
 
     /** By the id of a queue in {@link #heads}; see {@link Backlog.Want#place}. */
-private final TreeMap<Integer, Long> places = new TreeMap<>();
+    private final TreeMap<Integer, Long> places = new TreeMap<>();
 
-private final List<Backlog.Want> named = new ArrayList<>();
+    private final List<Backlog.Want> named = new ArrayList<>();
 
     /** Returns null if an operation on so many of the first ready items can go ahead; it ends at the first one that is on disk. */
     @Nullable
@@ -34,10 +34,12 @@ private final List<Backlog.Want> named = new ArrayList<>();
             return null;
         }
         // Among groups, nobody can tell how far the disk must be read for a number of items.
-boolean lacks = queue.groups().isEmpty() ? ReadyOnDisk.lacking(queue, count) > 0 : !queue.firstIsInHeap();
-boolean waits = lacks && !ReadyOnDisk.isMissing(queue);
-note(queue, waits ? count : 0);
-if (waits && !queue.groups().isEmpty() && heads.containsKey(queue.id())) { places.put(queue.id(), ReadyOnDisk.firstNumber(queue)); }
+        boolean lacks = queue.groups().isEmpty() ? ReadyOnDisk.lacking(queue, count) > 0 : !queue.firstIsInHeap();
+        boolean waits = lacks && !ReadyOnDisk.isMissing(queue);
+        note(queue, waits ? count : 0);
+        if (waits && !queue.groups().isEmpty() && heads.containsKey(queue.id())) {
+            places.put(queue.id(), ReadyOnDisk.firstNumber(queue));
+        }
         if (waits) {
             return NOT_LOADED;
         }
@@ -45,13 +47,22 @@ if (waits && !queue.groups().isEmpty() && heads.containsKey(queue.id())) { place
     }
 
     /** Must be called for each item that is leased, so that the next one of its group is loaded meanwhile. */
-void leased(Queue queue, StoredItem item) {
-Label group = item.extras().group();
-if (group != null && queue.groups().groupsWithParts() > 0 && queue.groups().get(group).continuesOnDisk()) { note(queue, 0); } }
+    void leased(Queue queue, StoredItem item) {
+        Label group = item.extras().group();
+        if (group != null
+                && queue.groups().groupsWithParts() > 0
+                && queue.groups().get(group).continuesOnDisk()) {
+            note(queue, 0);
+        }
+    }
 
-private void note(Queue queue, int count) { if (heads.size() < MOST_QUEUES) { heads.merge(queue.id(), count, Math::max); } }
+    private void note(Queue queue, int count) {
+        if (heads.size() < MOST_QUEUES) {
+            heads.merge(queue.id(), count, Math::max);
+        }
+    }
 
-/** Returns the result of an operation whose first item is in a missing chunk. */
+    /** Returns the result of an operation whose first item is in a missing chunk. */
     static Result.Rejected stalled(Queue queue) {
         return new Result.Rejected(Reason.QUEUE_EMPTY, ReadyOnDisk.describeMissing(queue));
     }
@@ -74,8 +85,10 @@ private void note(Queue queue, int count) { if (heads.size() < MOST_QUEUES) { he
     /** Returns and forgets what was collected. */
     List<Backlog.Want> take() {
         List<Backlog.Want> wants = new ArrayList<>(named);
-        heads.forEach((queueId, count) -> wants.add(new Backlog.Want(queueId, count, List.of(), places.getOrDefault(queueId, -1L))));
-        heads.clear(); places.clear();
+        heads.forEach((queueId, count) ->
+                wants.add(new Backlog.Want(queueId, count, List.of(), places.getOrDefault(queueId, -1L))));
+        heads.clear();
+        places.clear();
         named.clear();
         return wants;
     }

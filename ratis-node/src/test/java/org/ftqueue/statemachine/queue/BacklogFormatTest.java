@@ -6,14 +6,18 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
@@ -82,7 +86,7 @@ class BacklogFormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"spill", "spill-bodies", "load", "load-bodies", "stall"})
+    @ValueSource(strings = {"spill", "spill-bodies", "load", "load-bodies", "stall", "spill-group"})
     void aCommandIsWrittenAsItIsReadAndChangesNothingIfItIsCut(String name) throws IOException {
         byte[] command = Golden.bytes("backlog-" + name);
         HeapItemStore store = new HeapItemStore();
@@ -91,6 +95,34 @@ class BacklogFormatTest {
         for (int length = 0; length < command.length; length++) {
             assertMalformed(Arrays.copyOf(command, length));
         }
+    }
+
+    @Test
+    void groupsAndPaceAreTheirGoldenBytes() throws IOException {
+        QueueStateMachine grouped = machine();
+        grouped.entryBegins(0, 1, RandomCommands.FIRST_DAY_MILLIS);
+        grouped.timePasses(STAMP_NANOS);
+        QueueRef jobs = QueueRef.of(1);
+        PushOptions inGroup = PushOptions.NONE.inGroup(Label.of("g"));
+        for (QueueCommand command : List.of(
+                Rig.create("jobs"),
+                QueueCommand.Configure.pace(jobs, Rate.perSecond(1), 5),
+                new QueueCommand.Push(jobs, List.of(Item.of("a"), Item.of("b"), Item.of("c"), Item.of("d")), inGroup),
+                new QueueCommand.Take(List.of(jobs), 1, 30_000),
+                new QueueCommand.DeleteItems(jobs, List.of(new ItemId(1, 2, 0))))) {
+            assertThat(grouped.apply(Position.NONE, STAMP_NANOS, QueueOps.encode(command)))
+                    .isInstanceOf(Outcome.Applied.class);
+        }
+        assertThat(grouped.applyToBacklog(Position.NONE, Golden.bytes("backlog-spill-group")))
+                .isInstanceOf(Outcome.Applied.class);
+        byte[] golden = Golden.bytes("queues-snapshot-groups");
+        QueueStateMachine restored = machine();
+        restored.restore(new DataInputStream(new ByteArrayInputStream(golden)));
+
+        assertThat(QueueModelTest.write(grouped.freeze()))
+                .asHexString()
+                .isEqualTo(HexFormat.of().withUpperCase().formatHex(golden));
+        assertThat(QueueModelTest.write(restored.freeze())).isEqualTo(golden);
     }
 
     @Test

@@ -29,13 +29,14 @@ class DeliveriesTest {
         QueueTable queues = new QueueTable(new HeapItemStore());
         Queue queue = queues.create(Label.of("jobs"), QueueOptions.DEFAULT).orElseThrow();
         Timers timers = new Timers(queues);
-        List<Handler<?>> handlers = new ArrayList<>(new Takes(queues, timers).handlers());
+        List<Handler<?>> handlers =
+                new ArrayList<>(new Takes(queues, timers, new Heads(queues, timers, Ignored.CHANGES)).handlers());
         handlers.addAll(
                 new Deliveries(queues, timers, new DeadLetters(queues, Ignored.CHANGES), Ignored.CHANGES).handlers());
         Deque<Lease> held = new ArrayDeque<>();
         long withOneLease = 0;
         for (int now = 0; now < 1_000; now++) {
-            queue.push(List.of(Item.of(now)), 0);
+            queue.push(List.of(Item.of(now)), ItemExtras.NONE);
             Take take = new Take(List.of(QueueRef.of(queue.id())), 1, Lease.MAX_MILLIS);
             held.addAll(((Result.Leased) apply(handlers, now, take)).leases());
             withOneLease = now == 0 ? timers.heldBytes() : withOneLease;

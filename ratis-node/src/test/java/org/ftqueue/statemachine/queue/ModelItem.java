@@ -18,7 +18,7 @@ final class ModelItem {
     final long pushedAtMillis;
 
     Optional<Label> group = Optional.empty();
-long number;
+    long number;
     ItemState state = ItemState.READY;
 
     /** The number in its last lease. */
@@ -59,7 +59,8 @@ long number;
     /** Returns the item as it arrives in another queue. */
     ModelItem moved() {
         ModelItem moved = new ModelItem(id, body, attributes, pushedAtMillis);
-        moved.failure = failure; moved.group = group;
+        moved.failure = failure;
+        moved.group = group;
         return moved;
     }
 

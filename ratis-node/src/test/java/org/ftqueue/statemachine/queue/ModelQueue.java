@@ -1,11 +1,11 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -18,7 +18,7 @@ import org.ftqueue.api.QueueSettings;
 final class ModelQueue {
     static final long BUCKET_NANOS = 250_000_000;
 
-final int id;
+    final int id;
     final Label label;
     final List<ModelItem> items = new ArrayList<>();
 
@@ -30,10 +30,10 @@ final int id;
     long pushed;
     long popped;
 
-/** The tokens of its rate, in nanoseconds of waiting, at {@link #filledAtNanos}. A delivery needs a bucket that is not in debt. */
-long tokenNanos = BUCKET_NANOS;
+    /** The tokens of its rate, in nanoseconds of waiting, at {@link #filledAtNanos}. A delivery needs a bucket that is not in debt. */
+    long tokenNanos = BUCKET_NANOS;
 
-long filledAtNanos;
+    long filledAtNanos;
 
     ModelQueue(int id, Label label, QueueOptions options) {
         this.id = id;
@@ -50,30 +50,50 @@ long filledAtNanos;
     }
 
     /** Returns the ready items in the order in which they go out; after a leased one, the rest of its group waits. */
-List<ModelItem> deliverable(boolean leasing) {
-Set<Label> waiting = new HashSet<>();
-List<ModelItem> next = new ArrayList<>();
-for (ModelItem item : items) {
-boolean ready = item.state == ItemState.READY;
-if (ready && item.group.filter(waiting::contains).isEmpty()) { next.add(item); }
-item.group.filter(group -> leasing || !ready).ifPresent(waiting::add); }
-return next; }
+    List<ModelItem> deliverable(boolean leasing) {
+        Set<Label> waiting = new HashSet<>();
+        List<ModelItem> next = new ArrayList<>();
+        for (ModelItem item : items) {
+            boolean ready = item.state == ItemState.READY;
+            if (ready && item.group.filter(waiting::contains).isEmpty()) {
+                next.add(item);
+            }
+            item.group.filter(group -> leasing || !ready).ifPresent(waiting::add);
+        }
+        return next;
+    }
 
-long spacingNanos() { return (long) Math.ceil(settings.rate().periodMillis() * 1e6 / settings.rate().count()); }
+    long spacingNanos() {
+        return (long)
+                Math.ceil(settings.rate().periodMillis() * 1e6 / settings.rate().count());
+    }
 
-void fill(long nowNanos) { tokenNanos = Math.min(BUCKET_NANOS, tokenNanos + nowNanos - filledAtNanos); filledAtNanos = nowNanos; }
+    void fill(long nowNanos) {
+        tokenNanos = Math.min(BUCKET_NANOS, tokenNanos + nowNanos - filledAtNanos);
+        filledAtNanos = nowNanos;
+    }
 
-long freeLeases() { return settings.maxLeased() == 0 ? Long.MAX_VALUE : Math.max(0, settings.maxLeased() - in(ItemState.LEASED).size()); }
+    long freeLeases() {
+        return settings.maxLeased() == 0
+                ? Long.MAX_VALUE
+                : Math.max(0, settings.maxLeased() - in(ItemState.LEASED).size());
+    }
 
-/** Returns how many items may go out now. */
-long allowed(long nowNanos, boolean leasing) {
-fill(nowNanos);
-long byRate = settings.rate().limits() ? Math.max(0, Math.floorDiv(tokenNanos, spacingNanos()) + 1) : Long.MAX_VALUE;
-return leasing || freeLeases() == 0 ? Math.min(byRate, freeLeases()) : byRate; }
+    /** Returns how many items may go out now. */
+    long allowed(long nowNanos, boolean leasing) {
+        fill(nowNanos);
+        long byRate =
+                settings.rate().limits() ? Math.max(0, Math.floorDiv(tokenNanos, spacingNanos()) + 1) : Long.MAX_VALUE;
+        return leasing || freeLeases() == 0 ? Math.min(byRate, freeLeases()) : byRate;
+    }
 
-void spend(int deliveries) { tokenNanos -= settings.rate().limits() ? deliveries * spacingNanos() : 0; }
+    void spend(int deliveries) {
+        tokenNanos -= settings.rate().limits() ? deliveries * spacingNanos() : 0;
+    }
 
-boolean delivers(long nowNanos) { return !settings.paused() && !deliverable(false).isEmpty() && allowed(nowNanos, false) > 0; }
+    boolean delivers(long nowNanos) {
+        return !settings.paused() && !deliverable(false).isEmpty() && allowed(nowNanos, false) > 0;
+    }
 
     Optional<ModelItem> item(ItemId wanted) {
         return items.stream().filter(item -> item.id.equals(wanted)).findFirst();
@@ -115,7 +135,9 @@ boolean delivers(long nowNanos) { return !settings.paused() && !deliverable(fals
         items.forEach(item -> copy.items.add(item.copy()));
         copy.keys.putAll(keys);
         copy.settings = settings;
-        copy.pushed = pushed; copy.tokenNanos = tokenNanos; copy.filledAtNanos = filledAtNanos;
+        copy.pushed = pushed;
+        copy.tokenNanos = tokenNanos;
+        copy.filledAtNanos = filledAtNanos;
         copy.popped = popped;
         return copy;
     }

@@ -61,7 +61,9 @@ final class ModelRecords {
                 dueAt,
                 item.ttlMillis > 0 ? dueAt.map(time -> time.plusMillis(item.ttlMillis)) : timeOfDay(item.expiresNanos),
                 item.holder.filter(holder -> item.state == ItemState.LEASED),
-                item.failure, item.group, item.attributes,
+                item.failure,
+                item.group,
+                item.attributes,
                 item.body.length,
                 Arrays.copyOf(item.body, Math.min(bodyBytes, item.body.length)));
     }
@@ -100,7 +102,8 @@ final class ModelRecords {
 
     private static List<String> texts(ModelItem item) {
         List<String> texts = new ArrayList<>(List.of(Item.text(item.body)));
-        item.group.ifPresent(group -> texts.add(group.toString())); texts.addAll(item.attributes.values().keySet());
+        item.group.ifPresent(group -> texts.add(group.toString()));
+        texts.addAll(item.attributes.values().keySet());
         texts.addAll(item.attributes.values().values());
         item.failure.ifPresent(failure -> texts.add(failure.reason()));
         item.holder

@@ -166,9 +166,13 @@ public final class QueueModel {
                 old.paused(),
                 change.dropExpired().orElse(old.dropExpired()),
                 change.maxItems().orElse(old.maxItems()),
-                change.maxBytes().orElse(old.maxBytes()), change.rate().orElse(old.rate()), change.maxLeased().orElse(old.maxLeased()));
-queue.fill(state.nowNanos);
-queue.tokenNanos = queue.settings.rate().limits() ? Math.max(queue.tokenNanos, -queue.spacingNanos()) : ModelQueue.BUCKET_NANOS;
+                change.maxBytes().orElse(old.maxBytes()),
+                change.rate().orElse(old.rate()),
+                change.maxLeased().orElse(old.maxLeased()));
+        queue.fill(state.nowNanos);
+        queue.tokenNanos = queue.settings.rate().limits()
+                ? Math.max(queue.tokenNanos, -queue.spacingNanos())
+                : ModelQueue.BUCKET_NANOS;
         return Expected.NOTHING;
     }
 
@@ -207,7 +211,8 @@ queue.tokenNanos = queue.settings.rate().limits() ? Math.max(queue.tokenNanos, -
         options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
         for (ModelItem item : added) {
             queue.add(item);
-            item.ttlMillis = options.ttlMillis(); item.group = options.group();
+            item.ttlMillis = options.ttlMillis();
+            item.group = options.group();
             if (dueDay > state.dayMillis) {
                 item.state = ItemState.DELAYED;
                 item.dueDayMillis = dueDay;
@@ -243,10 +248,14 @@ queue.tokenNanos = queue.settings.rate().limits() ? Math.max(queue.tokenNanos, -
         if (!queue.delivers(state.nowNanos)) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
-        List<ModelItem> taken = batch(queue.deliverable(false), Math.min(pop.count(), queue.allowed(state.nowNanos, false)), false);
+        List<ModelItem> taken =
+                batch(queue.deliverable(false), Math.min(pop.count(), queue.allowed(state.nowNanos, false)), false);
         if (pop.intOnly()
                 && taken.stream().anyMatch(item -> Item.asInt(item.body).isEmpty())) {
-            return Expected.refusal(Reason.NOT_AN_INT); } queue.pop(taken); queue.spend(taken.size());
+            return Expected.refusal(Reason.NOT_AN_INT);
+        }
+        queue.pop(taken);
+        queue.spend(taken.size());
         return Expected.reply(
                 ItemReplies.items(taken.stream().map(item -> item.body).toList()));
     }
@@ -274,12 +283,17 @@ queue.tokenNanos = queue.settings.rate().limits() ? Math.max(queue.tokenNanos, -
         if (queues.contains(null)) {
             return Expected.refusal(Reason.NO_SUCH_QUEUE);
         }
-        ModelQueue queue =
-                queues.stream().filter(each -> each.delivers(state.nowNanos)).findFirst().orElse(null);
+        ModelQueue queue = queues.stream()
+                .filter(each -> each.delivers(state.nowNanos))
+                .findFirst()
+                .orElse(null);
         if (queue == null) {
             return Expected.refusal(Reason.QUEUE_EMPTY);
         }
-        boolean leasing = take.leaseMillis() > 0; List<ModelItem> taken = batch(queue.deliverable(leasing), Math.min(take.count(), queue.allowed(state.nowNanos, leasing)), false); queue.spend(taken.size());
+        boolean leasing = take.leaseMillis() > 0;
+        List<ModelItem> taken = batch(
+                queue.deliverable(leasing), Math.min(take.count(), queue.allowed(state.nowNanos, leasing)), false);
+        queue.spend(taken.size());
         List<TakenItem> reply = new ArrayList<>();
         for (ModelItem item : taken) {
             item.delivery++;
@@ -317,7 +331,10 @@ queue.tokenNanos = queue.settings.rate().limits() ? Math.max(queue.tokenNanos, -
         }
         if (settlement instanceof Acknowledge) {
             queue.pop(List.of(item));
-        } else if (settlement instanceof Extend extend) { if (item.state != ItemState.LEASED && queue.freeLeases() == 0) { return Expected.refusal(Reason.LEASE_LOST); }
+        } else if (settlement instanceof Extend extend) {
+            if (item.state != ItemState.LEASED && queue.freeLeases() == 0) {
+                return Expected.refusal(Reason.LEASE_LOST);
+            }
             item.state = ItemState.LEASED;
             item.dueNanos = state.after(extend.leaseMillis());
         } else if (settlement instanceof GiveBack back) {

@@ -87,7 +87,12 @@ class QueueModelTest {
                 .contains("DeleteItems none", "RetryItems none", "RetryItems LIMIT_EXCEEDED")
                 .contains("Items ready", "Items leased", "Items delayed", "Items dead", "Items NO_SUCH_QUEUE")
                 .contains("Items released", "Items rejected", "Items lease expired", "Items expired")
-                .contains("backlog opcode 1", "backlog opcode 2", "backlog opcode 3", "backlog opcode 4")
+                .contains(
+                        "backlog opcode 1",
+                        "backlog opcode 2",
+                        "backlog opcode 3",
+                        "backlog opcode 4",
+                        "backlog opcode 6")
                 .containsAll(
                         Stream.of("Pop", "Top", "Take", "TakeItems", "Move", "Transaction", "DeleteItems", "RetryItems")
                                 .map(kind -> kind + " waits for a load")
@@ -148,6 +153,10 @@ class QueueModelTest {
         ModelRun run = new ModelRun(seed, random, commands, seen);
         if (seed % 2 == 0) {
             run.spillAtRandom();
+        }
+        commands.groupItems(seed % 3 == 0 ? 0 : 8);
+        if (seed % 2 == 0 && seed % 3 > 0) {
+            commands.askForSingleItems();
         }
         Optional<Query.Items> nextPage = Optional.empty();
         for (int i = 1; i <= COMMANDS; i++) {

@@ -1,11 +1,10 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.OptionalInt;
-import org.ftqueue.api.Rate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +25,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -47,9 +47,10 @@ public final class RandomCommands {
 
     private static final List<Label> GROUPS = List.of(Label.of("g"), Label.of("größe"), Label.of("re"));
 
-private static final List<Rate> RATES = List.of(Rate.NONE, Rate.NONE, Rate.NONE, new Rate(1, 1_000), new Rate(7, 1_000), new Rate(100, 3_000));
+    private static final List<Rate> RATES =
+            List.of(Rate.NONE, Rate.NONE, Rate.NONE, new Rate(1, 1_000), new Rate(7, 1_000), new Rate(100, 3_000));
 
-private final Random random;
+    private final Random random;
     private final int labels;
     private final List<Lease> leases = new ArrayList<>();
     private final List<Known> known = new ArrayList<>();
@@ -57,10 +58,10 @@ private final Random random;
     private long dayMillis = FIRST_DAY_MILLIS;
     private String padding = "";
 
-/** How many of ten pushes have a group. */
-private int grouped = 2;
+    /** How many of ten pushes have a group. */
+    private int grouped = 2;
 
-private boolean single;
+    private boolean single;
 
     /** An item, and a queue through which it could once be reached. */
     private record Known(QueueRef queue, ItemId id) {}
@@ -81,14 +82,20 @@ private boolean single;
     }
 
     /** From now on, so many of ten pushes have a group. */
-void groupItems(int ofTen) { grouped = ofTen; }
+    void groupItems(int ofTen) {
+        grouped = ofTen;
+    }
 
-/** From now on, each request asks for one item. With groups on disk, a longer one may get fewer than there are. */
-void askForSingleItems() { single = true; }
+    /** From now on, each request asks for one item. With groups on disk, a longer one may get fewer than there are. */
+    void askForSingleItems() {
+        single = true;
+    }
 
-private int count(int most) { return single ? 1 : 1 + random.nextInt(most); }
+    private int count(int most) {
+        return single ? 1 : 1 + random.nextInt(most);
+    }
 
-/** Returns a leader's time of day after so long. Now and then it is another leader, whose clock is a little or far off. */
+    /** Returns a leader's time of day after so long. Now and then it is another leader, whose clock is a little or far off. */
     public long dayMillisAfter(long nanos) {
         dayMillis += TimeUnit.NANOSECONDS.toMillis(nanos);
         int dice = random.nextInt(200);
@@ -161,7 +168,8 @@ private int count(int most) { return single ? 1 : 1 + random.nextInt(most); }
         if (dice >= 100) {
             return steering();
         } else if (dice < (records ? 35 : 55)) {
-            return records && dice < 3 * grouped ? taggedPush() : ofFirstLevel(); } else if (dice < 55) {
+            return records && dice < 3 * grouped ? taggedPush() : ofFirstLevel();
+        } else if (dice < 55) {
             return taggedPush();
         } else if (dice < 72) {
             return take(records);
@@ -228,8 +236,10 @@ private int count(int most) { return single ? 1 : 1 + random.nextInt(most); }
             long ahead = random.nextInt(10) == 0 ? PushOptions.MAX_MILLIS + random.nextInt(2) : millis() - 500;
             options = options.delayedBy(0).at(Instant.ofEpochMilli(dayMillis + ahead));
         }
-        if (random.nextInt(10) < grouped) { options = (random.nextBoolean() ? options : PushOptions.NONE).inGroup(oneOf(GROUPS)); }
-QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
+        if (random.nextInt(10) < grouped) {
+            options = (random.nextBoolean() ? options : PushOptions.NONE).inGroup(oneOf(GROUPS));
+        }
+        QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
         return random.nextBoolean() ? push : new QueueCommand.PushForIds(push);
     }
 
@@ -270,7 +280,13 @@ QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
             return new QueueCommand.ForgetKey(queue(), key());
         }
         return new QueueCommand.Configure(
-                queue(), sometimes(queueOptions()), sometimes(random.nextInt(3) == 0), limit(20), limit(200), sometimes(oneOf(RATES)), random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)));
+                queue(),
+                sometimes(queueOptions()),
+                sometimes(random.nextInt(3) == 0),
+                limit(20),
+                limit(200),
+                sometimes(oneOf(RATES)),
+                random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)));
     }
 
     private OptionalLong limit(int most) {

@@ -37,7 +37,7 @@ public final class ItemCodec {
     private static final int EXPIRES_AT = 3;
     private static final int HOLDER = 4;
     private static final int FAILURE = 5;
-private static final int GROUP = 6;
+    private static final int GROUP = 6;
     private static final int NOT_FOUND = 0;
 
     private ItemCodec() {}
@@ -133,7 +133,9 @@ private static final int GROUP = 6;
             long dueAtMillis,
             long expiresAtMillis,
             byte[] holder,
-            byte[] failure, Optional<Label> group, int attributeBytes,
+            byte[] failure,
+            Optional<Label> group,
+            int attributeBytes,
             int length) {
 
         /** Writes it for an item of whose body so many bytes are sent. */
@@ -147,7 +149,8 @@ private static final int GROUP = 6;
             Tags.putNonZero(out, DUE_AT, dueAtMillis);
             Tags.putNonZero(out, EXPIRES_AT, expiresAtMillis);
             Tags.putNonEmpty(out, HOLDER, holder);
-            Tags.putNonEmpty(out, FAILURE, failure); group.ifPresent(name -> Tags.putNonEmpty(out, GROUP, name.utf8()));
+            Tags.putNonEmpty(out, FAILURE, failure);
+            group.ifPresent(name -> Tags.putNonEmpty(out, GROUP, name.utf8()));
             return Tags.end(out).u16(attributeBytes).u32(bodyBytes);
         }
     }
@@ -170,7 +173,8 @@ private static final int GROUP = 6;
                 time(tags.nonZero(DUE_AT, "due at")),
                 time(tags.nonZero(EXPIRES_AT, "expires at")),
                 tags.get(HOLDER, "holder", ItemCodec::holder),
-                tags.get(FAILURE, "failure", ItemCodec::failure), tags.get(GROUP, "group", name -> Label.ofUtf8(name.rest())),
+                tags.get(FAILURE, "failure", ItemCodec::failure),
+                tags.get(GROUP, "group", name -> Label.ofUtf8(name.rest())),
                 attributes(new WireReader(in.raw(attributeBytes, "attributes"))),
                 length,
                 in.raw(bodyBytes, "body"));

@@ -38,15 +38,15 @@ final class ItemRows {
     private static final int ATTRIBUTES = 4;
     private static final int DUE_AT = 5;
     private static final int TIME_TO_LIVE = 6;
-private static final int GROUP = 7;
+    private static final int GROUP = 7;
 
     // The tags of a change of settings.
     private static final int OPTIONS = 1;
     private static final int DROP_EXPIRED = 2;
     private static final int MAX_ITEMS = 3;
     private static final int MAX_BYTES = 4;
-private static final int RATE = 5;
-private static final int MAX_LEASED = 6;
+    private static final int RATE = 5;
+    private static final int MAX_LEASED = 6;
 
     // The tags of a listing.
     private static final int MATCH = 1;
@@ -64,7 +64,8 @@ private static final int MAX_LEASED = 6;
         Tags.putNonZero(out, KEY_TIME, options.keyMillis());
         Tags.putNonEmpty(out, ATTRIBUTES, ItemCodec.attributes(options.attributes()));
         options.dueAt().ifPresent(time -> Tags.put(out, DUE_AT, time.toEpochMilli()));
-        Tags.putNonZero(out, TIME_TO_LIVE, options.ttlMillis()); options.group().ifPresent(group -> Tags.putNonEmpty(out, GROUP, group.utf8()));
+        Tags.putNonZero(out, TIME_TO_LIVE, options.ttlMillis());
+        options.group().ifPresent(group -> Tags.putNonEmpty(out, GROUP, group.utf8()));
         QueueFields.items(Tags.end(out), push.items());
     }
 
@@ -77,7 +78,8 @@ private static final int MAX_LEASED = 6;
                 tags.nonZero(KEY_TIME, "key time"),
                 tags.get(ATTRIBUTES, "attributes", ItemCodec::attributes).orElse(Attributes.NONE),
                 tags.get(DUE_AT, "due at", time -> Instant.ofEpochMilli(time.i64("due at"))),
-                tags.nonZero(TIME_TO_LIVE, "time to live"), tags.get(GROUP, "group", group -> Label.ofUtf8(group.rest())));
+                tags.nonZero(TIME_TO_LIVE, "time to live"),
+                tags.get(GROUP, "group", group -> Label.ofUtf8(group.rest())));
         return new Push(queue, QueueFields.items(in), options);
     }
 
@@ -95,8 +97,8 @@ private static final int MAX_LEASED = 6;
         PushOptions options = push.options();
         int count = push.items().size();
         boolean tracked = options.delayMillis() > 0 || options.dueAt().isPresent() || options.ttlMillis() > 0;
-        int records =
-                (options.key().isPresent() ? 1 : 0) + (options.attributes().isEmpty() && options.group().isEmpty() ? 0 : 1);
+        int records = (options.key().isPresent() ? 1 : 0)
+                + (options.attributes().isEmpty() && options.group().isEmpty() ? 0 : 1);
         return new Growth(
                 Growth.Kind.ADDS,
                 0,
@@ -111,8 +113,10 @@ private static final int MAX_LEASED = 6;
         return LongRows.text(push, payload)
                 + options.dueAt().map(time -> ", ready at " + time).orElse("")
                 + (options.ttlMillis() == 0 ? "" : ", expires after " + options.ttlMillis() + " ms")
-                + options.group().map(group -> ", in " + (payload ? "group '" + group + "'" : "a group")).orElse("")
- + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
+                + options.group()
+                        .map(group -> ", in " + (payload ? "group '" + group + "'" : "a group"))
+                        .orElse("")
+                + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
     }
 
     // ---- take and give back
@@ -206,7 +210,9 @@ private static final int MAX_LEASED = 6;
                         QueueFields.options(new WireWriter(16), options).toByteArray()));
         change.dropExpired().ifPresent(drop -> out.u8(DROP_EXPIRED).u16(1).flag(drop));
         change.maxItems().ifPresent(most -> Tags.put(out, MAX_ITEMS, most));
-        change.maxBytes().ifPresent(most -> Tags.put(out, MAX_BYTES, most)); change.rate().ifPresent(rate -> Tags.put(out, RATE, rate)); change.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED, most));
+        change.maxBytes().ifPresent(most -> Tags.put(out, MAX_BYTES, most));
+        change.rate().ifPresent(rate -> Tags.put(out, RATE, rate));
+        change.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED, most));
         Tags.end(out);
     }
 
@@ -218,7 +224,9 @@ private static final int MAX_LEASED = 6;
                 tags.get(OPTIONS, "options", QueueFields::options),
                 tags.get(DROP_EXPIRED, "drop expired", drop -> drop.flag("drop expired")),
                 tags.number(MAX_ITEMS, "max items"),
-                tags.number(MAX_BYTES, "max bytes"), tags.rate(RATE), tags.maxLeased(MAX_LEASED));
+                tags.number(MAX_BYTES, "max bytes"),
+                tags.rate(RATE),
+                tags.maxLeased(MAX_LEASED));
     }
 
     static String text(Configure change) {
@@ -226,7 +234,9 @@ private static final int MAX_LEASED = 6;
         change.options().ifPresent(options -> parts.add(LongRows.text(options)));
         change.dropExpired().ifPresent(drop -> parts.add(drop ? "drops expired items" : "keeps expired items"));
         change.maxItems().ifPresent(most -> parts.add("max items " + most));
-        change.maxBytes().ifPresent(most -> parts.add("max bytes " + most)); change.rate().ifPresent(rate -> parts.add("rate " + rate)); change.maxLeased().ifPresent(most -> parts.add("max leased " + most));
+        change.maxBytes().ifPresent(most -> parts.add("max bytes " + most));
+        change.rate().ifPresent(rate -> parts.add("rate " + rate));
+        change.maxLeased().ifPresent(most -> parts.add("max leased " + most));
         return change.queue() + ": " + String.join("; ", parts);
     }
 

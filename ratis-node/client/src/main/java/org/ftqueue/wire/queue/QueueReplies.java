@@ -1,6 +1,5 @@
 package org.ftqueue.wire.queue;
 
-import org.ftqueue.api.Rate;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.BiConsumer;
@@ -16,6 +15,7 @@ import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.Rate;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -47,8 +47,8 @@ public final class QueueReplies {
     // The tags of a description.
     private static final int MAX_ITEMS = 1;
     private static final int MAX_BYTES = 2;
-private static final int RATE = 3;
-private static final int MAX_LEASED = 4;
+    private static final int RATE = 3;
+    private static final int MAX_LEASED = 4;
 
     private QueueReplies() {}
 
@@ -256,7 +256,11 @@ private static final int MAX_LEASED = 4;
         QueueSettings settings = queue.settings();
         details(out, queue).flag(settings.paused()).flag(settings.dropExpired());
         Tags.putNonZero(out, MAX_ITEMS, settings.maxItems());
-        Tags.putNonZero(out, MAX_BYTES, settings.maxBytes()); if (settings.rate().limits()) { Tags.put(out, RATE, settings.rate()); } Tags.putNonZero(out, MAX_LEASED, settings.maxLeased());
+        Tags.putNonZero(out, MAX_BYTES, settings.maxBytes());
+        if (settings.rate().limits()) {
+            Tags.put(out, RATE, settings.rate());
+        }
+        Tags.putNonZero(out, MAX_LEASED, settings.maxLeased());
         return Tags.end(out);
     }
 
@@ -266,7 +270,12 @@ private static final int MAX_LEASED = 4;
         boolean dropExpired = in.flag("drop expired");
         Tags tags = Tags.ofReply(in, MAX_LEASED);
         QueueSettings settings = new QueueSettings(
-                paused, dropExpired, tags.nonZero(MAX_ITEMS, "max items"), tags.nonZero(MAX_BYTES, "max bytes"), tags.rate(RATE).orElse(Rate.NONE), tags.maxLeased(MAX_LEASED).orElse(0));
+                paused,
+                dropExpired,
+                tags.nonZero(MAX_ITEMS, "max items"),
+                tags.nonZero(MAX_BYTES, "max bytes"),
+                tags.rate(RATE).orElse(Rate.NONE),
+                tags.maxLeased(MAX_LEASED).orElse(0));
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),

@@ -1,11 +1,11 @@
 package org.ftqueue.wire.queue;
 
-import java.util.OptionalInt;
-import org.ftqueue.api.Rate;
-import org.ftqueue.api.QueueCommand;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Rate;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
@@ -116,7 +116,8 @@ final class Tags {
     OptionalInt maxLeased(int tag) {
         OptionalLong most = number(tag, "max leased");
         if (most.orElse(0) < 0 || most.orElse(0) > QueueCommand.MAX_UNREADY) {
-            throw new WireException("max leased is " + most.orElse(0) + ", 0 to " + QueueCommand.MAX_UNREADY + " is allowed");
+            throw new WireException(
+                    "max leased is " + most.orElse(0) + ", 0 to " + QueueCommand.MAX_UNREADY + " is allowed");
         }
         return most.isPresent() ? OptionalInt.of((int) most.getAsLong()) : OptionalInt.empty();
     }

@@ -1,7 +1,7 @@
 package org.ftqueue.statemachine.queue.store;
 
-import org.ftqueue.api.Label;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +17,9 @@ public record ItemExtras(
         @Nullable ItemId id,
         int attributeBytes,
         long ttlNanos,
-        @Nullable StoredFailure failure, @Nullable Label group) {
-/** The item never expires. */
+        @Nullable StoredFailure failure,
+        @Nullable Label group) {
+    /** The item never expires. */
     public static final long NO_TTL = -1;
 
     /** Shared by all items without extras. */
@@ -29,12 +30,19 @@ public record ItemExtras(
 
     /** Returns these extras; {@link #NONE} itself if there are none. */
     public static ItemExtras of(
-            @Nullable ItemId id, int attributeBytes, long ttlNanos, @Nullable StoredFailure failure, @Nullable Label group) { ItemExtras extras = new ItemExtras(id, attributeBytes, ttlNanos, failure, group); return extras.isEmpty() ? NONE : extras;
+            @Nullable ItemId id,
+            int attributeBytes,
+            long ttlNanos,
+            @Nullable StoredFailure failure,
+            @Nullable Label group) {
+        ItemExtras extras = new ItemExtras(id, attributeBytes, ttlNanos, failure, group);
+        return extras.isEmpty() ? NONE : extras;
     }
 
     /** Returns whether there are none. */
     public boolean isEmpty() {
-        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null && group == null; }
+        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null && group == null;
+    }
 
     /** Returns whether the item has a time to live. */
     public boolean expires() {
@@ -53,22 +61,32 @@ public record ItemExtras(
 
     /** Returns them with another last failure. */
     public ItemExtras withFailure(StoredFailure last) {
-        return new ItemExtras(id, attributeBytes, ttlNanos, last, group); }
+        return new ItemExtras(id, attributeBytes, ttlNanos, last, group);
+    }
 
-/** Returns them with this object for the name of their group, so that items share it. */
-public ItemExtras withGroup(Label name) { return new ItemExtras(id, attributeBytes, ttlNanos, failure, name); }
+    /** Returns them with this object for the name of their group, so that items share it. */
+    public ItemExtras withGroup(Label name) {
+        return new ItemExtras(id, attributeBytes, ttlNanos, failure, name);
+    }
 
     /** Returns them for an item that leaves its queue, keeps this id, and is a dead letter where it arrives or not. */
     public ItemExtras moved(ItemId lasting, boolean dead) {
         return new ItemExtras(
-                lasting, attributeBytes, dead ? NO_TTL : ttlNanos, failure == null ? null : failure.asDead(dead), group);
+                lasting,
+                attributeBytes,
+                dead ? NO_TTL : ttlNanos,
+                failure == null ? null : failure.asDead(dead),
+                group);
     }
 
     /** Returns those of the item so many places later in a run of equal items with consecutive ids. */
     public ItemExtras plus(long places) {
-        return id == null || places == 0 ? this : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure, group); }
+        return id == null || places == 0
+                ? this
+                : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure, group);
+    }
 
- /** Returns the bytes of heap that they take if no other item shares them, without the name of the group. */
+    /** Returns the bytes of heap that they take if no other item shares them, without the name of the group. */
     public long heldBytes() {
         return isEmpty() ? 0 : OBJECT_BYTES + (id == null ? 0 : ID_BYTES) + (failure == null ? 0 : failure.heldBytes());
     }

@@ -57,7 +57,8 @@ final class PushTiming {
                 keyTime == null ? 0 : keyTime.toMillis(),
                 Attributes.NONE,
                 Optional.ofNullable(at).map(TimeOfDay::parse),
-                ttl == null ? 0 : ttl.toMillis(), Optional.empty()));
+                ttl == null ? 0 : ttl.toMillis(),
+                Optional.empty()));
     }
 
     /** The options as they are typed. */

@@ -38,7 +38,8 @@ class ItemOutputTest {
                 Optional.of(holder),
                 Optional.of(
                         new QueuedItem.Failure(text, Optional.of(NOW.minusSeconds(300)), Optional.of(holder), JOBS, 3)),
-                Optional.empty(), Attributes.NONE.with("a.b", text),
+                Optional.empty(),
+                Attributes.NONE.with("a.b", text),
                 length,
                 body);
     }

@@ -1,0 +1,160 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.Rig;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+
+/** One queue of a machine, with a leader that spills and loads between the entries as {@code Pager} does. */
+final class PagedQueue implements QueueStateMachine.Changes {
+    static final QueueRef JOBS = QueueRef.of(1);
+    static final long HOUR_MILLIS = 3_600_000;
+    private static final int MOST_ROUNDS = 10_000;
+    private static final long ITEM_MEMORY = 4 << 20;
+
+    final HeapChunks chunks = new HeapChunks();
+    QueueStateMachine machine = newMachine();
+    long nowNanos;
+    int wakeUps;
+    long peakBytes;
+    long loadedBytes;
+
+    PagedQueue() {
+        apply(Rig.create("jobs"));
+        apply(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER));
+    }
+
+    private QueueStateMachine newMachine() {
+        QueueStateMachine fresh = new QueueStateMachine(this, Traffic.UNSEEN, chunks);
+        fresh.setLevel(Level.NEWEST);
+        return fresh;
+    }
+
+    @Override
+    public void itemsArrived(int queueId) {
+        wakeUps++;
+    }
+
+    @Override
+    public void queueDestroyed(int queueId) {}
+
+    void restart() {
+        try {
+            byte[] snapshot = QueueModelTest.write(machine.freeze());
+            machine = newMachine();
+            machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
+            machine.restoreTime(nowNanos);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Submits a command until it needs no load. */
+    Outcome ask(QueueCommand command) {
+        for (int round = 0; round < MOST_ROUNDS; round++) {
+            machine.timePasses(nowNanos);
+            Outcome outcome = machine.apply(Position.NONE, nowNanos, QueueOps.encode(command));
+            page();
+            if (!outcome.equals(Backlog.NOT_LOADED)) {
+                return outcome;
+            }
+        }
+        throw new AssertionError("no load helps " + command);
+    }
+
+    byte[] apply(QueueCommand command) {
+        Outcome outcome = ask(command);
+        assertThat(outcome).isInstanceOf(Outcome.Applied.class);
+        return ((Outcome.Applied) outcome).reply();
+    }
+
+    /** Adds entries for as long as the machine asks for them. */
+    void runUntilQuiet() {
+        for (int round = 0;
+                machine.nextDueNanos() <= nowNanos || machine.backlog().memory().manyWait();
+                round++) {
+            assertThat(round).isLessThan(MOST_ROUNDS);
+            machine.timePasses(nowNanos);
+            page();
+        }
+    }
+
+    private void page() {
+        peakBytes = Math.max(peakBytes, machine.heldBytes());
+        Backlog.Memory memory = machine.backlog().memory();
+        if (memory.manyWait() || memory.movableBytes() > ITEM_MEMORY) {
+            spill(Math.max(0, memory.movableBytes() - ITEM_MEMORY / 2), ITEM_MEMORY / 4);
+        }
+        for (Backlog.Want want : machine.backlog().takeWants()) {
+            machine.backlog().view().load(want, ITEM_MEMORY / 8).forEach(this::load);
+        }
+    }
+
+    void spill(long freedBytes, long keptBytes) {
+        order(machine.backlog().view().spills(freedBytes, 8 << 20, 256 << 10, id -> keptBytes));
+    }
+
+    void load(Backlog.Load load) {
+        loadedBytes += load.bytes();
+        order(load.read().get().join().commands());
+    }
+
+    private void order(List<byte[]> commands) {
+        commands.forEach(command ->
+                assertThat(machine.applyToBacklog(Position.NONE, command)).isInstanceOf(Outcome.Applied.class));
+    }
+
+    /** Pushes the numbers from {@code first} on; without a group if its name is empty. */
+    void push(String group, int first, int count) {
+        apply(new QueueCommand.Push(
+                JOBS,
+                IntStream.range(first, first + count).mapToObj(Item::of).toList(),
+                group.isEmpty() ? PushOptions.NONE : PushOptions.NONE.inGroup(Label.of(group))));
+    }
+
+    static QueueCommand taking(int count) {
+        return new QueueCommand.Take(List.of(JOBS), count, HOUR_MILLIS);
+    }
+
+    List<LeasedItem> take(int count) {
+        Outcome outcome = ask(taking(count));
+        if (outcome instanceof Outcome.Rejected refusal) {
+            assertThat(refusal.reason()).isEqualTo(Reason.QUEUE_EMPTY);
+            return List.of();
+        }
+        return QueueReplies.decodeLeasedItems(((Outcome.Applied) outcome).reply());
+    }
+
+    /** Returns why a take gets nothing. */
+    String hint() {
+        return ((Outcome.Rejected) ask(taking(1))).hint();
+    }
+
+    /** Returns how many waiting consumers a node would wake. */
+    long woken() {
+        return machine.sizeOf(1).orElseThrow();
+    }
+
+    static int number(LeasedItem item) {
+        return Item.asInt(item.item()).orElseThrow();
+    }
+}
