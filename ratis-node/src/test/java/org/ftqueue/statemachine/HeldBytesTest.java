@@ -251,7 +251,8 @@ class HeldBytesTest {
                 .spills(1 << 30, 1 << 30, 1_000, id -> 0)
                 .forEach(spill -> rig.one(Envelope.backlog(spill)));
 
-        assertThat(rig.host.backlog().memory().movableBytes()).isZero();
+        // The body of a single leased item is not worth a chunk.
+        assertThat(rig.host.backlog().memory().movableBytes()).isEqualTo(state.equals("waiting") ? 100 : 0);
         Size.of(rig).assertCountedSince(empty);
         Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
     }

@@ -1,8 +1,8 @@
 package org.ftqueue.statemachine.queue;
 
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
+import java.util.TreeSet;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -19,7 +19,7 @@ final class GroupLoads {
 
     private final Queue queue;
     private final Loads loads;
-    private final Set<Long> added = new HashSet<>();
+    private final Set<Long> added = new TreeSet<>();
 
     GroupLoads(Queue queue, Loads loads) {
         this.queue = queue;
