@@ -56,7 +56,7 @@ record ItemProgram(
         } catch (ProgramFailure failure) {
             fail(item, failure.withErrors(errors.text(program.secrets())), waits);
         } catch (InterruptedException ended) {
-            if (waits.heldUpTheRun() && !oddItems.blames(item.id())) {
+            if (waits.readerStopped() || (waits.heldUpTheRun() && !oddItems.blames(item.id()))) {
                 throw new WorkerFaultException(UNREAD);
             }
             throw ProgramFailure.of("it was ended").withErrors(errors.text(program.secrets()));

@@ -14,6 +14,7 @@ final class ReaderWaits {
     private final LongSupplier nanoTime;
     private final long startNanos;
     private long stalledNanos;
+    private long longestNanos;
 
     /** Begins the run. The clock gives nanoseconds, as {@link System#nanoTime}. */
     ReaderWaits(LongSupplier nanoTime) {
@@ -29,11 +30,20 @@ final class ReaderWaits {
         } finally {
             long nanos = nanoTime.getAsLong() - before;
             stalledNanos += nanos < STALL_NANOS ? 0 : nanos;
+            longestNanos = Math.max(longestNanos, nanos);
         }
     }
 
     /** Returns whether the run has lost so much time that a timeout or a failure says nothing about its item. */
     boolean heldUpTheRun() {
         return stalledNanos > 0 && stalledNanos >= (nanoTime.getAsLong() - startNanos) / PARTS;
+    }
+
+    /**
+     * Returns whether a single stall took half of the run or more. Then the reader had stopped. A program that prints without end
+     * behind a reader that is only slow has many shorter stalls.
+     */
+    boolean readerStopped() {
+        return longestNanos >= Math.max(STALL_NANOS, (nanoTime.getAsLong() - startNanos) / 2);
     }
 }

@@ -31,4 +31,21 @@ class ReaderWaitsTest {
         millis++;
         assertThat(waits.heldUpTheRun()).isFalse();
     }
+
+    @Test
+    void aReaderHasStoppedIfASingleStallTookHalfOfTheRun() throws InterruptedException {
+        waits.await(() -> millis += 20);
+        assertThat(waits.readerStopped()).as("the cost of writing").isFalse();
+
+        millis = 0;
+        for (int i = 0; i < 10; i++) {
+            waits.await(() -> millis += 1_000);
+        }
+        assertThat(waits.readerStopped()).as("a slow reader").isFalse();
+
+        waits.await(() -> millis += 10_000);
+        assertThat(waits.readerStopped()).isTrue();
+        millis++;
+        assertThat(waits.readerStopped()).isFalse();
+    }
 }
