@@ -251,7 +251,7 @@ class ConsoleIT {
         page.run("consent = false;");
         page.click("Delete 2");
         page.click("Retry 2");
-        page.await(OUTCOME, "Refused, and nothing was changed");
+        page.await(OUTCOME, "Refused, and nothing was changed: with the items before " + ids.get(1));
         page.assertFitsEveryWindow("refused");
 
         assertThat(client.items(full, ItemFilter.ALL.in(ItemState.DEAD), Optional.empty(), 10)

@@ -43,7 +43,8 @@ const run = async (change, doneSoFar = () => '') => {
     const stopped = failure.name === 'AbortError';
     const refused = failure.status >= 400 && failure.status < 500;
     mayHaveChanged = !refused || doneSoFar() !== '';
-    const cause = stopped ? 'Stopped.' : mayHaveChanged ? failure.message : `Refused, and nothing was changed: ${failure.message}`;
+    const why = failure.message.replace(/^nothing was retried: /, '');
+    const cause = stopped ? 'Stopped.' : mayHaveChanged ? failure.message : `Refused, and nothing was changed: ${why}`;
     tell(`${doneSoFar()} ${cause}`.trim(), 'Close', stopped ? '' : 'failed');
     if (failure.status === 401) {
       askForSecret($('problems'));

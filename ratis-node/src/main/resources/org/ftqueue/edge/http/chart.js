@@ -3,7 +3,7 @@ import { Failure, figuresAt } from './requests.js';
 import { $, duration, make, rate, say, whole } from './text.js';
 
 /** A node that has run for less than an hour shows a shorter span. */
-const SPANS_MILLIS = [5, 15, 30, 60].map(minutes => minutes * 60000);
+const SPANS_MILLIS = [1, 5, 15, 30, 60].map(minutes => minutes * 60000);
 
 /** The node takes a sample as often. */
 const RENEW_MILLIS = 10000;
@@ -75,7 +75,7 @@ const chart = (container, { title, format, lines }) => {
 
   return past => {
     agoMillis = past ? past.agoMillis : [];
-    const spanMillis = SPANS_MILLIS.find(span => span >= agoMillis[0]) ?? SPANS_MILLIS.at(-1);
+    const spanMillis = SPANS_MILLIS.find(span => span >= (agoMillis[0] ?? 0)) ?? SPANS_MILLIS.at(-1);
     xs = agoMillis.map(ago => WIDTH * (1 - ago / spanMillis));
     say(part('.since'), `${duration(spanMillis)} ago`);
     series = lines.map(({ values }) => past ? values(past) : []);

@@ -98,7 +98,8 @@ const load = async signal => {
   if (next) pageBefore.set(nextAddress, href({ queue, state, match, from }));
   link('next-page', nextAddress);
   const kind = state === 'dead' ? 'dead letter' : `${state ?? ''} item`.trim();
-  say($('items-news'), listed.size ? `${counted(listed.size, kind)}${next || from ? ' on this page' : ''}, in the order of arrival.`
+  const order = `in the order of arrival${state ? '' : ', dead letters last'}`;
+  say($('items-news'), listed.size ? `${counted(listed.size, kind)}${next || from ? ' on this page' : ''}, ${order}.`
     : `No ${from ? 'further ' : ''}${kind}${match ? ' contains this text in its body, attributes, holder or failure. Case matters' : 's'}.`);
 };
 

@@ -115,6 +115,6 @@ export const queuesView = {
     showNodes(now);
     showCharts(0);
     say($('totals'), `${counted(now.queueCount, 'queue')}, ${counted(now.items, 'item')}` + (now.pushesPerSecond === null ? ''
-      : `, ${rate(now.pushesPerSecond)} pushes/s, ${rate(now.popsPerSecond)} pops/s`));
+      : `, ${rate(now.pushesPerSecond)}\u00a0pushes/s, ${rate(now.popsPerSecond)}\u00a0pops/s`));
   },
 };
