@@ -273,7 +273,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.basedir}/../ratis-node/docs</src>
-                  <includes>**/*.md,*.svg</includes>
+                  <includes>**/*.md,*.png,*.svg</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/doc/ftqueue</prefix>
