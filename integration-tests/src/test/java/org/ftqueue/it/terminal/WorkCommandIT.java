@@ -23,6 +23,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.terminal.FtqCommand.Ended;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -255,6 +256,20 @@ class WorkCommandIT {
                 "--count 3 --limit 3s --backoff 1s -- sh -c '[ $(cat) = good ] || exec yes'",
                 "while [ $(head -c 100000 | wc -c) -gt 0 ]; do sleep 0.5; done");
         assertThat(ftq.done("queue", "pop", "tasks.dead", "--count", "9")).isEqualTo("endless\n");
+    }
+
+    /** The reader reads nothing during both runs of the large item, and reads the output of the small one between them. */
+    @Test
+    @Tag("full")
+    void anItemWhoseReaderStopsInTwoRunsUsesUpNoDelivery() {
+        allowOneDelivery();
+        ftq.run("queue", "push", "tasks", "large", "small");
+        workInAPipe(
+                "--count 3 --limit 3s --backoff 1s -- sh -c '[ $(cat) = large ] || exec echo small;"
+                        + " trap \"echo >>stops\" EXIT; trap exit TERM; yes | head -c 1000000 & wait'",
+                "until [ -s stops ]; do sleep 0.1; done; sed -n /small/q;"
+                        + " until [ $(wc -l <stops) -eq 2 ]; do sleep 0.1; done; wc -c");
+        assertUncounted("the output of 'ftq work' is not read");
     }
 
     private void workInAPipe(String arguments, String reader) {

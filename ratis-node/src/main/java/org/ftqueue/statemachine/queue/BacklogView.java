@@ -46,7 +46,9 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         }
         long itemBytes = queue.bytes() / Math.max(1, queue.itemCount()) + LEAST_RECORD_BYTES;
         long inHeap = ReadyOnDisk.bytesBefore(queue, 2L * ItemPack.MAX_ITEMS, aheadBytes);
-        long ahead = inHeap <= aheadBytes / 2 && itemBytes <= aheadBytes ? aheadBytes - inHeap : 0;
+        // The count ends at a group that begins on disk, and says nothing about the list then.
+        boolean counted = !queue.groups().firstParts().contains(ReadyOnDisk.firstNumber(queue));
+        long ahead = counted && inHeap <= aheadBytes / 2 && itemBytes <= aheadBytes ? aheadBytes - inHeap : 0;
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ReadyOnDisk.lacking(queue, want.count());
         Loads loads = new Loads(queue, store, chunks);

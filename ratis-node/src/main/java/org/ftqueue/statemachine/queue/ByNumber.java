@@ -5,7 +5,7 @@ import java.util.NoSuchElementException;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
-/** Merges two sequences of items that are each in the order of their numbers. */
+/** Merges two sequences of items that are each in the order of their numbers. It reads no further ahead than it must. */
 final class ByNumber implements Iterator<StoredItem> {
     private final Iterator<StoredItem> left;
     private final Iterator<StoredItem> right;
@@ -15,8 +15,6 @@ final class ByNumber implements Iterator<StoredItem> {
     ByNumber(Iterator<StoredItem> left, Iterator<StoredItem> right) {
         this.left = left;
         this.right = right;
-        nextLeft = nextOf(left);
-        nextRight = nextOf(right);
     }
 
     private static @Nullable StoredItem nextOf(Iterator<StoredItem> items) {
@@ -25,21 +23,23 @@ final class ByNumber implements Iterator<StoredItem> {
 
     @Override
     public boolean hasNext() {
-        return nextLeft != null || nextRight != null;
+        return nextLeft != null || nextRight != null || left.hasNext() || right.hasNext();
     }
 
     @Override
     public StoredItem next() {
-        StoredItem first = nextLeft;
-        StoredItem second = nextRight;
+        StoredItem first = nextLeft == null ? nextOf(left) : nextLeft;
+        StoredItem second = nextRight == null ? nextOf(right) : nextRight;
         if (first != null && (second == null || first.number() < second.number())) {
-            nextLeft = nextOf(left);
+            nextLeft = null;
+            nextRight = second;
             return first;
         }
         if (second == null) {
             throw new NoSuchElementException();
         }
-        nextRight = nextOf(right);
+        nextLeft = first;
+        nextRight = null;
         return second;
     }
 }

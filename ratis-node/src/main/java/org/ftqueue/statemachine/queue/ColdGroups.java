@@ -73,6 +73,23 @@ record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
         return Math.max(runFirst, number);
     }
 
+    /** Returns whether one of these numbers, of which none is below {@code first}, is in no gap. Passes over the gaps once. */
+    boolean hasAny(long first, Iterable<Long> ascending) {
+        WireReader in = new WireReader(gaps);
+        long gapFirst = first;
+        long gapEnd = first;
+        for (long number : ascending) {
+            while (gapEnd <= number && in.remaining() > 0) {
+                gapFirst = gapEnd + in.varint("items");
+                gapEnd = gapFirst + in.varint("gap");
+            }
+            if (number < gapFirst || number >= gapEnd) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     long heldBytes() {
         return runs == 0 ? 0 : OBJECT_BYTES + Group.heldBytes(only) + HeapSize.bytes(gaps.length);
     }

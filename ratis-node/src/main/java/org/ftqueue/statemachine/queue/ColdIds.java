@@ -3,7 +3,6 @@ package org.ftqueue.statemachine.queue;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ftqueue.api.ItemId;
@@ -38,21 +37,10 @@ final class ColdIds {
                             && !part.moved().among(wanted).isEmpty())
                     .forEach(part -> parts.put(part.last(), part));
             queue.groups().parts().values().stream()
-                    .filter(part -> hasAny(part, ownNumbers))
+                    .filter(part -> part.groups()
+                            .hasAny(part.first(), ownNumbers.subSet(part.first(), true, part.last(), true)))
                     .forEach(part -> parts.put(part.last(), part));
         }
         return parts;
-    }
-
-    private static boolean hasAny(ColdPart part, NavigableSet<Long> numbers) {
-        Long number = numbers.ceiling(part.first());
-        while (number != null && part.covers(number)) {
-            long next = part.ceiling(number);
-            if (next == number) {
-                return true;
-            }
-            number = numbers.ceiling(next);
-        }
-        return false;
     }
 }

@@ -26,12 +26,11 @@ final class GroupLoads {
         this.loads = loads;
     }
 
-    /** Adds the item with this number and returns true, if it is on disk and does not come with the head of the list. */
+    /** Adds the item of a group with this number, if it is on disk. Returns whether it is in a part of its group. */
     boolean addNeeded(long number) {
         StoredItem tracked = queue.tracked().get(number);
         if (tracked != null && tracked.extras().group() != null && tracked.body() instanceof ColdBody body) {
             loads.addBody(number, body);
-            return true;
         }
         return queue.groups().parts().containsKey(number) && add(number);
     }

@@ -21,7 +21,7 @@ final class Heads {
     /** The same limit for the references to the parts of groups. */
     static final long MOST_REFERENCE_BYTES = 16 << 20;
 
-    // Each queue may have so much whatever the others have.
+    // Each queue may have so much beyond the limits, until these are exceeded by half.
     private static final int OWN_WAITING = 64;
     private static final long OWN_REFERENCE_BYTES = 16 << 10;
 
@@ -60,7 +60,7 @@ final class Heads {
         beginCommand();
         for (Iterator<Integer> ids = searching.iterator(); ids.hasNext(); ) {
             Queue queue = queues.read(ids.next());
-            if (queue == null || !isSearching(queue)) {
+            if (queue == null || !NextItem.isSearched(queue)) {
                 ids.remove();
             } else if (canGoOn(queue)) {
                 queues.write(queue.id());
@@ -76,7 +76,7 @@ final class Heads {
             if (queue.needsHeads()) {
                 advance(queue);
                 note(queue);
-                if (NextItem.searchesOnDisk(queue)) {
+                if (NextItem.searchesOnDisk(queue) && canGoOn(queue)) {
                     var unused = queues.wants().needFirst(queue, 1);
                 }
                 changes.itemsArrived(queue.id());
@@ -88,34 +88,42 @@ final class Heads {
 
     /** Sets items aside until the next one is known, as far as the limits allow. For a queue that may be changed. */
     void advance(Queue queue) {
-        while (stepsLeft > 0 && NextItem.isBehindHead(queue) && hasSpace(queue)) {
+        while (stepsLeft > 0 && NextItem.isBehindHead(queue) && canGoOn(queue)) {
             stepsLeft--;
             queue.setHeadAside();
+        }
+        if (queue.fresh().coldHead() == null && !NextItem.isBehindHead(queue)) {
+            queue.endSearch();
         }
     }
 
     private boolean hasSpace(Queue queue) {
         Totals totals = queues.totals();
-        return queue.fresh().coldHead() != null
-                || ((totals.waitingItems() < MOST_WAITING || queue.tracked().waitingCount() < OWN_WAITING)
-                        && (totals.referenceBytes() < MOST_REFERENCE_BYTES
-                                || queue.groups().referenceBytes() < OWN_REFERENCE_BYTES));
+        return isBelow(totals.waitingItems(), MOST_WAITING, queue.tracked().waitingCount() < OWN_WAITING)
+                && isBelow(
+                        totals.referenceBytes(),
+                        MOST_REFERENCE_BYTES,
+                        queue.groups().referenceBytes() < OWN_REFERENCE_BYTES);
+    }
+
+    private static boolean isBelow(long amount, long limit, boolean queueHasLittle) {
+        return amount < (queueHasLittle ? limit + limit / 2 : limit);
     }
 
     /** Must be called for a queue that was read from a snapshot. */
     void note(Queue queue) {
         timers.paced().note(queue);
-        if (isSearching(queue)) {
+        if (NextItem.isSearched(queue)) {
             searching.add(queue.id());
         }
     }
 
-    private static boolean isSearching(Queue queue) {
-        return NextItem.isBehindHead(queue) || NextItem.searchesOnDisk(queue);
-    }
-
     private boolean canGoOn(Queue queue) {
-        return NextItem.isBehindHead(queue) ? hasSpace(queue) : NextItem.searchesOnDisk(queue) && !queue.isStalled();
+        if (NextItem.isBehindHead(queue)) {
+            // A part on disk has its reference already.
+            return queue.fresh().coldHead() != null || hasSpace(queue);
+        }
+        return NextItem.searchesOnDisk(queue) && !queue.isStalled() && hasSpace(queue);
     }
 
     /** Returns whether an entry would carry a search on. */

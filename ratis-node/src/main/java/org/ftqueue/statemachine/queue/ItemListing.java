@@ -84,6 +84,7 @@ final class ItemListing {
                     || examined++ >= MAX_EXAMINED
                     || search.searchedBytes() >= MAX_SEARCHED_BYTES
                     || (reader.readBytes() >= MAX_READ_BYTES
+                            && examined > 1
                             && query.filter().id().isEmpty());
             if (full || !addIfWanted(source, item)) {
                 return Optional.of(new Cursor(source.id(), item.number(), end));

@@ -144,9 +144,10 @@ final class Loads {
                 pickedBytes += (int) tracked.partsHeldBytes() + RECORD_BYTES;
                 from = at + 1;
             } else if (at > from
+                    && part.groups().only() == null
                     && ownBefore != null
                     && ownBefore > items.get(at - 1).item().number()) {
-                // An item that is gone: its number must lie between two parts.
+                // An item that is gone: its number must lie between two parts. A part with one group knows its gaps.
                 addRest(rest, part, items.subList(from, at));
                 pickedBytes += RECORD_BYTES;
                 from = at;

@@ -52,6 +52,18 @@ final class NextItem {
                 && queue.fresh().coldHead() != null;
     }
 
+    /** Returns whether the search for the next item is not finished. */
+    static boolean isSearched(Queue queue) {
+        return isBehindHead(queue) || searchesOnDisk(queue);
+    }
+
+    /** Returns whether only its pace or an unfinished search keeps a queue from delivering its ready items. */
+    static boolean isThrottled(Queue queue, long stampNanos) {
+        return !queue.settings().paused()
+                && queue.readyCount() > 0
+                && (allowed(queue, stampNanos) == 0 || isSearched(queue));
+    }
+
     /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */
     static long deliverable(Queue queue, long stampNanos) {
         if (queue.settings().paused() || queue.isStalled() || !exists(queue)) {

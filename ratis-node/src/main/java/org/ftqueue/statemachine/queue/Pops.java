@@ -122,6 +122,10 @@ final class Pops {
         if (from.id() == to.id()) {
             return new Result.Rejected(Reason.MALFORMED, "queue '" + from.label() + "' cannot be moved to its own end");
         }
+        if (NextItem.isSearched(from)) {
+            // An answer of 0 would say that all was moved.
+            return Result.emptyBecause(NextItem.groupObstacle(from), empty(from));
+        }
         Result onDisk = NextItem.exists(from) ? queues.wants().needFirst(from, move.count()) : null;
         if (onDisk != null) {
             return onDisk;

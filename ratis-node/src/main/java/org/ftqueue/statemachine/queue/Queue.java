@@ -43,7 +43,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     private ItemIds ids = ItemIds.FIRST;
     private Pace pace = Pace.FREE;
 
-    /** How much was set aside, item by item, since the list last delivered an item or was empty. */
+    /** How much was set aside, item by item, in the search that is going on. */
     private long setAsideBytes;
 
     // What the totals have of this queue's groups.
@@ -250,7 +250,6 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     Body pop() {
         popped++;
         if (firstIsFresh()) {
-            setAsideBytes = 0;
             totals.add(-1);
             totals.countPopped();
             long before = fresh.bytes();
@@ -335,12 +334,16 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
             tracked.addReady(item);
             setAsideBytes += item.body().length() + SET_ASIDE_RECORD_BYTES;
         }
-        setAsideBytes = fresh.size() == 0 ? 0 : setAsideBytes;
+
         countGroups();
     }
 
     long setAsideBytes() {
         return setAsideBytes;
+    }
+
+    void endSearch() {
+        setAsideBytes = 0;
     }
 
     /** For a queue that was read from a snapshot. */
@@ -350,10 +353,8 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     /** Brings its part of the totals of groups up to date. */
     void countGroups() {
-        countGroups(tracked.waitingCount(), groups().referenceBytes());
-    }
-
-    private void countGroups(int waiting, long referenceBytes) {
+        int waiting = tracked.waitingCount();
+        long referenceBytes = groups().referenceBytes();
         totals.addOfGroups((long) waiting - countedWaiting, referenceBytes - countedReferenceBytes);
         countedWaiting = waiting;
         countedReferenceBytes = referenceBytes;
@@ -361,7 +362,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     /** Returns whether a change of it can concern {@link Heads}. */
     boolean needsHeads() {
-        return wasRestricted || isRestricted();
+        return wasRestricted || setAsideBytes > 0 || isRestricted();
     }
 
     void headsAreDone() {
@@ -449,7 +450,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         if (item.deliveries() > 0 || tracked.get(item.number()) != null) {
             tracked.remove(item);
         } else {
-            setAsideBytes = item.number() == fresh.first() ? 0 : setAsideBytes;
+
             fresh.remove(item);
         }
     }
@@ -517,14 +518,17 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     /** Removes its part of the totals; nothing may be done to the queue afterwards. */
     void leaveTotals() {
         totals.add(-itemCount());
-        countGroups(0, 0);
+        totals.addOfGroups(-countedWaiting, -countedReferenceBytes);
     }
 
     /** The queue without items. */
     Queue purged(BodyList empty) {
         leaveTotals();
-        setAsideBytes = 0;
-        return with(new Content(new FreshList(new FreshItems(empty, pushed)), new TrackedItems(), keys.copy()));
+        Queue purged = with(new Content(new FreshList(new FreshItems(empty, pushed)), new TrackedItems(), keys.copy()));
+        purged.setAsideBytes = 0;
+        purged.countedWaiting = 0;
+        purged.countedReferenceBytes = 0;
+        return purged;
     }
 
     /** Items ever pushed. */

@@ -22,7 +22,7 @@ final class SpillPlan {
     /** Bounds the commands of one round where there are many short queues. */
     private static final int MOST_COMMANDS = 2_048;
 
-    /** Of a queue that is being read, so many waiting items stay in the heap: the first of each group. */
+    /** Of all queues that are being read, so many waiting items stay in the heap: the first of each group. */
     private static final int KEPT_WAITING = Heads.MANY_WAITING / 4;
 
     private static final long BODIES = -1;
@@ -39,6 +39,7 @@ final class SpillPlan {
     private final IntToLongFunction keptBytes;
     private final List<BacklogCommand> commands = new ArrayList<>();
     private long plannedBytes;
+    private long queuesWithWaiting;
 
     SpillPlan(int chunkBytes, IntToLongFunction keptBytes) {
         this.chunkBytes = chunkBytes;
@@ -50,6 +51,9 @@ final class SpillPlan {
                         .mapToLong(queue -> queue.tracked().waitingCount())
                         .sum()
                 > Heads.MANY_WAITING;
+        queuesWithWaiting = queues.stream()
+                .filter(queue -> queue.tracked().waitingCount() > 0)
+                .count();
         if (manyWait) {
             queues.stream()
                     .filter(queue -> queue.tracked().waitingCount() > 0)
@@ -147,8 +151,8 @@ final class SpillPlan {
                 continue;
             }
             kept += TrackedItems.waitingBytes(item);
-            boolean isShare =
-                    ++keptItems <= KEPT_WAITING / sharing && kept <= Math.min(keep, MOST_KEPT_BODY_BYTES) / sharing;
+            boolean isShare = ++keptItems <= KEPT_WAITING / queuesWithWaiting / sharing
+                    && kept <= Math.min(keep, MOST_KEPT_BODY_BYTES) / sharing;
             if (item.number() > group.firstOnDisk() || !(isShare || keepsAll)) {
                 first = Math.min(first, item.number());
                 last = item.number();

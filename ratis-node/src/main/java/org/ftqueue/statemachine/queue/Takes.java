@@ -77,8 +77,16 @@ final class Takes {
 
     private Result nothingReady(List<QueueRef> refs, long stampNanos) {
         if (refs.size() > 1) {
-            return new Result.Rejected(
-                    Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready");
+            String throttled = refs.stream()
+                    .map(queues::read)
+                    .filter(queue -> NextItem.isThrottled(queue, stampNanos))
+                    .findFirst()
+                    .map(queue -> NextItem.obstacle(queue, stampNanos))
+                    .orElse(null);
+            return Result.emptyBecause(
+                    throttled,
+                    new Result.Rejected(
+                            Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
         }
         Queue queue = queues.read(refs.get(0));
         return Result.nothingDelivered(

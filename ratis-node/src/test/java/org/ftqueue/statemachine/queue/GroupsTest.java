@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 import static org.ftqueue.statemachine.queue.PagedQueue.number;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
@@ -16,7 +19,9 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
@@ -103,7 +108,7 @@ class GroupsTest {
 
     @Test
     void aLongSearchAnswersEmptyGoesOnByItselfAndWakesTheConsumers() {
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 3_000; i++) {
             queue.push(i % 2 == 0 ? "a" : "b", 100 * i, 100);
         }
         queue.push("c", -1, 1);
@@ -112,6 +117,10 @@ class GroupsTest {
 
         assertThat(queue.hint()).contains("is still searching");
         assertThat(queue.woken()).isZero();
+        queue.apply(Rig.create("other"));
+        assertThat(queue.ask(new QueueCommand.Move(JOBS, QueueRef.of(2), 1))).isInstanceOf(Outcome.Rejected.class);
+        assertThat(((Outcome.Rejected) queue.ask(new QueueCommand.Take(List.of(QueueRef.of(2), JOBS), 1, 1))).hint())
+                .contains("is still searching");
         queue.restart();
         queue.runUntilQuiet();
 
@@ -184,6 +193,105 @@ class GroupsTest {
                 .hasSize(1);
         queue.apply(delete);
         assertThat(queue.machine.itemCount()).isEqualTo(1_999);
+    }
+
+    @Test
+    void deletingItemsOfManyGroupsCutsOnlyTheirOwnParts() {
+        for (int i = 0; i < 5_000; i++) {
+            queue.push("g" + i % 50, i, 1);
+        }
+        assertThat(queue.take(1_000)).hasSize(50);
+        queue.spill(1 << 30, 0);
+        long before = queue.machine.heldBytes();
+
+        queue.apply(new QueueCommand.DeleteItems(
+                JOBS,
+                IntStream.range(1, 100)
+                        .mapToObj(i -> new ItemId(1, 49L * i + 50, 0))
+                        .toList()));
+
+        assertThat(queue.machine.itemCount()).isEqualTo(5_000 - 99);
+        assertThat(queue.machine.heldBytes() - before).isLessThan(99 * 1_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyPageOfTheLargestItemsOnDiskGetsOn(boolean grouped) {
+        for (int i = 0; i < 14; i++) {
+            queue.pushLarge(grouped ? "g" + i % 7 : "");
+        }
+        queue.take(1);
+        for (int i = 0; grouped && i < 7; i++) {
+            queue.take(1);
+        }
+        queue.spill(1 << 30, 0);
+        int listed = 0;
+        Optional<ItemPage.Cursor> from = Optional.empty();
+        do {
+            ItemPage page = queue.list(from);
+            assertThat(page.items()).isNotEmpty();
+            listed += page.items().size();
+            from = page.next();
+        } while (from.isPresent());
+        assertThat(listed).isEqualTo(14);
+    }
+
+    @Test
+    void anItemThatASearchHasFoundMayGoToDiskAndStayThere() {
+        for (String group : List.of("a", "a", "a", "a", "a", "a", "b")) {
+            queue.pushLarge(group);
+        }
+        queue.take(1);
+        queue.runUntilQuiet();
+        queue.spill(1 << 30, 0);
+
+        assertThat(queue.machine.nextDueNanos()).isPositive();
+        assertThat(queue.take(1)).hasSize(1);
+    }
+
+    @Test
+    void manyQueuesTogetherSetOnlyALimitedNumberAside() {
+        QueueStateMachine machine = queue.machine;
+        for (int i = 0; i < 1_000; i++) {
+            QueueRef ref = QueueRef.of(Label.of("q" + i));
+            for (QueueCommand command : List.of(
+                    Rig.create("q" + i),
+                    new QueueCommand.Push(
+                            ref, Collections.nCopies(65, new byte[0]), PushOptions.NONE.inGroup(Label.of("a"))),
+                    new QueueCommand.Take(List.of(ref), 1, 1_000))) {
+                assertThat(machine.apply(Position.NONE, 0, QueueOps.encode(command)))
+                        .isInstanceOf(Outcome.Applied.class);
+            }
+        }
+        assertThat(machine.backlog().memory().movableBytes()).isLessThan(11 << 20);
+        assertThat(machine.nextDueNanos()).isPositive();
+    }
+
+    @Test
+    void aPurgeDuringASearchLeavesAFrozenStateAsItWas() throws IOException {
+        for (int i = 0; i < 4; i++) {
+            queue.push("a", 0, BATCH);
+        }
+        queue.machine.apply(Position.NONE, 0, QueueOps.encode(PagedQueue.taking(1)));
+        QueueStateMachine.FrozenQueues frozen = queue.machine.freeze();
+        byte[] atOnce = QueueModelTest.write(frozen);
+
+        assertThat(queue.machine.apply(Position.NONE, 0, QueueOps.encode(new QueueCommand.Purge(JOBS))))
+                .isInstanceOf(Outcome.Applied.class);
+
+        assertThat(QueueModelTest.write(frozen)).isEqualTo(atOnce);
+        assertThat(queue.machine.nextDueNanos()).isPositive();
+    }
+
+    @Test
+    void delayedItemsOfManyGroupsAreReadAheadTogether() {
+        for (int i = 0; i < 200; i++) {
+            queue.apply(new QueueCommand.Push(
+                    JOBS, List.of(new byte[100]), PushOptions.NONE.delayedBy(1).inGroup(Label.of(i))));
+        }
+        queue.spill(1 << 30, 0);
+        queue.nowNanos += 1_000_000;
+        assertThat(queue.take(200)).hasSize(200);
     }
 
     @Test

@@ -7,8 +7,11 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
@@ -16,11 +19,14 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.Rig;
+import org.ftqueue.statemachine.machine.StateMachine.Reading;
+import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
@@ -142,6 +148,21 @@ final class PagedQueue implements QueueStateMachine.Changes {
             return List.of();
         }
         return QueueReplies.decodeLeasedItems(((Outcome.Applied) outcome).reply());
+    }
+
+    ItemPage list(Optional<ItemPage.Cursor> from) {
+        Query query = new Query.Items(JOBS, ItemFilter.ALL, from, 100, 10);
+        Outcome outcome = ((Reading.Later) machine.read(Position.NONE, QueueOps.encode(query)))
+                .evaluation()
+                .get();
+        return ItemCodec.decodePage(((Outcome.Applied) outcome).reply());
+    }
+
+    void pushLarge(String group) {
+        apply(new QueueCommand.Push(
+                JOBS,
+                List.of(new byte[Item.MAX_BYTES]),
+                group.isEmpty() ? PushOptions.NONE : PushOptions.NONE.inGroup(Label.of(group))));
     }
 
     /** Returns why a take gets nothing. */
