@@ -56,10 +56,20 @@ public final class DiskBacklog {
                     "one queue",
                     start,
                     (system, column) -> new BacklogRun(system, column, one).oneQueue(seconds));
-            bench.run(
-                    name, "1,000 queues", start, (system, column) -> new BacklogRun(system, column, many).manyQueues());
-            bench.run(
-                    name, "1 in 100 kept", start, (system, column) -> new BacklogRun(system, column, kept).someKept());
+            if (many > 0) {
+                bench.run(
+                        name,
+                        "1,000 queues",
+                        start,
+                        (system, column) -> new BacklogRun(system, column, many).manyQueues());
+            }
+            if (kept > 0) {
+                bench.run(
+                        name,
+                        "1 in 100 kept",
+                        start,
+                        (system, column) -> new BacklogRun(system, column, kept).someKept());
+            }
         });
         bench.run(
                 FtqSystem.NAME,
