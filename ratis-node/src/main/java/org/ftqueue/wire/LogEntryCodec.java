@@ -67,6 +67,21 @@ public final class LogEntryCodec {
             return this;
         }
 
+        /** Replaces the times of the entry. One that was started without a time of day stays so, and one with it keeps one. */
+        public void setTimes(long newStampNanos, long newDayMillis) {
+            stampNanos = newStampNanos;
+            patch64(1, stampNanos);
+            if (dayMillis != 0 && newDayMillis != 0) {
+                dayMillis = newDayMillis;
+                patch64(1 + Long.BYTES, dayMillis);
+            }
+        }
+
+        private void patch64(int at, long value) {
+            out.patch32(at, (int) (value >>> Integer.SIZE));
+            out.patch32(at + Integer.BYTES, (int) value);
+        }
+
         public boolean full() {
             return out.length() >= SOFT_LIMIT_BYTES || envelopes.size() == MAX_ENVELOPES;
         }

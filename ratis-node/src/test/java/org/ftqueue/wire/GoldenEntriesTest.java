@@ -77,6 +77,11 @@ class GoldenEntriesTest {
         entry.envelopes().forEach(builder::add);
         assertThat(builder.finish().bytes()).containsExactly(golden);
 
+        builder.start(-1, entry.dayMillis() == 0 ? 0 : -1);
+        entry.envelopes().forEach(builder::add);
+        builder.setTimes(entry.stampNanos(), entry.dayMillis());
+        assertThat(builder.finish().bytes()).containsExactly(golden);
+
         LogEntryCodec.LogEntry read = LogEntryCodec.decode(golden);
         assertThat(read.stampNanos()).isEqualTo(entry.stampNanos());
         assertThat(read.dayMillis()).isEqualTo(entry.dayMillis());

@@ -272,6 +272,8 @@ final class EntryBatcher {
         waitingCount.addAndGet(-taken);
         waitingBytes.addAndGet(-takenBytes);
         if (!answers.isEmpty()) {
+            // Requests may have arrived since the entry began; a lease must not start before its take.
+            builder.setTimes(times.stampNanos(), times.dayMillis());
             submit(answers, entry::release);
         }
         return taken > 0;
