@@ -205,7 +205,7 @@ final class Loads {
     /**
      * Returns the load as a list of one, or an empty list if nothing was added.
      *
-     * @param fromHead whether the reads follow the ready items, so that they end at the first that fails, and the queue is stalled if that is the very first
+     * @param fromHead whether the reads follow the ready items, so that they end at the first that fails, and the queue is stalled there
      */
     List<Backlog.Load> finish(boolean fromHead) {
         return steps.isEmpty() ? List.of() : List.of(new Backlog.Load(bytes, () -> read(fromHead)));
@@ -220,8 +220,9 @@ final class Loads {
         }
         return done.thenApply(count -> {
             endBodies();
-            if (count == 0 && fromHead && !steps.get(0).chunk().equals(knownMissing)) {
-                add(new BacklogCommand.Stall(queueId, steps.get(0).chunk()));
+            // At once, so that a request for many items gets those before it while they are in the heap.
+            if (count < steps.size() && fromHead && !steps.get(count).chunk().equals(knownMissing)) {
+                add(new BacklogCommand.Stall(queueId, steps.get(count).chunk()));
             }
             last.forEach(this::add);
             return new Backlog.Loaded(commands, count == steps.size());

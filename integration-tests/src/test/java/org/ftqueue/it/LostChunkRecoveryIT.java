@@ -1,0 +1,95 @@
+package org.ftqueue.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.load.NumberedItems;
+import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.StoredChunks;
+import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.it.terminal.FtqCommand;
+import org.ftqueue.it.terminal.InProcessFtq;
+import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node of three is left, and one of its chunks is damaged. The operator goes on with the commands that the messages name. */
+class LostChunkRecoveryIT {
+    private static final int ITEM_BYTES = 1_024;
+    private static final int ITEMS = 200;
+    private static final int DAMAGED_ITEM = 20;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final ClusterSpec SPEC =
+            ClusterSpec.ofThree().withItemMemory(64).withSnapshotEvery(10);
+
+    @Test
+    void onlyTheItemsOfThatChunkAreLost(@TempDir Path home) {
+        InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
+        try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), SPEC);
+                FtqClient client =
+                        FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(PATIENCE))) {
+            NodeId survivor = cluster.nodes().get(0);
+            client.create(Label.of("jobs")).join();
+            NumberedItems items = new NumberedItems(client, "jobs", ITEM_BYTES);
+            items.pushBytes((long) ITEMS * ITEM_BYTES);
+            String mark = NumberedItems.mark("jobs", DAMAGED_ITEM);
+            Path file = awaitInSnapshot(cluster, client, survivor, mark);
+            cluster.killAll();
+            assertThat(StoredChunks.flipAfter(file, List.of(mark))).isOne();
+            String data = cluster.dataOf(survivor).toString();
+
+            FtqCommand.Ended refused = ftq.run("recover", data, "--apply", "--yes");
+            assertThat(refused.code()).isOne();
+            assertThat(refused.err())
+                    .containsPattern("no survivor has a good copy of chunk \\S+, so nothing was changed")
+                    .contains("--allow-lost-chunks");
+
+            FtqCommand.Ended recovered = ftq.run("recover", data, "--apply", "--yes", "--allow-lost-chunks");
+            assertThat(recovered.code()).as(recovered.err()).isZero();
+            assertThat(recovered.err())
+                    .containsPattern("No survivor has a good copy of chunk \\S+\\. ")
+                    .contains("'ftq queue skip-lost'");
+
+            cluster.restart(survivor);
+            Optional<Outcome.Rejected> refusal = Optional.empty();
+            while (refusal.isEmpty()) {
+                refusal = items.tryPop(ITEMS);
+            }
+            assertThat(refusal.get().hint()).contains("queue 'jobs' is stalled");
+            String node = NodeAddress.join(List.of(cluster.address(survivor)));
+            long next = items.first()
+                    + Long.parseLong(ftq.done("queue", "skip-lost", "jobs", "--yes", "--connect", node)
+                            .strip());
+            assertThat(items.first()).isBetween(1L, (long) DAMAGED_ITEM);
+            assertThat(next).isBetween(DAMAGED_ITEM + 1L, ITEMS - 1L);
+            new NumberedItems(client, "jobs", ITEM_BYTES, next, ITEMS).drain();
+        }
+    }
+
+    /** Returns the chunk file with this text, once a replay of the log would not write the chunk again. */
+    private static Path awaitInSnapshot(TestCluster cluster, FtqClient client, NodeId node, String text) {
+        StoredChunks chunks = new StoredChunks(cluster, node);
+        cluster.awaitCaughtUp(node);
+        Awaitility.await().atMost(PATIENCE).until(() -> chunks.fileWith(text).isPresent());
+        long spilled = cluster.status(node).orElseThrow().appliedIndex();
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+            client.read(new QueueCommand.Query.Limits()).join();
+            return cluster.status(node)
+                    .filter(status -> status.snapshotIndex() > spilled)
+                    .isPresent();
+        });
+        return chunks.fileWith(text).orElseThrow();
+    }
+}
