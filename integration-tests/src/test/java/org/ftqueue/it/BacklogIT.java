@@ -29,6 +29,7 @@ import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.upgrade.DrainingApplication;
 import org.ftqueue.it.upgrade.Release;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ class BacklogIT {
     private static final int ITEM_BYTES = 1_024;
     private static final int SNAPSHOT_EVERY = 100;
     private static final int DISK_MEBIBYTES = 96;
+    private static final int SMALLER_DISK_MEBIBYTES = 80;
 
     /** Twice the memory for items. */
     private static final long PORTION_BYTES = 8 << 20;
@@ -175,6 +177,34 @@ class BacklogIT {
                     .until(() -> items.tryPush(1).isEmpty());
             items.pushBytes(PORTION_BYTES);
             items.drain();
+            assertThat(cluster.incidents()).isEmpty();
+            assertThat(Replicas.verdict(cluster, client)).isEqualTo(new Verdict.Passed());
+        }
+    }
+
+    /** The election timeout is long, so that the node with the large disk stays the leader. */
+    @Test
+    @NeedsRoot
+    @Tag("full")
+    void twoSmallerDisksRefusePushesAndCanBeDrained() {
+        ClusterSpec spec = SPEC.withSmallDisks(2 * DISK_MEBIBYTES).withElectionTimeout(1_500);
+        try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);
+                FtqClient client =
+                        FtqClient.connect(ClientOptions.of(cluster.addresses()).withDeadline(PATIENCE))) {
+            cluster.nodes().forEach(cluster::awaitCaughtUp);
+            client.create(Label.of("full")).join();
+            NumberedItems items = new NumberedItems(client, "full", ITEM_BYTES);
+            List<NodeId> smaller = cluster.followers();
+            smaller.forEach(node -> cluster.smallDisk(node).leaveFree(SMALLER_DISK_MEBIBYTES << 10));
+            long smallerBytes = (long) SMALLER_DISK_MEBIBYTES << 20;
+
+            assertThat(items.pushUntilRefused(smallerBytes).hint())
+                    .contains("no majority of the nodes has free disk space");
+            items.drain();
+            Awaitility.await("room again")
+                    .atMost(PATIENCE)
+                    .pollInSameThread()
+                    .until(() -> items.tryPush(1).isEmpty());
             assertThat(cluster.incidents()).isEmpty();
             assertThat(Replicas.verdict(cluster, client)).isEqualTo(new Verdict.Passed());
         }

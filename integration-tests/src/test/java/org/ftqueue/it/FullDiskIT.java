@@ -37,6 +37,7 @@ class FullDiskIT {
     private static final int SNAPSHOT_EVERY = 200;
     private static final long KEPT_FREE_BYTES = 6 << 20;
     private static final int HARDLY_ANY_KIBIBYTES = 2048;
+    private static final int SMALLER_KIBIBYTES = 12 << 10;
     private static final int FILL_BYTES = 2 << 20;
     private static final int HALTED = 74;
     private static final int REFUSED = 7;
@@ -163,6 +164,32 @@ class FullDiskIT {
         cluster.smallDisk(full).giveBack();
         load.finish();
         SCENARIO.conclude();
+    }
+
+    /** There are no chunks: log and snapshots fill the disks. */
+    @Test
+    void pushesAreRefusedBeforeTheSmallerDisksOfBothFollowersAreFull() {
+        TestCluster cluster = SCENARIO.cluster();
+        SCENARIO.recordingClient().perform(new Operation.Create("big")).join();
+        FtqClient client = SCENARIO.client();
+        List<NodeId> followers = cluster.followers();
+        followers.forEach(node -> cluster.smallDisk(node).leaveFree(SMALLER_KIBIBYTES));
+        int pushed = 0;
+        Outcome last;
+        while ((last = push(client)) instanceof Outcome.Applied) {
+            pushed++;
+        }
+
+        assertThat(last)
+                .isInstanceOfSatisfying(
+                        Outcome.Rejected.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(Reason.NO_SPACE));
+        for (int i = 0; i < pushed; i++) {
+            pop(client);
+        }
+        cluster.assertNoneDied();
+        followers.forEach(node -> cluster.smallDisk(node).giveBack());
+        awaitRoomOnAllBut(followers.get(0));
     }
 
     /** It has bytes, so it refuses nothing, but its next segment cannot be created. Another leads on. */

@@ -12,11 +12,12 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionInfo;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.StateMemory;
+import org.ftqueue.ordering.raft.transfer.MajoritySpace;
 import org.ftqueue.wire.SessionCodec;
 
 /**
- * Refuses what a leader has no room for, before it is in the log. Followers refuse nothing; one that is full must not keep
- * the others from working, and ends when its log cannot be written. Thread-safe.
+ * Refuses what a leader or a majority has no room for, before it is in the log. One follower that is full must not keep the
+ * others from working; it ends when its log cannot be written. Thread-safe.
  *
  * <p>With little disk it refuses what adds to the state, near the end everything. The heap has two limits: at the first it
  * refuses what adds, at the second what takes memory in order to free it. Above the second limit only requests pass that make
@@ -39,6 +40,12 @@ final class AdmissionControl implements EntryBatcher.Admission {
     private static final EntryAdmission.Decision SPILLING = new EntryAdmission.Refuse(
             Outcome.rejected(Reason.BUSY, "items are being moved to disk; send this request again"));
 
+    private static final EntryAdmission.Decision AWAIT_REPORTS = new EntryAdmission.Refuse(Outcome.rejected(
+            Reason.BUSY, "the disks of the followers are nearly full, and are being checked; send this request again"));
+
+    /** About what a short command takes of the log beside its own bytes. */
+    private static final int ENVELOPE_BYTES = 64;
+
     private final NodeId self;
     private final DiskSpace disk;
     private final HeapBudget heap;
@@ -48,8 +55,10 @@ final class AdmissionControl implements EntryBatcher.Admission {
     /** The sum of {@link Demand#mostBytes} over the requests in flight. */
     private final AtomicLong inFlightBytes = new AtomicLong();
 
+    private final AtomicLong addedBytes = new AtomicLong();
+
     private volatile Optional<Shortage> shortage = Optional.empty();
-    private volatile Supplier<Optional<String>> followers = Optional::empty;
+    private volatile Supplier<MajoritySpace> followers = () -> MajoritySpace.UNKNOWN;
 
     /** The longest command admitted since nothing was in flight; the state may not have its items yet. Submitting thread. */
     private int longestCommandBytes;
@@ -82,7 +91,7 @@ final class AdmissionControl implements EntryBatcher.Admission {
         Optional<Shortage> now = switch (disk.level()) {
             case ENOUGH ->
                 usage.heldBytes() < heap.firstLimitBytes() || makingRoom.getAsBoolean()
-                        ? followers.get().map(what -> new Shortage(what, false))
+                        ? followers.get().shortage().map(what -> new Shortage(what, false))
                         : Optional.of(nothingThatAdds(heap.describe(usage.heldBytes())));
             case LITTLE -> Optional.of(nothingThatAdds(disk.describe()));
             case NONE ->
@@ -96,9 +105,14 @@ final class AdmissionControl implements EntryBatcher.Admission {
         return now;
     }
 
-    /** Refuses what adds also while this returns a line about the disks of the followers. It must not block. */
-    void alsoRequire(Supplier<Optional<String>> shortageOfFollowers) {
-        followers = shortageOfFollowers;
+    /** Admits what adds only as far as the disks of the followers allow it too. The supplier must not block. */
+    void alsoRequire(Supplier<MajoritySpace> spaceOfFollowers) {
+        followers = spaceOfFollowers;
+    }
+
+    /** Returns the length of all admitted commands that add to the state. */
+    long addedBytes() {
+        return addedBytes.get();
     }
 
     private Shortage nothingThatAdds(String why) {
@@ -190,7 +204,14 @@ final class AdmissionControl implements EntryBatcher.Admission {
             if (lack.isPresent()) {
                 return new Refuse(Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
             }
-            return usage.heldBytes() < heap.firstLimitBytes() ? new Admit(command) : SPILLING;
+            if (usage.heldBytes() >= heap.firstLimitBytes()) {
+                return SPILLING;
+            }
+            if (addedBytes.get() > followers.get().mostAddedBytes()) {
+                return AWAIT_REPORTS;
+            }
+            addedBytes.addAndGet((long) ENVELOPE_BYTES + command.command().length);
+            return new Admit(command);
         }
 
         private static boolean acknowledgesAll(Envelope command) {

@@ -7,6 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -24,6 +25,7 @@ import org.ftqueue.ordering.raft.rpc.PeerMessages;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
 import org.ftqueue.ordering.raft.transfer.BacklogCopy;
 import org.ftqueue.ordering.raft.transfer.ChunkExchange;
+import org.ftqueue.ordering.raft.transfer.SpaceReport;
 
 /** Connects a node's {@link ChunkExchange} with its Raft server, its disk and its store. Thread-safe; no method blocks. */
 final class ChunkTransfers implements AutoCloseable {
@@ -31,6 +33,8 @@ final class ChunkTransfers implements AutoCloseable {
 
     private final RaftGroupId group;
     private final StorageMaintenance storage;
+    private final LongSupplier appliedIndex;
+
     private final PeerMessages messages;
     private final ChunkExchange exchange;
     private final LogPins pins = new LogPins();
@@ -42,23 +46,31 @@ final class ChunkTransfers implements AutoCloseable {
             Parameters parameters,
             Supplier<Optional<RaftServer.Division>> division,
             StorageMaintenance storage,
+            LongSupplier appliedIndex,
             Clock clock,
             EventLog events) {
         ChunkStore store = storage.chunks();
         RaftPeerId id = RaftPeers.id(self.node(), self.incarnation());
         this.group = RaftGroupId.valueOf(self.group());
         this.storage = storage;
+        this.appliedIndex = appliedIndex;
+
         this.messages = new PeerMessages(id, group, parameters, throughGrpc);
         this.exchange = new ChunkExchange(
                 new GroupPeers(id, division, messages),
                 store,
-                this::isLowOnSpace,
+                this::ownSpace,
                 storage.disk()::spareBytes,
                 clock,
                 events);
         new PeerServices(this::answer, exchange, pins).addTo(parameters);
         store.repairFrom(exchange::repair);
-        storage.room().alsoRequire(() -> store.isEmpty() ? Optional.empty() : exchange.shortage());
+        storage.room().alsoRequire(exchange::majoritySpace);
+    }
+
+    private SpaceReport ownSpace() {
+        DiskSpace disk = storage.disk();
+        return new SpaceReport(appliedIndex.getAsLong(), disk.pushableBytes(), disk.spareBytes());
     }
 
     private ByteString answer(RaftRpcRequestProto header, ByteString message) throws IOException {
@@ -78,10 +90,11 @@ final class ChunkTransfers implements AutoCloseable {
                 () -> look(leadsAtLevelThree.getAsBoolean()), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look(boolean leadsAtLevelThree) {
+    /** Does the periodic work now. Timer thread. */
+    void look(boolean leadsAtLevelThree) {
         messages.closeIdle();
         if (leadsAtLevelThree) {
-            exchange.lead();
+            exchange.lead(appliedIndex.getAsLong(), storage.room().addedBytes());
         } else {
             exchange.follow();
         }
@@ -91,6 +104,11 @@ final class ChunkTransfers implements AutoCloseable {
     long purgeLimit(long through) {
         long limit = pins.purgeLimit(through);
         return isLowOnSpace() || storage.chunks().isEmpty() ? through : limit;
+    }
+
+    /** Returns how much further chunks may take, both of this node's disk and of those of a majority. May be negative. */
+    long spareBytes() {
+        return Math.min(storage.disk().spareBytes(), exchange.majoritySpace().spareBytes());
     }
 
     /** Returns one line while this node cannot catch up for lack of free disk space. */

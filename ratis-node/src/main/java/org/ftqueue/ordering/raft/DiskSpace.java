@@ -80,6 +80,11 @@ final class DiskSpace {
         return free >= keptFromPushes() ? Level.ENOUGH : free >= lastBytes() ? Level.LITTLE : Level.NONE;
     }
 
+    /** Returns how much may be written until pushes are refused; negative while they are. */
+    long pushableBytes() {
+        return freeBytes() - keptFromPushes();
+    }
+
     private long keptFromPushes() {
         long forDraining = Math.min(MOST_FOR_DRAINING_BYTES, sizeBytes / SMALLEST_KEPT_SHARE);
         return keptBytes

@@ -164,10 +164,21 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 reads,
                 parked,
                 submission);
+        Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
+        new PeerSecurity(tls).addTo(parameters);
+        this.transfers = new ChunkTransfers(
+                raftMember,
+                config.throughGrpc(),
+                parameters,
+                this::division,
+                disk,
+                stateMachine::deliveredIndex,
+                clock,
+                events);
         this.pager = new Pager(
                 stateMachine,
                 new ItemMemory(1024L * config.itemMemoryKibibytes(), HeapBudget.ofProcess()),
-                disk.disk()::spareBytes,
+                transfers::spareBytes,
                 parked,
                 () -> accepting() && stateMachine.takesTimeOfDay(),
                 batcher::addUrgent,
@@ -176,10 +187,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 fault -> halt("it cannot move items between heap and disk", fault));
         disk.room().relyOn(pager::makesRoom);
         this.machine = new RatisStateMachine(ownClient, stateMachine, disk.snapshots(), batcher, new Events());
-        Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
-        new PeerSecurity(tls).addTo(parameters);
-        this.transfers =
-                new ChunkTransfers(raftMember, config.throughGrpc(), parameters, this::division, disk, clock, events);
         this.server = RaftServer.newBuilder()
                 .setServerId(ownId)
                 .setGroup(group)
@@ -200,6 +207,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 HEARD_WITHIN_TIMEOUTS * config.electionTimeoutMaxMillis());
         this.expiry = new SessionExpiry(self.id(), HeapBudget.ofProcess(), stateMachine, this, background);
         watch.onChange(batcher::sendSoon);
+        watch.onChange(this::askFollowers);
     }
 
     /** Opens the log, loads the newest snapshot and joins the group. */
@@ -212,7 +220,18 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         timer.scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(pager::tick, 0, Pager.TICK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(expiry::look, 1, 1, TimeUnit.SECONDS);
-        transfers.begin(timer, () -> watch.leads() && stateMachine.takesTimeOfDay());
+        transfers.begin(timer, this::leadsAtLevelThree);
+    }
+
+    private boolean leadsAtLevelThree() {
+        return watch.leads() && stateMachine.takesTimeOfDay();
+    }
+
+    /** A new leader knows nothing of the followers' disks, and takes pushes at once. Timer thread. */
+    private void askFollowers() {
+        if (!closing.get()) {
+            transfers.look(leadsAtLevelThree());
+        }
     }
 
     // ---- OrderingEngine
@@ -459,6 +478,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         paging.shutdownNow();
         batcher.sendSoon();
         transfers.close();
+
         server.close();
         submitter.shutdown();
         disk.close();

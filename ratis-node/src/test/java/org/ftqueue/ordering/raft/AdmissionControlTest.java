@@ -23,6 +23,7 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.StateMemory;
+import org.ftqueue.ordering.raft.transfer.MajoritySpace;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
@@ -105,12 +106,31 @@ class AdmissionControlTest {
 
     @Test
     void whileTheFollowersHaveNoSpaceOnlyWhatAddsIsRefused() {
-        admission.alsoRequire(() -> Optional.of("the followers are full"));
+        admission.alsoRequire(() -> new MajoritySpace(Optional.of("the followers are full"), -1, 0));
 
         assertThat(ADDING)
                 .allSatisfy(request -> assertThat(refusal(request))
                         .contains(Outcome.rejected(Reason.NO_SPACE, "the followers are full")));
         assertThat(TAKING).allSatisfy(request -> assertThat(refusal(request)).isEmpty());
+    }
+
+    @Test
+    void pushesWaitWhenTheyHaveTakenWhatTheLastReportsAllow() {
+        Envelope push = queue(new QueueCommand.Push(QUEUE, List.of(new byte[1_000])));
+        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), 1_500, 0));
+
+        assertThat(refusal(push)).isEmpty();
+        assertThat(refusal(push)).isEmpty();
+        assertThat(refusal(push))
+                .get()
+                .isInstanceOfSatisfying(
+                        Outcome.Rejected.class,
+                        busy -> assertThat(busy.reason()).isEqualTo(Reason.BUSY));
+        assertThat(TAKING).allSatisfy(request -> assertThat(refusal(request)).isEmpty());
+
+        long added = admission.addedBytes();
+        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), added, 0));
+        assertThat(refusal(push)).isEmpty();
     }
 
     private static Envelope queue(QueueCommand command) {

@@ -28,7 +28,7 @@ import org.ftqueue.ordering.raft.rpc.SnapshotChunks;
 public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     private final Peers peers;
     private final ChunkStore store;
-    private final BooleanSupplier lowSpace;
+    private final Supplier<SpaceReport> ownSpace;
     private final Clock clock;
     private final EventLog events;
     private final ChunkServer server;
@@ -48,19 +48,19 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     /**
      * Starts no thread.
      *
-     * @param lowSpace   whether this node would refuse pushes for lack of free disk space
+     * @param ownSpace   what this node tells its leader
      * @param spareBytes how much further chunks may take of its disk, beside those that wait to be written
      */
     public ChunkExchange(
             Peers peers,
             ChunkStore store,
-            BooleanSupplier lowSpace,
+            Supplier<SpaceReport> ownSpace,
             LongSupplier spareBytes,
             Clock clock,
             EventLog events) {
         this.peers = peers;
         this.store = store;
-        this.lowSpace = lowSpace;
+        this.ownSpace = ownSpace;
         this.clock = clock;
         this.events = events;
         this.server = new ChunkServer(store);
@@ -95,7 +95,7 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
             if (peers.isLeader(caller)) {
                 report.joining().forEach(joiners::admit);
             }
-            return lowSpace.getAsBoolean() ? FollowerReports.LOW_SPACE : FollowerReports.ENOUGH_SPACE;
+            return ownSpace.get().encode();
         }
         throw new IOException(caller + " is not a member of the cluster, as far as " + peers.self() + " knows");
     }
@@ -108,18 +108,16 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     // ---- on the leader
 
     /**
-     * Asks the followers for their free space, if there are chunks. Call it a few times a second while this node leads at level 3. Does
-     * not block.
+     * Asks the followers for their free space. Call it a few times a second while this node leads at level 3. Does not block.
+     *
+     * @param appliedIndex of this node
+     * @param addedBytes   of all pushes that it has admitted
      */
-    public void lead() {
+    public void lead(long appliedIndex, long addedBytes) {
         List<RaftPeerId> joining =
                 copies.values().stream().filter(node -> !peers.isMember(node)).toList();
         joining.forEach(joiners::admit);
-        if (store.isEmpty()) {
-            reports.forget();
-        } else {
-            reports.refresh(joining);
-        }
+        reports.refresh(joining, appliedIndex, addedBytes);
     }
 
     /** Forgets what the followers have reported. Call it instead of {@link #lead}. */
@@ -127,9 +125,9 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
         reports.forget();
     }
 
-    /** Returns one line if too many followers have too little free space for pushes. Does not block. */
-    public Optional<String> shortage() {
-        return reports.shortage();
+    /** Returns what the disks of the followers allow. Does not block. */
+    public MajoritySpace majoritySpace() {
+        return reports.majority();
     }
 
     /**

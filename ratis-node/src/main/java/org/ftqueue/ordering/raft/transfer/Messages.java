@@ -48,7 +48,7 @@ final class Messages {
         }
     }
 
-    /** Tells a member which nodes are being added, and asks for its free space. The answer is 1 if that is low, otherwise 0. */
+    /** Tells a member which nodes are being added, and asks for its free space. The answer is a {@link SpaceReport}. */
     record Report(List<RaftPeerId> joining) implements Request {}
 
     /** Where a {@link Pull} stands in catching up. Its place in this list is its byte. */

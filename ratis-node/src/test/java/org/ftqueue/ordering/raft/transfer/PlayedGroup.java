@@ -167,7 +167,7 @@ final class PlayedGroup implements AutoCloseable {
         final String id;
         final ChunkStore store;
         final ChunkExchange exchange;
-        volatile boolean lowOnSpace;
+        volatile SpaceReport report = new SpaceReport(0, 1L << 40, 1L << 40);
 
         /** What its chunk files may take. */
         volatile long diskBytes = 1L << 40;
@@ -181,7 +181,7 @@ final class PlayedGroup implements AutoCloseable {
             this.exchange = new ChunkExchange(
                     this,
                     store,
-                    () -> lowOnSpace,
+                    () -> report,
                     () -> diskBytes - store.figures().fileBytes() - store.unwrittenBytes(),
                     clock,
                     new EventLog(new NodeId(id)));
