@@ -11,7 +11,7 @@ from .errors import (
     UnavailableError,
     WorkerFaultError,
 )
-from .items import Failure, Item, Lease, Pushed
+from .items import Failure, Item, Lease, Pushed, Schedule
 from .worker import WorkItem
 
 __all__ = [
@@ -28,6 +28,7 @@ __all__ = [
     "Reason",
     "RejectedError",
     "Result",
+    "Schedule",
     "Transaction",
     "UnavailableError",
     "WorkItem",

@@ -2,10 +2,10 @@
 
 import struct
 from collections.abc import Sequence
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 
 from ._wire import Reader
-from .items import Failure, Item, Lease, Pushed
+from .items import Failure, Item, Lease, Pushed, Schedule
 
 #: Also the layout of an item id: queue id, number, era.
 LEASE = struct.Struct(">IQI")
@@ -23,6 +23,10 @@ def nothing(reply: bytes) -> None:
 def number(reply: bytes) -> int:
     value: int = _NUMBER.unpack_from(reply)[0]
     return value
+
+
+def changed(reply: bytes) -> bool:
+    return number(reply) > 0
 
 
 def bodies(reply: bytes) -> list[bytes]:
@@ -58,6 +62,23 @@ def items_without_records(queues: Sequence[str | int], reply: bytes) -> list[Ite
         queue = queues[0] if len(queues) == 1 else lease.queue_id
         items.append(Item(reader.sized(4), lease, _item_id(*lease[:2]), queue, lease.delivery, {}, None, None))
     return items
+
+
+def schedule_page(reply: bytes) -> tuple[list[Schedule], bool]:
+    reader = Reader(reply, 1)
+    return [_schedule(reader) for _ in range(reader.number(2))], bool(reply[0])
+
+
+def _schedule(reader: Reader) -> Schedule:
+    name, label, item, times = reader.text(), reader.text(), reader.sized(4), reader.tags()
+    cron, zone = times.get(1, b"").decode(), times.get(2, b"").decode()
+    every = timedelta(milliseconds=int.from_bytes(times[3], "big")) if 3 in times else None
+    creator, pushes, failures = reader.text(), reader.number(8), reader.number(8)
+    due = tuple(time for _ in range(reader.number(1)) if (time := _time(reader.take(8))))
+    last = reader.tags()
+    last_id = _item_id(*LEASE.unpack(last[2])) if 2 in last else ""
+    result = (_time(last.get(1, b"")), last_id, last.get(3, b"").decode())
+    return Schedule(name, label, item, cron, zone, every, creator, pushes, failures, due, *result)
 
 
 def _taken_item(reader: Reader) -> Item:

@@ -21,7 +21,7 @@ from ._session import Callback, Request
 from ._settings import Settings, resolve
 from .commands import Command, Duration, Queue, Queues
 from .errors import UnavailableError
-from .items import Item
+from .items import Item, Schedule
 from .worker import Handlers, Worker, WorkOptions
 
 P = ParamSpec("P")
@@ -193,6 +193,8 @@ class Client(_BaseClient):
     release = _blocking(commands.release)
     extend = _blocking(commands.extend)
     reject = _blocking(commands.reject)
+    add_schedule = _blocking(commands.add_schedule)
+    remove_schedule = _blocking(commands.remove_schedule)
     work = _blocking_work(WorkOptions)
 
     def pop(self, queue: Queue, count: int = 1, *, wait: Duration = 0) -> list[bytes]:
@@ -204,6 +206,14 @@ class Client(_BaseClient):
     ) -> list[Item]:
         """Leases up to `count` items of the first queue that has any; returns an empty list if none is ready within `wait`."""
         return self._wait_for(partial(self._start_take, queues, count, lease, name, wait))
+
+    def schedules(self) -> list[Schedule]:
+        """Returns the schedules of all queues that the caller may read, in the order of their names."""
+        found, more = self._execute(commands.schedule_page())
+        while more:
+            page, more = self._execute(commands.schedule_page(found[-1].name))
+            found += page
+        return found
 
     def transaction(self) -> Transaction:
         """Starts a transaction. A `with` block commits it unless the block raises."""
@@ -274,6 +284,8 @@ class AsyncClient(_BaseClient):
     release = _awaitable(commands.release)
     extend = _awaitable(commands.extend)
     reject = _awaitable(commands.reject)
+    add_schedule = _awaitable(commands.add_schedule)
+    remove_schedule = _awaitable(commands.remove_schedule)
     work = _awaitable_work(WorkOptions)
 
     _last_mailbox: Mailbox | None = None
@@ -287,6 +299,14 @@ class AsyncClient(_BaseClient):
     ) -> list[Item]:
         """See `Client.take`."""
         return await self._wait_for(partial(self._start_take, queues, count, lease, name, wait))
+
+    async def schedules(self) -> list[Schedule]:
+        """See `Client.schedules`."""
+        found, more = await self._execute(commands.schedule_page())
+        while more:
+            page, more = await self._execute(commands.schedule_page(found[-1].name))
+            found += page
+        return found
 
     def transaction(self) -> AsyncTransaction:
         """Starts a transaction. An `async with` block commits it unless the block raises."""

@@ -17,7 +17,7 @@ from typing import Any, Generic, TypeVar
 
 from . import _replies
 from ._wire import sized
-from .items import Item, Lease, Pushed
+from .items import Item, Lease, Pushed, Schedule
 
 T = TypeVar("T", covariant=True)
 Queue = str | int
@@ -177,6 +177,36 @@ def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
     encoded = struct.pack(">BH", 0x0E, count) + b"".join([sized(4, step.encoded) for step in steps])
     _within("the size of a transaction in bytes", len(encoded), 1, _MAX_COMMAND_BYTES)
     return Command(encoded, partial(_decode_each, [step.decode for step in steps]))
+
+
+def add_schedule(
+    name: str, label: str, item: bytes | str, *, cron: str = "", zone: str = "", every: Duration = 0, replace: bool = False
+) -> Command[bool]:
+    """Has the cluster push the item once for each due time: by `cron` in `zone` (default: UTC), or `every` so long.
+
+    Returns False if an equal schedule exists. A different one is rejected with SCHEDULE_EXISTS, unless `replace` is set.
+    """
+    if bool(cron) == bool(every) or (every and zone):
+        raise ValueError("give either cron, such as '0 9 * * MON-FRI', or every without a zone")
+    if cron:
+        times = b"\x01" + sized(2, _label(cron, "cron expression")[1:]) + b"\x02" + sized(2, _label(zone or "UTC", "zone")[1:])
+    else:
+        millis = _within("every in milliseconds", _millis("every", every), 1000, 366 * 86_400_000)
+        times = b"\x03" + sized(2, _unless_zero(millis))
+    stored = _batch([item])[2:]
+    _within("the size of the item in bytes", len(stored) - 4, 0, 16_384)
+    fields = _label(name, "name") + _label(label) + stored + times
+    return Command(b"\x20" + bytes([replace]) + fields + b"\x00", _replies.changed)
+
+
+def remove_schedule(name: str) -> Command[None]:
+    """Removes a schedule. Rejected with NO_SUCH_SCHEDULE if there is none of this name."""
+    return Command(b"\x21" + _label(name, "name"), _replies.nothing)
+
+
+def schedule_page(after: str = "") -> Command[tuple[list[Schedule], bool]]:
+    """Returns some of the schedules whose names follow `after`, and whether there are more."""
+    return Command(b"\x4d" + (_label(after, "name") if after else b"\x00"), _replies.schedule_page)
 
 
 def qPush(queue: int, item: int) -> Command[None]:

@@ -32,6 +32,8 @@ class Reason(Enum):
     NO_SPACE = 46
     NOT_YET = 47
     ACCESS_DENIED = 90
+    NO_SUCH_SCHEDULE = 100
+    SCHEDULE_EXISTS = 101
 
     @property
     def retryable(self) -> bool:

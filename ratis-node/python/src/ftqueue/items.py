@@ -1,7 +1,7 @@
 """The values that operations return."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 
@@ -23,6 +23,24 @@ class Failure(NamedTuple):
     at: datetime | None
     queue: str
     worker: str
+
+
+class Schedule(NamedTuple):
+    """A schedule, with either `cron` and `zone` or `every`. Its last due time has a `last_item_id` or a `last_failure`."""
+
+    name: str
+    label: str
+    item: bytes
+    cron: str
+    zone: str
+    every: timedelta | None
+    creator: str
+    pushes: int
+    failures: int
+    next_times: tuple[datetime, ...]
+    last_due: datetime | None
+    last_item_id: str
+    last_failure: str
 
 
 class Pushed(NamedTuple):

@@ -31,6 +31,17 @@ class OperationTest(WithNodes):
         for missing in (queue, -1):
             self.assertRaisesRegex(RejectedError, "NO_SUCH_QUEUE", client.qSize, missing)
 
+    def test_a_schedule_pushes_until_it_is_removed(self):
+        client = self.client
+        client.create("ticks")
+        self.assertRaisesRegex(RejectedError, "MALFORMED.*MON-FRI", client.add_schedule, "tick", "ticks", "x", cron="daily")
+        self.assertEqual([client.add_schedule("tick", "ticks", "x", every=1) for _ in range(2)], [True, False])
+        (item,) = client.take("ticks", wait=LIMIT)
+        self.assertEqual((item.body, item.attributes["schedule"]), (b"x", "tick"))
+        self.assertEqual([(each.name, each.pushes > 0) for each in client.schedules()], [("tick", True)])
+        client.remove_schedule("tick")
+        self.assertRaisesRegex(RejectedError, "NO_SUCH_SCHEDULE", client.remove_schedule, "tick")
+
     def test_items_keep_their_bytes_and_order(self):
         largest = random.Random(1).randbytes(1 << 20)
         first, second = self.queue(b"", "é"), self.queue()

@@ -103,6 +103,20 @@ class GoldenTest(unittest.TestCase):
         transaction = commands.transaction([commands.ack(LEASE), commands.push(1, "42")])
         self.assertEqual(transaction.decode(golden("reply-transaction")), [None, Pushed(True, 1)])
 
+    def test_schedules(self):
+        cron = commands.add_schedule("report", "jobs", "42", cron="0 9 * * 1-5", zone="Europe/Berlin")
+        self.assertEqual(cron.encoded, golden("command-add-schedule"))
+        every = commands.add_schedule("tick", "jobs", b"", every=300, replace=True)
+        self.assertEqual(every.encoded, golden("command-replace-schedule"))
+        self.assertEqual(commands.remove_schedule("report").encoded, golden("command-remove-schedule"))
+        self.assertEqual(commands.schedule_page("report").encoded, golden("query-schedules"))
+        (report, tick), more = _replies.schedule_page(golden("reply-schedules"))
+        self.assertEqual(report[:9], ("report", "jobs", b"42", "0 9 * * 1-5", "Europe/Berlin", None, "ann", 7, 0))
+        self.assertEqual(report[9:], ((MORNING + timedelta(days=3),), MORNING, "3-1042", ""))
+        self.assertEqual((tick.every, tick.last_item_id, tick.last_failure, more), (timedelta(minutes=5), "", "full", True))
+        for wrong in ({}, {"cron": "* * * * *", "every": 5}, {"every": 5, "zone": "UTC"}, {"every": 0.5}):
+            self.assertRaises(ValueError, commands.add_schedule, "tick", "jobs", "", **wrong)
+
     def test_an_item_with_a_failure_and_an_era(self):
         after_cursor_and_count = golden("reply-item-page")[23:]
         (item,) = _replies.taken_items(b"\x00\x01" + bytes(16) + after_cursor_and_count)

@@ -35,8 +35,10 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.RevokedCertificate;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.StoredPassword;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.api.UserKey;
 import org.ftqueue.api.UserName;
 import org.ftqueue.wire.AccessCodec;
@@ -93,6 +95,11 @@ final class BinaryMessages {
                 new QueueCommand.Resume(NO_QUEUE),
                 new QueueCommand.SkipLost(NO_QUEUE),
                 new QueueCommand.ForgetKey(NO_QUEUE, Label.of("k")),
+                new QueueCommand.AddSchedule(
+                        new ScheduleDefinition(
+                                "s", Timetable.cron("0 9 1 1 *", "UTC"), Label.of("no such queue"), new byte[1]),
+                        false),
+                new QueueCommand.RemoveSchedule("s"),
                 new QueueCommand.Configure(
                         NO_QUEUE, Optional.empty(), Optional.of(true), OptionalLong.of(7), OptionalLong.empty()),
                 new QueueCommand.SetLimits(new QueueLimits(10, 100, 1_000)));
@@ -109,6 +116,7 @@ final class BinaryMessages {
                 new QueueCommand.Query.DescribeAll(new QueueCommand.Query.ListQueues("no*", 0, 7)),
                 new QueueCommand.Query.Describe(NO_QUEUE),
                 new QueueCommand.Query.Items(NO_QUEUE, ItemFilter.ALL.matching("x"), Optional.empty(), 7, 100),
+                new QueueCommand.Query.ListSchedules("s"),
                 new QueueCommand.Query.Limits());
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -21,7 +22,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.junit.jupiter.api.AfterAll;
@@ -351,6 +354,31 @@ class ConsoleIT {
                 .map(id -> client.destroy(QueueRef.of(id), true))
                 .toList()
                 .forEach(CompletableFuture::join);
+    }
+
+    @Test
+    void schedulesShowTheirTimesAndFailuresAsText() throws Exception {
+        QueueRef gone = create("gone");
+        QueueRef ticks = create("ticks");
+        Label label = Label.of("gone");
+        client.addSchedule(new ScheduleDefinition("failing", new Timetable.Every(1_000), label, Item.of(MARKUP)))
+                .join();
+        client.addSchedule(new ScheduleDefinition(
+                        "report", Timetable.cron("0 9 1 1 *", "Europe/Berlin"), Label.of("ticks"), Item.of("x")))
+                .join();
+        client.destroy(gone, false).join();
+        Awaitility.await().until(() -> client.schedules().join().get(0).failures() > 0);
+
+        page.open(address + token);
+        page.click("Schedules");
+        page.await("#schedules-news", "2 schedules. The last push of 1 failed.");
+        assertThat(page.await("#schedules", MARKUP)).contains("every 1s", "0 9 1 1 * (Europe/Berlin)", "NO_SUCH_QUEUE");
+        page.assertFitsEveryWindow("schedules");
+        client.removeSchedule("failing").join();
+        client.removeSchedule("report").join();
+        client.destroy(ticks, false).join();
+        page.click("Refresh");
+        page.await("#schedules-news", "No schedule");
     }
 
     /** The page is told that the level is 2. {@code ItemPagesTest} has the node's side at that level. */

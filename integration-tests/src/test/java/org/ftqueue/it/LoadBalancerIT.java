@@ -51,6 +51,9 @@ class LoadBalancerIT {
             queue skip-lost jobs --yes
             queue retry jobs --all
             queue forget-key jobs unknown
+            schedule add yearly --every 366d jobs x
+            schedule list
+            schedule remove yearly
             queue id jobs
             queue top jobs
             queue size jobs

@@ -163,9 +163,10 @@ public final class RequestRouter {
 
     /** Why nobody may ask for it, whoever leads. */
     private static Optional<Outcome> refusal(Envelope envelope) {
-        return envelope.kind().isOfLeader()
-                ? Optional.of(Outcome.rejected(Reason.MALFORMED, "only the node that leads does that, by itself"))
-                : NameCheck.refusal(envelope);
+        if (envelope.kind().isOfLeader()) {
+            return Optional.of(Outcome.rejected(Reason.MALFORMED, "only the node that leads does that, by itself"));
+        }
+        return envelope.machine() == Machine.QUEUE ? TimetableCheck.refusal(envelope) : NameCheck.refusal(envelope);
     }
 
     private void order(Envelope envelope, Consumer<Outcome> answer) {

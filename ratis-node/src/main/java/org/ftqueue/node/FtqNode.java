@@ -94,6 +94,7 @@ public final class FtqNode implements AutoCloseable {
     private final ClusterOperator operator;
     private final ClusterFounder founder;
     private final QueueWatch queues;
+    private final ScheduleRunner schedules;
     private final ConsoleToken consoleToken = ConsoleToken.random(Randomness.system());
     private final Listeners listeners;
 
@@ -240,6 +241,7 @@ public final class FtqNode implements AutoCloseable {
         this.founder = new ClusterFounder(engine, view, config.limits());
         ChatConnections chats = new ChatConnections(router, replica, passwords, Randomness.system(), clock);
         this.queues = new QueueWatch(view, replica, patience, clock, timer, background);
+        this.schedules = new ScheduleRunner(engine, replica::schedules, clock, events::warning);
         HttpServer http = new HttpServer(
                 () -> Health.of(view.state(), patience),
                 metrics::text,
@@ -289,6 +291,7 @@ public final class FtqNode implements AutoCloseable {
         listeners.open(Stage.LAST);
         view.portsAreOpen();
         queues.begin();
+        schedules.start(this::halt);
         events.started(config.name(), self.endpoints());
         new MembershipMonitor(
                         config,
@@ -429,6 +432,7 @@ public final class FtqNode implements AutoCloseable {
     private void closeInOrder() {
         listeners.close();
         queues.close();
+        schedules.close();
         passwords.close();
         copies.close();
         try (lock;

@@ -6,6 +6,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.OperationName;
+import org.ftqueue.schedule.Step;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;
@@ -47,6 +48,7 @@ final class RequestText {
                 case KEEP_ALIVE -> "keep session";
                 case DIGEST -> "digest";
                 case BACKLOG -> "move items between heap and disk, " + envelope.command().length + " bytes";
+                case SCHEDULE -> Step.decode(envelope.command()).toString();
                 case FOUND ->
                     "found cluster " + Founding.decode(envelope.command()).clusterId();
                 case RAISE_LEVEL ->

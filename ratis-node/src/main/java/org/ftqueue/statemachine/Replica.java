@@ -2,6 +2,7 @@ package org.ftqueue.statemachine;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueCounts;
@@ -272,6 +274,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     public synchronized void refound(UUID clusterId) {
         host.refound(clusterId);
         noteLevel();
+    }
+
+    /** Returns the schedules as they are now; later changes do not show. Any thread. */
+    public synchronized Collection<StoredSchedule> schedules() {
+        return queues.storedSchedules();
     }
 
     // ---- LocalView

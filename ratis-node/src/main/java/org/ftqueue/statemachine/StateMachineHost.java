@@ -132,6 +132,8 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             case DIGEST -> digest(at, envelope);
             case RAISE_LEVEL -> raise(at, envelope.command());
             case BACKLOG -> queues.applyToBacklog(at, envelope.command());
+            case SCHEDULE ->
+                queues.applyToSchedule(at, envelope.command(), creator -> access.permissions(Optional.of(creator)));
             case READ -> throw new IllegalStateException("reads are answered apart");
         };
     }

@@ -13,16 +13,22 @@ import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.LocalView;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.ReplicaRig;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.tls.AccessKey;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * A node without a network, which applies at once what it orders. It has queues 1 to 9; the first is {@code jobs} and has an item. Access
@@ -42,7 +48,7 @@ public final class GuardedNode extends FakeNode {
 
     private final ReplicaRig state = new ReplicaRig();
     private final StateCopies copies;
-    private final byte[] beginning;
+    private byte[] beginning;
 
     /** @param directory for backups */
     public GuardedNode(Path directory) {
@@ -61,6 +67,17 @@ public final class GuardedNode extends FakeNode {
         }
         change(new AccessCommand.Enable());
         beginning = state.snapshot();
+    }
+
+    /** Gives its beginning a time of day, 2027-01-15T08:00Z, and the hourly schedule {@code report} on {@code jobs}. */
+    public synchronized GuardedNode withSchedule() {
+        Outcome opened = state.deliverAt(1_800_000_000_000L, Envelope.open().by(SELF_ADMIN));
+        RequestId first = new RequestId(new SessionId(((Outcome.Applied) opened).position()), 1);
+        var report = new ScheduleDefinition("report", new Timetable.Every(3_600_000), Label.of("jobs"), Item.of("x"));
+        byte[] add = QueueOps.encode(new QueueCommand.AddSchedule(report, false));
+        state.deliver(Envelope.command(Machine.QUEUE, first, 0, add).by(SELF_ADMIN));
+        beginning = state.snapshot();
+        return this;
     }
 
     /** Clients with every set of rights. */

@@ -35,9 +35,13 @@ import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.StoredPassword;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.api.UserName;
+import org.ftqueue.schedule.Planner;
+import org.ftqueue.statemachine.queue.RandomCommands;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +200,9 @@ class HeldBytesTest {
                     test -> times(MANY, i -> test.account(letter.repeat(59) + i, false)));
         }
         all.put("accounts with short names", test -> times(MANY, i -> test.account("u" + i, false)));
+        for (int size : new int[] {0, 1_000}) {
+            all.put("schedules with items of " + size, test -> test.schedules(size));
+        }
         all.put("accounts with passwords", test -> times(MANY, i -> test.account("u" + i, true)));
         all.put("logins", test -> times(MANY, i -> test.logIn("u" + i)));
         all.put("ended logins", test -> times(MANY, i -> test.apply(new ChatCommand.LogOut(test.logIn("u" + i)))));
@@ -271,6 +278,21 @@ class HeldBytesTest {
             }
         }
         assertThat(compared).isPositive();
+    }
+
+    /** Half of them have run, and failed. */
+    private void schedules(int size) {
+        rig.withTimeOfDay();
+        QueueRef gone = create("gone");
+        for (int i = 0; i < ScheduleDefinition.MAX_SCHEDULES; i++) {
+            Timetable times = i % 2 == 0 ? new Timetable.Every(1_000) : Timetable.cron("0 9 1 1 *", "Europe/Berlin");
+            apply(new QueueCommand.AddSchedule(
+                    new ScheduleDefinition("s" + i, times, Label.of("gone"), new byte[size]), false));
+        }
+        apply(new QueueCommand.Destroy(gone, false));
+        new Planner(line -> {})
+                .steps(rig.queues.storedSchedules(), RandomCommands.FIRST_DAY_MILLIS + HOUR)
+                .forEach(step -> rig.one(Envelope.schedule(step.encode())));
     }
 
     private record Size(long counted, long real) {

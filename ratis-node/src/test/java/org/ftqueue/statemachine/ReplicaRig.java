@@ -32,6 +32,12 @@ public class ReplicaRig {
         return Rig.deliver(replica, Rig.entry(index() + 1, stampNanos, List.of(envelopes)));
     }
 
+    /** As an entry with this time of day, in milliseconds since 1970. */
+    public Outcome deliverAt(long dayMillis, Envelope envelope) {
+        return Rig.deliver(replica, Rig.entry(index() + 1, stampNanos, dayMillis, List.of(envelope)))
+                .get(0);
+    }
+
     /** As one entry. */
     public void apply(QueueCommand... commands) {
         deliver(Stream.of(commands)

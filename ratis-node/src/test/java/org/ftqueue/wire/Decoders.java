@@ -12,6 +12,7 @@ import org.ftqueue.wire.datagram.RequestList;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.wire.queue.ScheduleCodec;
 
 /** Everything that makes sense of bytes of strangers, with valid bytes to damage. */
 enum Decoders {
@@ -46,6 +47,7 @@ enum Decoders {
     PUSHED("ItemCodec.decodePushed", ItemCodec::decodePushed, Stream.of("reply-pushed")),
     GIVEN_BACK("ItemCodec.decodeGivenBack", ItemCodec::decodeGivenBack, Stream.of("reply-given-back")),
     STATES("ItemCodec.decodeStates", ItemCodec::decodeStates, Stream.of("reply-states")),
+    SCHEDULES("ScheduleCodec.decodePage", ScheduleCodec::decodePage, Stream.of("reply-schedules")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),
     ACCESS_COMMAND("AccessCodec.decodeCommand", AccessCodec::decodeCommand, GoldenAccessTest.commandNames()),

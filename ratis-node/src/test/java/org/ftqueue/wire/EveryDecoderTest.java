@@ -77,6 +77,8 @@ class EveryDecoderTest {
             "backlog-load-bodies",
             "backlog-spill-group",
             "backlog-stall",
+            "schedule-step",
+            "schedules-snapshot",
             "chat-snapshot",
             "backup");
 

@@ -106,7 +106,7 @@ class ProtocolDocumentTest {
     @Test
     void everyLimitInTheTableIsTheConstantBesideIt() throws Exception {
         int limits = Documented.checkLimits(lines, PACKAGES);
-        assertThat(limits).isEqualTo(69);
+        assertThat(limits).isEqualTo(72);
     }
 
     /** Lengths that stand in the text, not only in the table. */

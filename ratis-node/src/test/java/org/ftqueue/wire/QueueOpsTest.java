@@ -78,12 +78,13 @@ class QueueOpsTest {
 
     /** A full cluster rejects these and no others, so that it can be drained. */
     @Test
-    void onlyCreateAndPushAdd() {
+    void onlyCreatePushAndAddScheduleAdd() {
         assertThat(GoldenQueueTest.commands().values().stream()
                         .filter(command -> QueueOps.steps(command).stream()
                                 .anyMatch(step -> QueueOps.growth(step).kind() == Growth.Kind.ADDS))
                         .map(command -> QueueOps.of(command).title()))
                 .containsOnly(
+                        "'add-schedule'",
                         "'create'",
                         "'push'",
                         "'push' with a delay or a key",

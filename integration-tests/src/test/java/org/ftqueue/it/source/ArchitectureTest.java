@@ -50,8 +50,9 @@ class ArchitectureTest {
             Map.entry("ordering", List.of("api")),
             Map.entry("ordering.raft", List.of("ordering", "api", "wire", "config", "env", "observe", "tls")),
             Map.entry("ordering.sequencer", List.of("ordering", "api", "wire", "env", "observe")),
-            Map.entry("statemachine", List.of("ordering", "api", "wire")),
-            Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "tls")),
+            Map.entry("schedule", List.of("api", "wire")),
+            Map.entry("statemachine", List.of("ordering", "schedule", "api", "wire")),
+            Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "schedule", "tls")),
             Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "tls")),
             Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "tls")),
             Map.entry("client", List.of("api", "wire", "config", "env", "text", "tls")),
@@ -94,6 +95,7 @@ class ArchitectureTest {
                             "ordering",
                             "ordering.raft",
                             "ordering.sequencer",
+                            "schedule",
                             "statemachine",
                             "edge",
                             "edge.grpc",
@@ -118,6 +120,7 @@ class ArchitectureTest {
                             GENERATED)),
             Map.entry("edge.http", List.of("io.netty.", "com.fasterxml.jackson.core.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
+            Map.entry("schedule", List.of("com.cronutils.")),
             Map.entry("config", List.of("org.snakeyaml.")),
             Map.entry("observe", List.of("org.slf4j.", "io.micrometer.", "io.prometheus.metrics.model.")),
             Map.entry("lab.clock", List.of("org.snakeyaml.")),
@@ -224,6 +227,19 @@ class ArchitectureTest {
                                                 .getFullName()
                                                 .matches(
                                                         ".*(ItemStore[.](copy|write)|BodyList[.]writeTo|ItemCodec[.]items|QueueReplies[.](items|leasedItems))[(].*"))));
+    }
+
+    /** The rules of time zones differ between JDKs. */
+    @Test
+    void ofTheStateMachinesOnlyTheListingOfSchedulesKnowsCalendars() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.ftqueue.statemachine..")
+                .and()
+                .doNotHaveSimpleName("ScheduleListing")
+                .should()
+                .dependOnClassesThat(
+                        isOneOf(ROOT + "schedule.DueTimes", ROOT + "schedule.Planner", "java.time.ZoneId")));
     }
 
     @Test

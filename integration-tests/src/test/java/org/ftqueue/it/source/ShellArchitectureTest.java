@@ -46,6 +46,7 @@ class ShellArchitectureTest {
             commands("local", "command.cert", "command.cluster"),
             commands("node"),
             commands("queue"),
+            commands("schedule", "command.queue"),
             commands("sequencer", "command.cluster", "command.local"),
             commands("session"),
             commands("support", "command.cluster", "command.doctor"),

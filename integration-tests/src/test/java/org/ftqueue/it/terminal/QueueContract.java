@@ -13,7 +13,7 @@ final class QueueContract {
     private QueueContract() {}
 
     static Stream<Row> rows() {
-        return Stream.of(classic(), queues(), work(), items()).flatMap(rows -> rows);
+        return Stream.of(classic(), queues(), work(), items(), schedules()).flatMap(rows -> rows);
     }
 
     private static Stream<Row> classic() {
@@ -109,6 +109,24 @@ final class QueueContract {
                         .after("queue create halted"),
                 answering("queue forget-key", "keyed k", "", "forgotten position requestId")
                         .after("queue create keyed", "queue push keyed one --key k --for 1h"));
+    }
+
+    private static Stream<Row> schedules() {
+        String yearly = "yearly --every 366d scheduled x";
+        return Stream.of(
+                answering("schedule add", yearly, "", "name changed position requestId")
+                        .after("queue create scheduled")
+                        .undoneBy("schedule remove yearly"),
+                answering(
+                                "schedule list",
+                                "",
+                                "yearly\tevery 366d\tscheduled\t[-0-9]+T00:00:00Z\t-\t-\n",
+                                "position schedules[] name when queue next last result cron zone everyMillis item creator"
+                                        + " pushes failures lastItemId lastFailure nextTimes")
+                        .after("queue create scheduled", "schedule add " + yearly)
+                        .undoneBy("schedule remove yearly"),
+                answering("schedule remove", "yearly", "", "name position requestId")
+                        .after("queue create scheduled", "schedule add " + yearly));
     }
 
     /** Of the first item of a new queue, which is delayed. */

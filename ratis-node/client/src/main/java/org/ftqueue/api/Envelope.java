@@ -52,10 +52,12 @@ public record Envelope(
         /** From here on the cluster is at a higher {@link Level}: all its nodes know newer commands and formats. */
         RAISE_LEVEL(8),
         /** Moves items between the heap and the disk of every replica. From level 3 on. */
-        BACKLOG(9);
+        BACKLOG(9),
+        /** Runs a schedule for one due time, or lets it follow a clock that was set back. From level 3 on. */
+        SCHEDULE(10);
 
         private static final Kind[] BY_CODE = {
-            null, OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE, FOUND, DIGEST, RAISE_LEVEL, BACKLOG
+            null, OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE, FOUND, DIGEST, RAISE_LEVEL, BACKLOG, SCHEDULE
         };
 
         private final int code;
@@ -70,7 +72,7 @@ public record Envelope(
 
         /** Returns whether only the node that leads may order it, and by itself. */
         public boolean isOfLeader() {
-            return this == FOUND || this == RAISE_LEVEL || this == BACKLOG;
+            return this == FOUND || this == RAISE_LEVEL || this == BACKLOG || this == SCHEDULE;
         }
 
         public static Optional<Kind> ofCode(int code) {
@@ -150,6 +152,11 @@ public record Envelope(
     /** @param command as the leader's own state has written it */
     public static Envelope backlog(byte[] command) {
         return new Envelope(Kind.BACKLOG, Machine.QUEUE, SessionId.NONE, 0, 0, 0, command);
+    }
+
+    /** Returns the envelope of a step that the leader has planned for a schedule. */
+    public static Envelope schedule(byte[] step) {
+        return new Envelope(Kind.SCHEDULE, Machine.QUEUE, SessionId.NONE, 0, 0, 0, step);
     }
 
     public static Envelope digest() {

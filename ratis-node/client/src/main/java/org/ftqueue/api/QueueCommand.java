@@ -333,6 +333,20 @@ public sealed interface QueueCommand {
         }
     }
 
+    /**
+     * Adds a schedule, whose queue must exist. Answer: 1, or 0 if an equal one exists and stays as it is.
+     *
+     * @param replace whether it takes the place of a schedule of that name; if not, a different one is {@link Reason#SCHEDULE_EXISTS}
+     */
+    record AddSchedule(ScheduleDefinition schedule, boolean replace) implements QueueCommand {}
+
+    /** Answer: nothing, or {@link Reason#NO_SUCH_SCHEDULE}. */
+    record RemoveSchedule(String name) implements QueueCommand {
+        public RemoveSchedule {
+            ScheduleDefinition.checkName(name);
+        }
+    }
+
     /** Reads; ordered when strict, from one node's applied state when stale. */
     sealed interface Query {
 
@@ -377,6 +391,22 @@ public sealed interface QueueCommand {
 
         /** As {@link Details}, with the queue's settings. From level 3 on. */
         record Describe(QueueRef queue) implements Query {}
+
+        /**
+         * Answer: a {@link ScheduleInfo.Page}. From level 3 on.
+         *
+         * @param after list the names that follow this one; empty for the first page
+         */
+        record ListSchedules(String after) implements Query {
+            /** The query for the first page. */
+            public static final ListSchedules FIRST = new ListSchedules("");
+
+            public ListSchedules {
+                if (!after.isEmpty()) {
+                    ScheduleDefinition.checkName(after);
+                }
+            }
+        }
 
         /** As {@link ListDetails}, with the settings of each queue. From level 3 on. */
         record DescribeAll(ListQueues queues) implements Query {}

@@ -84,7 +84,12 @@ public enum Reason {
     /** Nobody would have the right to change access control, which is on or was to be. */
     NO_ADMIN(91),
     /** The client has none of the rights that were to be revoked. */
-    NO_SUCH_GRANT(92);
+    NO_SUCH_GRANT(92),
+
+    /** No schedule has this name. */
+    NO_SUCH_SCHEDULE(100),
+    /** A different schedule has this name already. */
+    SCHEDULE_EXISTS(101);
 
     private final int code;
 

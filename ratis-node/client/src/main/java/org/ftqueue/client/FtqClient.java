@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,8 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.UnavailableException;
@@ -474,6 +477,38 @@ public final class FtqClient implements AutoCloseable {
     public CompletableFuture<Optional<QueuedItem>> item(QueueRef queue, ItemId id) {
         return items(queue, ItemFilter.ALL.withId(id), Optional.empty(), 1)
                 .thenApply(page -> page.items().stream().findFirst());
+    }
+
+    /** Adds a schedule; returns false if an equal one exists. A different one of that name is {@link Reason#SCHEDULE_EXISTS}. */
+    public CompletableFuture<Boolean> addSchedule(ScheduleDefinition schedule) {
+        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, false))
+                .thenApply(added -> added > 0);
+    }
+
+    /** Adds a schedule, or replaces the one of that name. */
+    public CompletableFuture<Void> replaceSchedule(ScheduleDefinition schedule) {
+        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, true))
+                .thenAccept(added -> {});
+    }
+
+    /** Removes a schedule. The items that it has pushed stay. */
+    public CompletableFuture<Void> removeSchedule(String name) {
+        return call(QueueOps.REMOVE_SCHEDULE, new QueueCommand.RemoveSchedule(name));
+    }
+
+    /** Lists the schedules of all queues that the caller may read, in the order of their names. */
+    public CompletableFuture<List<ScheduleInfo>> schedules() {
+        return schedules(QueueCommand.Query.ListSchedules.FIRST, new ArrayList<>());
+    }
+
+    private CompletableFuture<List<ScheduleInfo>> schedules(
+            QueueCommand.Query.ListSchedules from, List<ScheduleInfo> found) {
+        return query(QueueOps.LIST_SCHEDULES, from).thenCompose(page -> {
+            found.addAll(page.schedules());
+            return page.next()
+                    .map(next -> schedules(next, found))
+                    .orElseGet(() -> CompletableFuture.completedFuture(found));
+        });
     }
 
     /** Removes items or dead letters; returns for each id the state that the item had, or none if it was not found. */

@@ -46,10 +46,14 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.ftqueue.wire.queue.ScheduleCodec;
 import org.junit.jupiter.api.Test;
 
 /** Every command, query and reply is exactly the bytes of its golden file, in both directions. */
@@ -64,6 +68,10 @@ class GoldenQueueTest {
     private static final ItemId ID = ItemId.parse("3-1042");
     private static final ItemId RESTORED_ID = ItemId.parse("1-7.9f3a1c2e");
     private static final ItemPage.Cursor CURSOR = new ItemPage.Cursor(2, 100, 250);
+    private static final ScheduleDefinition REPORT =
+            new ScheduleDefinition("report", Timetable.cron("0 9 * * 1-5", "Europe/Berlin"), JOBS, Item.of(42));
+    private static final ScheduleDefinition TICK =
+            new ScheduleDefinition("tick", new Timetable.Every(300_000), JOBS, new byte[0]);
     private static final Member N1 = new Member(
             new NodeId("n1"),
             1,
@@ -102,6 +110,9 @@ class GoldenQueueTest {
                 new QueueCommand.SetOptions(BY_ID, new QueueOptions(5, Optional.of(Label.of("failed")))));
         commands.putAll(commandsOfLevelThree());
         commands.put("command-skip-lost", new QueueCommand.SkipLost(BY_ID));
+        commands.put("command-add-schedule", new QueueCommand.AddSchedule(REPORT, false));
+        commands.put("command-replace-schedule", new QueueCommand.AddSchedule(TICK, true));
+        commands.put("command-remove-schedule", new QueueCommand.RemoveSchedule("report"));
         return commands;
     }
 
@@ -145,6 +156,7 @@ class GoldenQueueTest {
         queries.put("query-details", new Query.Details(BY_LABEL));
         queries.put("query-describe-all", new Query.DescribeAll(new Query.ListQueues("j*", 0, 100)));
         queries.put("query-describe", new Query.Describe(BY_LABEL));
+        queries.put("query-schedules", new Query.ListSchedules("report"));
         ItemFilter filter = ItemFilter.ALL.in(ItemState.DEAD).matching("boom").withId(ID);
         queries.put("query-items", new Query.Items(BY_LABEL, filter, Optional.of(CURSOR), 100, 200));
         return queries;
@@ -300,6 +312,24 @@ class GoldenQueueTest {
         assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
                 .isInstanceOf(WireException.class)
                 .hasMessage("tag 9 is unknown; 1 to 6 are allowed");
+    }
+
+    @Test
+    void schedulesAreTheirGoldenBytes() {
+        ScheduleInfo report = new ScheduleInfo(
+                REPORT,
+                "ann",
+                7,
+                0,
+                List.of(Instant.parse("2027-01-18T08:00:00Z")),
+                Optional.of(new ScheduleInfo.Run(TIME, Optional.of(ID), "")));
+        ScheduleInfo tick = new ScheduleInfo(
+                TICK, "", 0, 1, List.of(), Optional.of(new ScheduleInfo.Run(TIME, Optional.empty(), "full")));
+        assertGolden(
+                "reply-schedules",
+                new ScheduleInfo.Page(List.of(report, tick), true),
+                ScheduleCodec::page,
+                ScheduleCodec::decodePage);
     }
 
     @Test

@@ -22,12 +22,12 @@ class StableCodesTest {
                 NO_SUCH_POSITION=45 NO_SPACE=46 NOT_YET=47 NO_SUCH_ACCOUNT=60 ACCOUNT_EXISTS=61 NOT_LOGGED_IN=62
                 FENCED=63 WRONG_PASSWORD=64 TOO_MANY_ATTEMPTS=65 MAILBOX_FULL=66 MAILBOX_NOT_EMPTY=67 BAD_PATTERN=68
                 PATTERN_TOO_COMPLEX=69 CHANGE_GOING_ON=80 MEMBERS_DIFFER=81 NOT_JOINING=82 QUORUM_AT_RISK=83
-                ACCESS_DENIED=90 NO_ADMIN=91 NO_SUCH_GRANT=92
+                ACCESS_DENIED=90 NO_ADMIN=91 NO_SUCH_GRANT=92 NO_SUCH_SCHEDULE=100 SCHEDULE_EXISTS=101
                 """);
         assertCodes(
                 Envelope.Kind.values(),
                 Envelope.Kind::code,
-                "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9");
+                "OPEN=1 CLOSE=2 COMMAND=3 READ=4 KEEP_ALIVE=5 FOUND=6 DIGEST=7 RAISE_LEVEL=8 BACKLOG=9 SCHEDULE=10");
         assertCodes(Machine.values(), Machine::code, "QUEUE=1 CHAT=2 ACCESS=3");
         assertCodes(Right.values(), Right::code, "READ=1 PUSH=2 TAKE=4 MANAGE=8 ADMIN=16");
         assertCodes(Identity.Kind.values(), Identity.Kind::code, "UNKNOWN=0 CLIENT=1 NODE=2");
@@ -51,7 +51,7 @@ class StableCodesTest {
 
     @Test
     void codesNobodyHasAreNobody() {
-        for (int code : new int[] {Integer.MIN_VALUE, -1, 0, 10, 19, 25, 48, 59, 70, 256, Integer.MAX_VALUE}) {
+        for (int code : new int[] {Integer.MIN_VALUE, -1, 0, 11, 19, 25, 48, 59, 70, 256, Integer.MAX_VALUE}) {
             assertThat(Reason.ofCode(code)).isEmpty();
             assertThat(Envelope.Kind.ofCode(code)).isEmpty();
             assertThat(Machine.ofCode(code)).isEmpty();

@@ -13,6 +13,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.grpc.v1.AckRequest;
 import org.ftqueue.grpc.v1.AckResponse;
+import org.ftqueue.grpc.v1.AddScheduleRequest;
 import org.ftqueue.grpc.v1.ChangedResponse;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ExtendRequest;
@@ -28,6 +29,8 @@ import org.ftqueue.grpc.v1.ListItemsRequest;
 import org.ftqueue.grpc.v1.ListItemsResponse;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
+import org.ftqueue.grpc.v1.ListSchedulesRequest;
+import org.ftqueue.grpc.v1.ListSchedulesResponse;
 import org.ftqueue.grpc.v1.MoveRequest;
 import org.ftqueue.grpc.v1.MoveResponse;
 import org.ftqueue.grpc.v1.PauseRequest;
@@ -39,6 +42,8 @@ import org.ftqueue.grpc.v1.RejectRequest;
 import org.ftqueue.grpc.v1.RejectResponse;
 import org.ftqueue.grpc.v1.ReleaseRequest;
 import org.ftqueue.grpc.v1.ReleaseResponse;
+import org.ftqueue.grpc.v1.RemoveScheduleRequest;
+import org.ftqueue.grpc.v1.RemoveScheduleResponse;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
 import org.ftqueue.grpc.v1.SetQueueOptionsResponse;
 import org.ftqueue.grpc.v1.TakeItemsRequest;
@@ -276,5 +281,31 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 call,
                 () -> Requests.command(request.getCommand(), ItemRequests.configure(request)),
                 outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void addSchedule(AddScheduleRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ScheduleMessages.add(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void removeSchedule(RemoveScheduleRequest request, StreamObserver<RemoveScheduleResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), new QueueCommand.RemoveSchedule(request.getName())),
+                outcome -> Responses.of(outcome, RemoveScheduleResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void listSchedules(ListSchedulesRequest request, StreamObserver<ListSchedulesResponse> call) {
+        calls.read(
+                call,
+                Machine.QUEUE,
+                false,
+                () -> QueueOps.encode(new Query.ListSchedules(request.getCursor())),
+                ScheduleMessages::page);
     }
 }

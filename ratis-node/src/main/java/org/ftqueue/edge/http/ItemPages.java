@@ -42,6 +42,7 @@ final class ItemPages {
             get("/queue", ItemPages::queue),
             get("/queues", ItemPages::queues),
             get("/items", ItemPages::items),
+            get("/schedules", ItemPages::schedules),
             post("/delete-items", ItemPages::delete),
             post("/retry-items", ItemPages::retry),
             post("/pause", call -> change(call, new QueueCommand.Pause(call.queue("queue")))),
@@ -112,6 +113,12 @@ final class ItemPages {
 
     private static void change(ConsoleCall call, QueueCommand command) {
         call.submit(command, outcome -> call.end(outcome, reply -> Page.json("{}")));
+    }
+
+    private static void schedules(ConsoleCall call) {
+        Query.ListSchedules list =
+                new Query.ListSchedules(call.request().optional("from").orElse(""));
+        read(call, QueueOps.LIST_SCHEDULES, list, page -> ScheduleJson.of(page, PREVIEW_BYTES));
     }
 
     // ---- items

@@ -38,6 +38,7 @@ final class Pages {
             "queue",
             "queues",
             "requests",
+            "schedules",
             "secret",
             "text",
             "workers");

@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft;
 import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.Growth;
@@ -52,7 +53,10 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
 
     /** @param largestItemBytes no item that the request may get is longer */
     static Demand of(Envelope envelope, int largestItemBytes) {
-        if (envelope.kind() != Envelope.Kind.COMMAND) {
+        if (envelope.kind() == Envelope.Kind.SCHEDULE) {
+            // The item is in the state, not in the envelope.
+            return addition(ScheduleDefinition.MAX_ITEM_BYTES + RECORD_BYTES);
+        } else if (envelope.kind() != Envelope.Kind.COMMAND) {
             return envelope.kind() == Envelope.Kind.OPEN ? SESSION : NOTHING;
         }
         byte[] command = envelope.command();

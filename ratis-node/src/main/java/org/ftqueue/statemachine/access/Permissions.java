@@ -66,7 +66,8 @@ public final class Permissions {
                 + HeapSize.bytes(Integer.BYTES * grant.pattern().length());
     }
 
-    Identity identity() {
+    /** Returns the caller without its key; {@link Identity#UNKNOWN} while access control is off. */
+    public Identity identity() {
         return caller;
     }
 

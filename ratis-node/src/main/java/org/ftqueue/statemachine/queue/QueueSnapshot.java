@@ -18,6 +18,7 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
@@ -26,7 +27,8 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
  *
  * @param level at level 1 a queue has only its items
  */
-record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Queue> queues)
+record QueueSnapshot(
+        Level level, ItemStore store, Header header, Collection<StoredSchedule> schedules, Collection<Queue> queues)
         implements QueueStateMachine.FrozenQueues {
 
     // The bits that say which optional parts of a queue follow.
@@ -67,6 +69,7 @@ record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Que
             out.writeLong(header.dayMillis());
             header.idEra().writeTo(out);
             out.writeLong(header.lastChunkNumber());
+            ScheduleFormat.write(out, schedules);
         }
         out.writeInt(queues.size());
         for (Queue queue : queues) {
@@ -144,7 +147,13 @@ record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Que
         }
     }
 
-    static Header read(DataInputStream in, Level level, ItemStore store, Totals totals, Consumer<Queue> queues)
+    static Header read(
+            DataInputStream in,
+            Level level,
+            ItemStore store,
+            Totals totals,
+            Consumer<StoredSchedule> schedules,
+            Consumer<Queue> queues)
             throws IOException {
         try {
             QueueLimits limits = new QueueLimits(in.readInt(), in.readLong(), in.readLong());
@@ -152,7 +161,9 @@ record QueueSnapshot(Level level, ItemStore store, Header header, Collection<Que
             Header header = format.hasRecords()
                     ? new Header(limits, in.readInt(), in.readLong(), IdEra.Stored.read(in), in.readLong())
                     : new Header(limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0);
-            int count = SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
+            int count = format.hasRecords()
+                    ? ScheduleFormat.readUpToQueues(in, schedules)
+                    : SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
                 queues.accept(queue(in, level, format, totals));
             }

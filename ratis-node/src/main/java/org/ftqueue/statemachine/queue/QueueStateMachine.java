@@ -3,12 +3,15 @@ package org.ftqueue.statemachine.queue;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
@@ -24,6 +27,8 @@ import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.schedule.Step;
+import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.store.Body;
@@ -46,6 +51,7 @@ public final class QueueStateMachine implements StateMachine {
     private final Deliveries deliveries;
     private final Expiries expiries;
     private final Pushes pushes;
+    private final ScheduledPushes scheduled;
     private final Spills spills;
     private final Backlog backlog;
     private final StaleTops staleTops;
@@ -84,8 +90,10 @@ public final class QueueStateMachine implements StateMachine {
         this.deliveries = new Deliveries(queues, timers, deadLetters, changes);
         this.expiries = new Expiries(timers, deadLetters, new Failures(queues));
         this.pushes = new Pushes(queues, store, timers, changes);
+        this.scheduled = new ScheduledPushes(queues, handlers, heads);
         handlers.set(List.of(
                 pushes.handlers(),
+                scheduled.handlers(),
                 new Takes(queues, timers, heads).handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes, heads).handlers(),
@@ -219,6 +227,24 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
+    /**
+     * Executes a step that a leader has planned for a schedule.
+     *
+     * @param rights returns what the creator of a schedule may do now
+     */
+    public Outcome applyToSchedule(Position at, byte[] step, Function<Identity, Permissions> rights) {
+        try {
+            return outcome(at, scheduled.run(Step.decode(step), nowNanos, rights));
+        } catch (WireException e) {
+            return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
+        }
+    }
+
+    /** Returns the schedules of users. Later changes do not show, so any thread may keep them. */
+    public Collection<StoredSchedule> storedSchedules() {
+        return scheduled.all();
+    }
+
     /** Returns the backlog for the thread that applies entries. */
     public Backlog backlog() {
         return backlog;
@@ -325,7 +351,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
-        return queues.heldBytes() + timers.heldBytes() + pushes.keyEnds().heldBytes();
+        return queues.heldBytes() + timers.heldBytes() + pushes.keyEnds().heldBytes() + scheduled.heldBytes();
     }
 
     /**
@@ -361,20 +387,23 @@ public final class QueueStateMachine implements StateMachine {
                 queues.level(),
                 store,
                 queues.header(),
+                scheduled.all(),
                 queues.listing(nowNanos, traffic).queues().values());
     }
 
     @Override
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
+        scheduled.clear();
         schedules().forEach(Schedule::clear);
         heads.clear();
-        QueueSnapshot.Header header = QueueSnapshot.read(in, queues.level(), store, queues.totals(), queue -> {
-            queues.restore(queue);
-            timers.note(queue);
-            heads.note(queue);
-            pushes.schedule(queue);
-        });
+        QueueSnapshot.Header header =
+                QueueSnapshot.read(in, queues.level(), store, queues.totals(), scheduled::put, queue -> {
+                    queues.restore(queue);
+                    timers.note(queue);
+                    heads.note(queue);
+                    pushes.schedule(queue);
+                });
         queues.restore(header);
     }
 

@@ -7,6 +7,7 @@ import { silentNodes } from './nodes.js';
 import { queueView } from './queue.js';
 import { queuesView } from './queues.js';
 import { Failure, figuresAt } from './requests.js';
+import { schedulesView } from './schedules.js';
 import { askForSecret, hideSecretForm, onSecretEntered, takeSecretFromAddress } from './secret.js';
 import { $, make, say, visible } from './text.js';
 import { workersView } from './workers.js';
@@ -20,7 +21,9 @@ let reads = new AbortController();
 let timer = 0;
 let asking = false;
 
-const viewOf = place => place.queue ? (place.item ? itemView : queueView) : place.view === 'workers' ? workersView : queuesView;
+const NAMED_VIEWS = new Map([['workers', workersView], ['schedules', schedulesView]]);
+
+const viewOf = place => place.queue ? (place.item ? itemView : queueView) : NAMED_VIEWS.get(place.view) ?? queuesView;
 
 const open = () => {
   if (!figures) return;
@@ -32,9 +35,10 @@ const open = () => {
   hideSecretForm();
   if (before) before.element.hidden = true;
   view.element.hidden = false;
-  $('to-queues').setAttribute('aria-current', String(view !== workersView));
+  $('to-queues').setAttribute('aria-current', String(view !== workersView && view !== schedulesView));
   $('to-workers').setAttribute('aria-current', String(view === workersView));
-  document.title = [place.item, place.queue, view === workersView && 'Workers', figures.cluster, 'FTQueue']
+  $('to-schedules').setAttribute('aria-current', String(view === schedulesView));
+  document.title = [place.item, place.queue, view === workersView && 'Workers', view === schedulesView && 'Schedules', figures.cluster, 'FTQueue']
     .filter(Boolean).map(visible).join(' · ');
   view.open(place, figures, reads.signal);
   view.update?.(figures);
@@ -104,6 +108,7 @@ addEventListener('hashchange', () => {
 changes.addEventListener('changed', open);
 $('items-refresh').addEventListener('click', open);
 $('workers-refresh').addEventListener('click', open);
+$('schedules-refresh').addEventListener('click', open);
 $('live').addEventListener('change', () => $('live').checked ? ask() : clearTimeout(timer));
 document.addEventListener('visibilitychange', () => { if (!document.hidden && $('live').checked) ask(); });
 onSecretEntered(() => {

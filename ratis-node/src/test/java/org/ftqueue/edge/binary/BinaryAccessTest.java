@@ -70,7 +70,7 @@ class BinaryAccessTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = new GuardedNode(directory);
+        node = new GuardedNode(directory).withSchedule();
         router = node.router(clock, thread);
         table = AccessTable.of("binary protocol");
     }

@@ -92,6 +92,9 @@ class GrpcAccessTest {
             Map.entry("Pause", "queue { id: 1 }"),
             Map.entry("Resume", "queue { id: 1 }"),
             Map.entry("ForgetKey", "queue { id: 1 } key: 'k'"),
+            Map.entry("AddSchedule", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
+            Map.entry("RemoveSchedule", "name: 'report'"),
+            Map.entry("ListSchedules", ""),
             Map.entry("ConfigureQueue", "queue { id: 1 } max_items: 9"),
             Map.entry("GetQueue", "queue { id: 1 }"),
             Map.entry("ListQueues", ""));
@@ -107,7 +110,7 @@ class GrpcAccessTest {
 
     @BeforeEach
     void connect() throws IOException {
-        node = new GuardedNode(directory);
+        node = new GuardedNode(directory).withSchedule();
         connect(node);
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ItemCallsTest {
     private static final String JOBS = " queue { label: 'jobs' } ";
 
+    private GuardedNode node;
     private GrpcTestServer server;
     private Channel channel;
     private String session;
@@ -27,7 +28,7 @@ class ItemCallsTest {
 
     @BeforeEach
     void connect(@TempDir Path directory) {
-        GuardedNode node = new GuardedNode(directory);
+        node = new GuardedNode(directory);
         node.change(new AccessCommand.Disable());
         server = new GrpcTestServer(node);
         channel = server.channel();
@@ -73,6 +74,20 @@ class ItemCallsTest {
                 .endsWith("length: 4 item: 'ma' }");
         assertThat(answer("RetryItems" + JOBS + "ids: '1-1'")).isEqualTo("states: DEAD");
         assertThat(answer("ListItems" + JOBS + "id: '1-1'")).contains("state: READY", "item: 'mail'");
+    }
+
+    @Test
+    void schedulesAreAddedListedAndRemoved() {
+        node.withSchedule();
+        String add =
+                "AddSchedule schedule { name: 'nine' queue: 'jobs' item: 'x' cron: '0 9 * * *' zone: 'Europe/Berlin' }";
+        assertThat(answer(add)).isEqualTo("changed: true");
+        assertThat(answer(add.replace("0 9", "0 8"))).startsWith("SCHEDULE_EXISTS");
+        assertThat(answer("ListSchedules cursor: ''"))
+                .contains("cron: '0 9 * * *' zone: 'Europe/Berlin'", "every_millis: 3600000");
+        assertThat(answer("RemoveSchedule name: 'report'")).isEmpty();
+        assertThat(answer("RemoveSchedule name: 'report'")).startsWith("NO_SUCH_SCHEDULE");
+        assertThat(answer(add.replace("Europe/", ""))).startsWith("MALFORMED").contains("like Europe/Berlin");
     }
 
     @Test

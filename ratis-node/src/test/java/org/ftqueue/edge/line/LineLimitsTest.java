@@ -33,7 +33,9 @@ class LineLimitsTest {
             Reason.NOT_JOINING,
             Reason.QUORUM_AT_RISK,
             Reason.NO_ADMIN,
-            Reason.NO_SUCH_GRANT);
+            Reason.NO_SUCH_GRANT,
+            Reason.NO_SUCH_SCHEDULE,
+            Reason.SCHEDULE_EXISTS);
 
     @Test
     void thePageIsRight() throws Exception {

@@ -35,6 +35,7 @@ class AdmissionControlTest {
     private static final QueueRef QUEUE = QueueRef.of(1);
 
     private static final List<Envelope> ADDING = List.of(
+            Envelope.schedule(new byte[0]),
             queue(new QueueCommand.Create(Label.of("jobs"))),
             queue(new QueueCommand.Push(QUEUE, List.of(Item.of(1)))),
             chat(new ChatCommand.CreateAccount(UserName.parse("alice"), Optional.empty())),

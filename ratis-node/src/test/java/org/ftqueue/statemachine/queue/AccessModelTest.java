@@ -26,6 +26,7 @@ class AccessModelTest {
                 .contains("SetLimits", "SetLimits denied", "Id", "Id denied", "Top", "Top denied", "Size denied")
                 .contains("Items", "Items denied", "DeleteItems", "DeleteItems denied", "RetryItems denied")
                 .contains("GiveBack denied", "Pause denied", "Resume denied", "ForgetKey denied", "Configure denied")
+                .contains("AddSchedule", "AddSchedule denied", "RemoveSchedule", "RemoveSchedule denied")
                 .contains("Enable", "Enable NO_ADMIN", "Enable denied", "Grant", "Grant denied")
                 .contains("Revoke", "Revoke NO_SUCH_GRANT", "Revoke NO_ADMIN", "Disable")
                 .contains("holder once locked out", "holder never locked out");

@@ -310,6 +310,20 @@ final class AccessRun {
             return take.queues().stream().allMatch(queue -> has(caller, Right.TAKE, queue));
         } else if (command instanceof QueueCommand.PushForIds push) {
             return may(caller, push.push());
+        } else if (command instanceof QueueCommand.AddSchedule add) {
+            QueueRef queue = QueueRef.of(add.schedule().queue());
+            return has(caller, Right.MANAGE, queue)
+                    && has(caller, Right.PUSH, queue)
+                    && (!add.replace()
+                            || may(
+                                    caller,
+                                    new QueueCommand.RemoveSchedule(
+                                            add.schedule().name())));
+        } else if (command instanceof QueueCommand.RemoveSchedule remove) {
+            return open.storedSchedules().stream()
+                    .filter(each -> each.definition().name().equals(remove.name()))
+                    .allMatch(each -> has(
+                            caller, Right.MANAGE, QueueRef.of(each.definition().queue())));
         } else if (command instanceof QueueCommand.ForgetKey forget) {
             return has(caller, Right.PUSH, forget.queue());
         } else if (command instanceof QueueCommand.TakeItems take) {

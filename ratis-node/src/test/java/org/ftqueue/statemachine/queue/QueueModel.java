@@ -5,7 +5,9 @@ import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
@@ -47,6 +49,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -59,6 +62,9 @@ import org.ftqueue.wire.queue.QueueReplies;
 public final class QueueModel {
     final ModelState state = new ModelState();
     final ModelRecords records = new ModelRecords(state);
+
+    /** No leader runs them here; {@code SchedulesTest} does. */
+    private final Map<String, ScheduleDefinition> schedules = new TreeMap<>();
 
     /** Of the ids that are given now. */
     int era;
@@ -126,6 +132,14 @@ public final class QueueModel {
         } else if (command instanceof QueueCommand.SkipLost skip) {
             // No chunk is lost in these runs.
             return on(skip.queue(), queue -> Expected.number(0));
+        } else if (command instanceof QueueCommand.AddSchedule add) {
+            return state.dayMillis == 0
+                    ? Expected.refusal(Reason.NOT_YET)
+                    : on(QueueRef.of(add.schedule().queue()), queue -> add(add.schedule(), add.replace()));
+        } else if (command instanceof QueueCommand.RemoveSchedule remove) {
+            return schedules.remove(remove.name()) != null
+                    ? Expected.NOTHING
+                    : Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.NO_SUCH_SCHEDULE);
         } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
@@ -149,6 +163,14 @@ public final class QueueModel {
         ModelQueue queue = state.find(QueueRef.of(label));
         queue = queue == null ? state.create(label, QueueOptions.DEFAULT) : queue;
         return queue == null ? Expected.refusal(Reason.LIMIT_EXCEEDED) : Expected.number(queue.id);
+    }
+
+    private Expected add(ScheduleDefinition schedule, boolean replace) {
+        if (!replace && schedules.containsKey(schedule.name())) {
+            return schedules.containsValue(schedule) ? Expected.number(0) : Expected.refusal(Reason.SCHEDULE_EXISTS);
+        }
+        schedules.put(schedule.name(), schedule);
+        return Expected.number(1);
     }
 
     private Expected destroy(ModelQueue queue, boolean onlyIfEmpty) {

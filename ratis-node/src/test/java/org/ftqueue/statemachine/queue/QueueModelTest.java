@@ -82,6 +82,12 @@ class QueueModelTest {
                         "SetOptions")
                 .contains("PushForIds", "Push NOT_YET", "TakeItems", "GiveBack", "GiveBack LEASE_LOST")
                 .contains("Pause", "Resume", "ForgetKey", "Configure")
+                .contains(
+                        "AddSchedule",
+                        "AddSchedule SCHEDULE_EXISTS",
+                        "AddSchedule NO_SUCH_QUEUE",
+                        "AddSchedule NOT_YET")
+                .contains("RemoveSchedule", "RemoveSchedule NO_SUCH_SCHEDULE")
                 .contains("DeleteItems ready", "DeleteItems leased", "DeleteItems delayed", "DeleteItems dead")
                 .contains("RetryItems ready", "RetryItems leased", "RetryItems delayed", "RetryItems dead")
                 .contains("DeleteItems none", "RetryItems none", "RetryItems LIMIT_EXCEEDED")

@@ -26,7 +26,9 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.api.Timetable;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
@@ -277,7 +279,7 @@ public final class RandomCommands {
         } else if (dice < 15) {
             return dice < 14 ? new QueueCommand.Resume(queue()) : new QueueCommand.SkipLost(queue());
         } else if (dice < 17) {
-            return new QueueCommand.ForgetKey(queue(), key());
+            return dice < 16 ? new QueueCommand.ForgetKey(queue(), key()) : scheduling();
         }
         return new QueueCommand.Configure(
                 queue(),
@@ -287,6 +289,16 @@ public final class RandomCommands {
                 limit(200),
                 sometimes(oneOf(RATES)),
                 random.nextBoolean() ? OptionalInt.empty() : OptionalInt.of(Math.max(0, random.nextInt(8) - 4)));
+    }
+
+    private QueueCommand scheduling() {
+        String name = "s" + random.nextInt(2);
+        if (random.nextInt(3) == 0) {
+            return new QueueCommand.RemoveSchedule(name);
+        }
+        Timetable times = random.nextBoolean() ? new Timetable.Every(1_000) : Timetable.cron("0 9 * * *", "UTC");
+        return new QueueCommand.AddSchedule(
+                new ScheduleDefinition(name, times, label(), Item.of(7)), random.nextBoolean());
     }
 
     private OptionalLong limit(int most) {

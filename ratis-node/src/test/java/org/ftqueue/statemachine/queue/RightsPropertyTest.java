@@ -282,7 +282,7 @@ class RightsPropertyTest {
             Map<String, String> queueOfItem = new HashMap<>();
             Map<String, String> deadLetters = new HashMap<>();
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(QueueModelTest.write(queues.freeze())));
-            int lastId = QueueSnapshot.read(in, level, store, new Totals(), queue -> {
+            int lastId = QueueSnapshot.read(in, level, store, new Totals(), schedule -> {}, queue -> {
                         String label = queue.label().toString();
                         deadLetters.put(label, queue.deadLetters().orElseThrow().toString());
                         queue.itemsFrom(0, true, true, new ColdReader(Chunks.NONE, new HeapItemStore()))

@@ -32,6 +32,7 @@ import org.ftqueue.shell.command.node.LogCommands;
 import org.ftqueue.shell.command.node.NodeCommands;
 import org.ftqueue.shell.command.queue.ClassicCommands;
 import org.ftqueue.shell.command.queue.QueueCommands;
+import org.ftqueue.shell.command.schedule.ScheduleCommands;
 import org.ftqueue.shell.command.sequencer.SequencerCommands;
 import org.ftqueue.shell.command.session.SessionCommands;
 import org.ftqueue.shell.command.support.SupportDumpCommand;
@@ -72,6 +73,7 @@ final class CommandTree {
             new TopLevel("cluster", ClusterCommands.class),
             new TopLevel("access", AccessCommands.class),
             new TopLevel("session", SessionCommands.class),
+            new TopLevel("schedule", ScheduleCommands.class),
             new TopLevel("backup", BackupCommands.class),
             new TopLevel("recover", RecoverCommand.class),
             new TopLevel("local", LocalCommands.class),

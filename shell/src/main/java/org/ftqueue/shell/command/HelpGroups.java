@@ -19,7 +19,17 @@ final class HelpGroups {
     private static final List<Group> GROUPS = List.of(
             new Group(
                     "Use queues",
-                    List.of("queue", "work", "qCreate", "qDestroy", "qId", "qPush", "qPop", "qTop", "qSize")),
+                    List.of(
+                            "queue",
+                            "work",
+                            "schedule",
+                            "qCreate",
+                            "qDestroy",
+                            "qId",
+                            "qPush",
+                            "qPop",
+                            "qTop",
+                            "qSize")),
             new Group("Talk", List.of("chat")),
             new Group("Look at causal consistency", List.of("causal")),
             new Group(

@@ -79,7 +79,9 @@ public enum ExitCode {
                     NOT_JOINING,
                     QUORUM_AT_RISK,
                     NO_ADMIN,
-                    NO_SUCH_GRANT -> REJECTED;
+                    NO_SUCH_GRANT,
+                    NO_SUCH_SCHEDULE,
+                    SCHEDULE_EXISTS -> REJECTED;
         };
     }
 }

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.shell.environment.ClusterChoice;
@@ -51,6 +53,22 @@ public final class BriefLook {
             Thread.currentThread().interrupt();
         }
         return ids;
+    }
+
+    /** See {@link ItemLookup#schedules}. */
+    static List<Suggestion> schedules(Supplier<ClusterChoice> cluster) {
+        try (FtqClient client = connect(cluster.get())) {
+            return client.schedules().get(FOR_WORDS.toNanos(), TimeUnit.NANOSECONDS).stream()
+                    .map(ScheduleInfo::definition)
+                    .map(schedule ->
+                            new Suggestion(schedule.name(), schedule.timetable().toString()))
+                    .toList();
+        } catch (ExecutionException | TimeoutException | RuntimeException none) {
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
     }
 
     private static FtqClient connect(ClusterChoice cluster) {

@@ -73,6 +73,11 @@ final class Completions {
         if (takesItemIds && place.queue().isPresent()) {
             return itemIds(place, place.queue().get());
         }
+        if (positional(command, place)
+                .filter(each -> each.paramLabel().equals("SCHEDULE"))
+                .isPresent()) {
+            return items.schedules().stream();
+        }
         Stream<Suggestion> values =
                 positional(command, place).stream().flatMap(parameter -> live.valuesOf(parameter, word));
         return command.parser().stopAtPositional() ? Stream.concat(values, subcommands(root)) : values;
@@ -128,8 +133,8 @@ final class Completions {
         boolean named = place.given().contains("--id");
         return command.positionalParameters().stream()
                 .filter(parameter -> parameter.index().contains(index))
-                .filter(parameter ->
-                        !LiveWords.isLabel(parameter) || !named && (index == 0 || LiveWords.areLabels(parameter)))
+                .filter(parameter -> !LiveWords.isLabel(parameter)
+                        || !named && (index == parameter.index().min() || LiveWords.areLabels(parameter)))
                 .findFirst();
     }
 

@@ -62,6 +62,11 @@ class BadInputTest {
             2 | or --all for all dead letters | queue retry q
             2 | ids and --all are given | queue retry q 1-0 --all
             2 | name a queue and one key | queue forget-key q
+            2 | or --every, such as --every 5m | schedule add s q x
+            2 | such as '0 9 * * MON-FRI' | schedule add s --cron daily q x
+            2 | --every has no time zone | schedule add s --every 1d --zone UTC q x
+            2 | 1 second to 366 days | schedule add s --every 10ms q x
+            2 | such as daily-report | schedule remove a/b
             2 | use one of them | queue set q --drop-expired --keep-expired
             2 | which queue? | queue size --connect h:1
             2 | one of them names the queue | queue size q --id 1 --connect h:1

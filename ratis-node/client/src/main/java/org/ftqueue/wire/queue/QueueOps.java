@@ -57,6 +57,7 @@ import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -313,6 +314,24 @@ public final class QueueOps {
             always(KEEPS, 0),
             (change, payload) -> ItemRows.text(change));
 
+    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = command(
+            new Op.Id(0x20, "add-schedule", THIRD),
+            QueueCommand.AddSchedule.class,
+            ScheduleCodec::write,
+            ScheduleCodec::readAdd,
+            NUMBER,
+            always(ADDS, 1),
+            ScheduleCodec::text);
+
+    public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = command(
+            new Op.Id(0x21, "remove-schedule", THIRD),
+            QueueCommand.RemoveSchedule.class,
+            (out, remove) -> out.text8(remove.name()),
+            in -> new QueueCommand.RemoveSchedule(in.text8("name")),
+            NOTHING,
+            always(KEEPS, 0),
+            (remove, payload) -> "'" + remove.name() + "'");
+
     // ---- queries
 
     public static final Op<Query.Id, Long> ID = query(
@@ -384,6 +403,13 @@ public final class QueueOps {
             ItemRows::write,
             ItemRows::readItems,
             ItemCodec::decodePage);
+
+    public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = query(
+            new Op.Id(0x4d, "schedules", THIRD),
+            Query.ListSchedules.class,
+            (out, list) -> out.text8(list.after()),
+            in -> new Query.ListSchedules(in.text8("after")),
+            ScheduleCodec::decodePage);
 
     private QueueOps() {}
 

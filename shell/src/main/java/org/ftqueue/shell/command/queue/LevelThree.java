@@ -15,7 +15,7 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Requests that need level 3, and their older forms for a cluster that has not been upgraded. All methods block. */
-final class LevelThree {
+public final class LevelThree {
     private LevelThree() {}
 
     /**
@@ -31,7 +31,7 @@ final class LevelThree {
     }
 
     /** Runs a request that has no older form. A node of an earlier version only says "opcode", so this adds the remedy. */
-    static <T> T required(Supplier<T> request) {
+    public static <T> T required(Supplier<T> request) {
         try {
             return request.get();
         } catch (Failure failure) {

@@ -1,0 +1,43 @@
+// The view of schedules: when each is due next, and what came of its last due time.
+import { href } from './address.js';
+import { bodyCell, cell, timeCell } from './items.js';
+import { get, reportIn, upgradeNote } from './requests.js';
+import { $, counted, make, named, say, visibleLine } from './text.js';
+
+const result = ({ queue, lastItem, lastFailure }) => lastItem ? ['pushed ', make('a', { href: href({ queue, item: lastItem }) }, lastItem)]
+  : lastFailure ? [make('span', { className: 'reason' }, visibleLine(lastFailure))] : [];
+
+const row = schedule => make('tr', {},
+  make('th', { scope: 'row', className: 'name', title: schedule.name }, schedule.name),
+  cell('name', '', make('code', { title: schedule.when }, schedule.when)),
+  cell('name', 'to ', make('a', { href: href({ queue: schedule.queue }) }, named(schedule.queue))),
+  timeCell('next ', schedule.next[0]),
+  timeCell('last ', schedule.lastDue),
+  cell('text', '', ...result(schedule)),
+  bodyCell(schedule));
+
+const load = async signal => {
+  say($('schedules-news'), 'Asking the node …');
+  const all = [];
+  let from = null;
+  do {
+    const page = await get('schedules', { from }, signal);
+    all.push(...page.schedules);
+    from = page.next;
+  } while (from);
+  $('schedules').tBodies[0].replaceChildren(...all.map(row));
+  $('schedules').hidden = !all.length;
+  const failing = all.filter(schedule => schedule.lastFailure).length;
+  say($('schedules-news'), !all.length ? "No schedule pushes to a queue that you may read. 'ftq schedule add' adds one."
+    : `${counted(all.length, 'schedule')}.${failing ? ` The last push of ${failing} failed.` : ''}`);
+};
+
+export const schedulesView = {
+  element: $('schedules-view'),
+
+  open(place, figures, signal) {
+    $('schedules').hidden = true;
+    say($('schedules-news'), upgradeNote(figures, 'Schedules need'));
+    if (figures.level >= 3) load(signal).catch(reportIn($('schedules-news')));
+  },
+};

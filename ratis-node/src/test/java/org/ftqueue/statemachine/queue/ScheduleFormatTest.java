@@ -1,0 +1,82 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ScheduleInfo.Run;
+import org.ftqueue.schedule.Progress;
+import org.ftqueue.schedule.Step;
+import org.ftqueue.schedule.StoredSchedule;
+import org.ftqueue.wire.Golden;
+import org.junit.jupiter.api.Test;
+
+/** What nodes store of schedules is exactly the bytes of the golden files. */
+class ScheduleFormatTest {
+    private static final long TIME = 1_800_000_000_000L;
+    private static final long DAY = 86_400_000;
+
+    private static List<StoredSchedule> read(byte[] bytes) throws IOException {
+        List<StoredSchedule> schedules = new ArrayList<>();
+        assertThat(ScheduleFormat.readUpToQueues(new DataInputStream(new ByteArrayInputStream(bytes)), schedules::add))
+                .isZero();
+        return schedules;
+    }
+
+    @Test
+    void inASnapshot() throws IOException {
+        byte[] golden = Golden.bytes("schedules-snapshot");
+        List<StoredSchedule> schedules = read(golden);
+
+        StoredSchedule report = schedules.get(0);
+        Instant due = Instant.ofEpochMilli(TIME);
+        assertThat(report.definition()).hasToString("'report' to 'jobs': 0 9 * * 1-5 (Europe/Berlin)");
+        assertThat(report)
+                .isEqualTo(new StoredSchedule(
+                        report.definition(),
+                        Identity.client("ann"),
+                        5_000_000_000L,
+                        new Progress(
+                                TIME,
+                                List.of(
+                                        new Progress.Span(TIME - 9 * DAY, TIME - 2 * DAY),
+                                        new Progress.Span(TIME, TIME))),
+                        7,
+                        0,
+                        Optional.of(new Run(due, Optional.of(ItemId.parse("3-1042")), ""))));
+        assertThat(schedules.get(1).last()).contains(new Run(due, Optional.empty(), "full"));
+        assertThat(QueueModelTest.write(out -> {
+                    ScheduleFormat.write(out, schedules);
+                    out.writeInt(0);
+                }))
+                .isEqualTo(golden);
+    }
+
+    @Test
+    void aSnapshotThatIsCutOffIsRefused() {
+        byte[] golden = Golden.bytes("schedules-snapshot");
+        for (int length = 0; length < golden.length; length++) {
+            byte[] cut = Arrays.copyOf(golden, length);
+            assertThatIOException().isThrownBy(() -> read(cut));
+        }
+    }
+
+    @Test
+    void inTheLog() {
+        Step step =
+                new Step("report", 5_000_000_000L, TIME - DAY, TIME, Optional.of(new Progress.Span(TIME - DAY, TIME)));
+        assertThat(step.encode()).isEqualTo(Golden.bytes("schedule-step"));
+        assertThat(Step.decode(step.encode()))
+                .isEqualTo(step)
+                .hasToString("run schedule 'report' for 2027-01-15T08:00:00Z");
+    }
+}

@@ -1,0 +1,123 @@
+package org.ftqueue.shell.command.schedule;
+
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Iterator;
+import java.util.Objects;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.AddSchedule;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.schedule.DueTimes;
+import org.ftqueue.shell.command.queue.LevelThree;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Field;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "add",
+        description = {
+            "Add a schedule, which pushes one item to a queue at each due time.",
+            "After an outage it pushes once, not once for each missed time.",
+            "Adding the same schedule again changes nothing."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq schedule add report --cron '0 9 * * MON-FRI' --zone Europe/Berlin jobs daily",
+            "  ftq schedule add cleanup --every 5m jobs clean",
+            "  ftq schedule add cleanup --every 1h jobs clean --replace"
+        })
+final class ScheduleAdd extends ShellCommand implements DashedWords {
+    @Parameters(index = "0", paramLabel = "SCHEDULE", description = "Name of the schedule, such as daily-report.")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "LABEL", description = "Label of the queue, which must exist.")
+    private String label = "";
+
+    @Parameters(index = "2", paramLabel = "ITEM", description = "The item to push, of at most 16 KiB.")
+    private String item = "";
+
+    @Option(
+            names = "--cron",
+            paramLabel = "EXPRESSION",
+            description = "Minute, hour, day, month and weekday, in quotes, as in a crontab.")
+    private @Nullable String cron;
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            completionCandidates = Zones.class,
+            description = "Time zone of --cron, such as Europe/Berlin (default: UTC).")
+    private @Nullable String zone;
+
+    @Option(
+            names = "--every",
+            paramLabel = "DURATION",
+            description = "Interval instead of --cron, from 1s to 366d. 5m is due at :00, :05 and so on.")
+    private @Nullable Duration every;
+
+    @Option(names = "--replace", description = "Replace the schedule of this name, if there is one.")
+    private boolean replace;
+
+    /** The names of time zones, for completion. */
+    static final class Zones implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return ZoneId.getAvailableZoneIds().stream()
+                    .filter(id -> id.contains("/") || id.equals("UTC"))
+                    .sorted()
+                    .iterator();
+        }
+    }
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        Timetable timetable = Invocation.checked(this::timetable);
+        DueTimes times = Invocation.checked(() -> DueTimes.of(timetable));
+        AddSchedule add = Invocation.checked(() ->
+                new AddSchedule(new ScheduleDefinition(name, timetable, Label.of(label), Item.of(item)), replace));
+        Operations operations = new Operations(shell);
+        Operations.Done done;
+        try {
+            done = LevelThree.required(() -> operations.change(add));
+        } catch (Failure failure) {
+            throw failure.isRejected(Reason.SCHEDULE_EXISTS)
+                    ? failure.because(
+                            "schedule '" + name + "' exists with other times, another queue or another item; add"
+                                    + " --replace, or choose another name (" + Reason.SCHEDULE_EXISTS + ")")
+                    : failure;
+        }
+        boolean changed = done.number() > 0;
+        if (!changed) {
+            shell.output().remark("nothing changed: schedule '" + name + "' exists already");
+        } else if (shell.output().forPeople()) {
+            shell.output()
+                    .remark("schedule '" + name + "' is next due at "
+                            + ScheduleList.inZone(timetable, times.next(System.currentTimeMillis())));
+        }
+        return operations.print(done, Field.onlyData("name", name), Field.onlyData("changed", changed));
+    }
+
+    private Timetable timetable() {
+        if (cron != null && every == null) {
+            return Timetable.cron(cron, Objects.requireNonNullElse(zone, "UTC"));
+        } else if (cron != null || every == null) {
+            throw Failure.usage("give either --cron, such as --cron '0 9 * * MON-FRI', or --every, such as --every 5m");
+        } else if (zone != null) {
+            throw Failure.usage(
+                    "--every has no time zone; leave out --zone, or use --cron '0 9 * * *' for a time of day");
+        }
+        return Timetable.every(every);
+    }
+}

@@ -1,0 +1,22 @@
+package org.ftqueue.shell.command.schedule;
+
+import org.ftqueue.shell.invocation.CommandGroup;
+import org.ftqueue.shell.invocation.Subcommands;
+import picocli.CommandLine.Command;
+
+/** {@code ftq schedule}: items that the cluster pushes at given times. */
+@Command(
+        name = "schedule",
+        description = {
+            "Push an item again and again, by a cron expression or at an interval.",
+            "The cluster pushes it once for each due time, also when nodes fail.",
+            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+        },
+        footer = {
+            "",
+            "To begin:",
+            "  ftq schedule add report --cron '0 9 * * MON-FRI' --zone Europe/Berlin jobs daily",
+            "  ftq schedule list"
+        })
+@Subcommands({ScheduleAdd.class, ScheduleList.class, ScheduleRemove.class})
+public final class ScheduleCommands extends CommandGroup {}

@@ -1,0 +1,113 @@
+package org.ftqueue.shell.command.schedule;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.QueueCommand.Query.ListSchedules;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.api.ScheduleInfo.Run;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.shell.command.queue.LevelThree;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Column;
+import org.ftqueue.shell.render.Table;
+import org.ftqueue.wire.queue.QueueOps;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "list",
+        description = {
+            "List schedules with their next due times and their last results.",
+            "Times are in the zone of each schedule. JSON has the next three.",
+            "Plain output has six columns, separated by tabs: name, when, queue, next, last, result."
+        },
+        footer = {"", "Examples:", "  ftq schedule list", "  ftq schedule list -o json"})
+final class ScheduleList extends ShellCommand {
+    private static final Table<ScheduleInfo> TABLE = new Table<ScheduleInfo>()
+            .column(Column.everywhere("name"), info -> info.definition().name())
+            .column(Column.everywhere("when").rank(1), info -> info.definition().timetable())
+            .column(Column.everywhere("queue"), info -> info.definition().queue())
+            .column(Column.everywhere("next"), info -> next(info).stream().findFirst())
+            .column(Column.everywhere("last").rank(2), info -> info.last().map(run -> inZone(info, run.due())))
+            .column(Column.everywhere("result"), info -> info.last().map(ScheduleList::result))
+            .column(Column.onlyData("cron"), info -> cron(info).map(Timetable.Cron::expression))
+            .column(Column.onlyData("zone"), info -> cron(info).map(Timetable.Cron::zone))
+            .column(Column.onlyData("everyMillis"), ScheduleList::everyMillis)
+            .column(Column.onlyData("item"), info -> info.definition().item())
+            .column(Column.onlyData("creator"), info -> unlessEmpty(info.creator()))
+            .column(Column.onlyData("pushes"), ScheduleInfo::pushes)
+            .column(Column.onlyData("failures"), ScheduleInfo::failures)
+            .column(Column.onlyData("lastItemId"), info -> info.last().flatMap(Run::item))
+            .column(Column.onlyData("lastFailure"), info -> info.last().flatMap(run -> unlessEmpty(run.failure())))
+            .column(Column.onlyJson("nextTimes"), info -> new Cell.Names(next(info)));
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        Operations operations = new Operations(shell);
+        List<ScheduleInfo> all = new ArrayList<>();
+        Optional<ListSchedules> next = Optional.of(ListSchedules.FIRST);
+        Operations.Done done;
+        do {
+            ListSchedules query = next.orElseThrow();
+            done = LevelThree.required(() -> operations.read(query, false));
+            ScheduleInfo.Page page =
+                    QueueOps.LIST_SCHEDULES.decodeReply(done.applied().reply());
+            all.addAll(page.schedules());
+            next = page.next();
+        } while (next.isPresent());
+        ExitCode code = shell.print(TABLE.of("schedules", all, done.position()));
+        if (shell.output().forPeople()) {
+            all.forEach(info -> info.last()
+                    .flatMap(run -> unlessEmpty(run.failure()))
+                    .ifPresent(why -> shell.output().remark(info.definition().name() + " failed: " + why)));
+        }
+        return code;
+    }
+
+    private static String result(Run run) {
+        return run.item().map(id -> "pushed " + id).orElse("failed");
+    }
+
+    private static Optional<String> unlessEmpty(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+
+    private static Optional<Timetable.Cron> cron(ScheduleInfo info) {
+        return info.definition().timetable() instanceof Timetable.Cron cron ? Optional.of(cron) : Optional.empty();
+    }
+
+    private static Optional<Long> everyMillis(ScheduleInfo info) {
+        return info.definition().timetable() instanceof Timetable.Every every
+                ? Optional.of(every.millis())
+                : Optional.empty();
+    }
+
+    private static List<String> next(ScheduleInfo info) {
+        return info.next().stream().map(time -> inZone(info, time)).toList();
+    }
+
+    private static String inZone(ScheduleInfo info, Instant time) {
+        return inZone(info.definition().timetable(), time.toEpochMilli());
+    }
+
+    /** Returns a time as in RFC 3339, with the offset of the timetable's zone; in UTC if this JDK does not know that zone. */
+    static String inZone(Timetable timetable, long millis) {
+        ZoneId zone;
+        try {
+            zone = timetable instanceof Timetable.Cron cron ? ZoneId.of(cron.zone()) : ZoneOffset.UTC;
+        } catch (DateTimeException unknown) {
+            zone = ZoneOffset.UTC;
+        }
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                Instant.ofEpochMilli(millis).atZone(zone));
+    }
+}
