@@ -22,6 +22,7 @@ import org.ftqueue.it.load.Drain;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Recorder;
 import org.ftqueue.it.load.RecordingClient;
+import org.ftqueue.it.load.RunningSchedule;
 import org.ftqueue.it.load.StandingBacklog;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.load.chat.ChatCrowd;
@@ -65,6 +66,7 @@ public final class Campaign implements AutoCloseable {
     private final List<String> violations = new ArrayList<>();
     private final TestCluster cluster;
     private final StandingBacklog backlog;
+    private final RunningSchedule schedule = new RunningSchedule();
 
     /**
      * Starts the cluster. Does not wait for it.
@@ -118,6 +120,7 @@ public final class Campaign implements AutoCloseable {
         progress.accept("filling the standing backlog");
         try (RecordingClient creator = new RecordingClient(options, recorder)) {
             backlog.start(creator);
+            schedule.start(creator);
         }
         SplittableRandom random = new SplittableRandom(plan.seed());
         Workload workload = new Workload(plan.clients(), OUTSTANDING, PAUSE_MILLIS, QUEUES, random.nextLong());
@@ -236,6 +239,7 @@ public final class Campaign implements AutoCloseable {
     private Recorded recorded(List<LeaderInterval> leaders, Verdict replicas) {
         List<String> incidents = new ArrayList<>(violations);
         backlog.violation().ifPresent(incidents::add);
+        incidents.addAll(schedule.violations());
         incidents.addAll(cluster.incidents());
         return new Recorded(
                 plan,
@@ -251,6 +255,8 @@ public final class Campaign implements AutoCloseable {
     private void drain(ClientOptions options) throws InterruptedException {
         backlog.finish();
         progress.accept(backlog.checkedItems() + " items of the standing backlog were checked");
+        schedule.finish(options);
+        progress.accept(schedule.checkedItems() + " items of the schedule were checked");
         WorkDrain.all(options, workRecorder);
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             Drain.all(client, recorder);

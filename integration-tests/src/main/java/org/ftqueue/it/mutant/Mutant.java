@@ -209,6 +209,21 @@ public enum Mutant {
                     "out.writeLong(id.number())",
                     "out.writeLong(id.number() & 0xF)")),
 
+    FIRES_TWICE(
+            "a schedule fires twice: a new leader runs the last due time again",
+            List.of(FaultKind.KILL_LEADER),
+            new Patch("schedule/Planner.java", "            if (step != null) {\n", """
+                    if (plans.isEmpty() && schedule.last().isPresent()) {
+                        long due = schedule.last().get().due().toEpochMilli();
+                        step = step(schedule, due, new Progress.Span(due, due));
+                    }
+                    if (step != null) {
+                    """),
+            new Patch(
+                    "schedule/StoredSchedule.java",
+                    "progress.doneWithin(run.toMillis(), run.toMillis()) == null",
+                    "true")),
+
     DELETES_LISTED_CHUNKS(
             "a chunk is deleted once a snapshot is newer, although that snapshot lists it",
             List.of(FaultKind.KILL_FOLLOWER),
