@@ -1,5 +1,6 @@
 package org.ftqueue.schedule;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,13 +15,16 @@ public final class Planner {
     /** Replicas follow no time of day beyond the year 2200. */
     private static final long LAST_MILLIS = 7_258_118_400_000L;
 
+    /** A clock that is less behind the cursor only differs from that of the previous leader. */
+    private static final long JUMP_MILLIS = 60_000;
+
     private final Consumer<String> warnings;
     private Map<String, Plan> plans = new HashMap<>();
 
     /** @param times null if this node cannot work them out */
     private record Plan(StoredSchedule schedule, @Nullable DueTimes times, Progress.@Nullable Span next) {}
 
-    /** @param warnings gets one line for each schedule whose zone this node does not know */
+    /** @param warnings gets one line for each schedule whose zone this node does not know, or whose time jumps back */
     public Planner(Consumer<String> warnings) {
         this.warnings = warnings;
     }
@@ -58,11 +62,17 @@ public final class Planner {
         }
     }
 
-    private static @Nullable Step step(Plan plan, long nowMillis) {
+    private @Nullable Step step(Plan plan, long nowMillis) {
         StoredSchedule schedule = plan.schedule();
         DueTimes times = plan.times();
         Progress.Span next = plan.next();
-        if (nowMillis < schedule.progress().cursorMillis()) {
+        if (nowMillis < schedule.progress().cursorMillis() - JUMP_MILLIS) {
+            warnings.accept("schedule '" + schedule.definition().name() + "' was at "
+                    + Instant.ofEpochMilli(schedule.progress().cursorMillis()) + ", and this node's clock says "
+                    + Instant.ofEpochMilli(nowMillis) + "; check the clocks of all nodes");
+            // The true times that passed under a clock that was ahead count as an outage.
+            return step(schedule, schedule.progress().lastDoneUpTo(nowMillis), null);
+        } else if (nowMillis < schedule.progress().cursorMillis()) {
             return step(schedule, nowMillis, null);
         } else if (times == null || next == null || nowMillis < next.toMillis()) {
             return null;

@@ -47,6 +47,15 @@ public record Progress(long cursorMillis, List<Span> done) {
         return null;
     }
 
+    /** Returns the latest time up to this one that is done; this time itself if none is. */
+    public long lastDoneUpTo(long millis) {
+        return done.stream()
+                .filter(span -> span.fromMillis() <= millis)
+                .mapToLong(span -> Math.min(span.toMillis(), millis))
+                .max()
+                .orElse(millis);
+    }
+
     /** Returns the time from here up to the next due time that is not done; the span ends with that due time. */
     public Span next(DueTimes times, long afterMillis) {
         long from = afterMillis;

@@ -70,6 +70,8 @@ class SchedulesTest {
     /** The leader looks now, and then after each ten minutes. */
     private void lead(Duration time) {
         order(steps());
+        // After a jump back, the first step only sets the cursor.
+        order(steps());
         for (long left = time.toMinutes(); left > 0; left -= 10) {
             cluster.after(ofMinutes(10));
             order(steps());
@@ -180,7 +182,8 @@ class SchedulesTest {
         lead(ofHours(1));
         elect(ofDays(-3_650));
         lead(ofHours(2));
-        assertThat(pushedHours()).containsExactly(1L, 87_601L, 87_602L, 3L, 4L);
+        assertThat(pushedHours()).containsExactly(1L, 87_601L, 87_602L, 2L, 3L, 4L);
+        assertThat(warnings).singleElement().asString().contains("check the clocks");
     }
 
     @Test
@@ -194,7 +197,7 @@ class SchedulesTest {
         cluster.apply(new QueueCommand.Purge(JOBS));
         elect(ofDays(-3_650));
         lead(ofHours(2));
-        assertThat(pushedHours()).containsExactly(121L, 122L);
+        assertThat(pushedHours()).containsExactly(120L, 121L, 122L);
     }
 
     @Test
@@ -330,7 +333,7 @@ class SchedulesTest {
         enableAccessControl();
         lead(ofHours(1));
         assertThat(lastFailure()).endsWith("(ACCESS_DENIED)");
-        cluster.apply(new AddSchedule(schedule("report", HOURLY, "x"), true));
+        assertThat(List.of(add(HOURLY), add(HOURLY))).containsExactly(1L, 0L);
         lead(ofHours(1));
         assertThat(pushedHours()).containsExactly(2L);
     }
@@ -345,7 +348,8 @@ class SchedulesTest {
         ScheduleDefinition own = new ScheduleDefinition("report", HOURLY, Label.of("other"), Item.of("y"));
         assertThat(listed()).isEmpty();
         assertThat(reason(cluster.ask(new AddSchedule(own, true)))).isEqualTo(Reason.ACCESS_DENIED);
-        assertThat(reason(cluster.ask(new RemoveSchedule("report")))).isEqualTo(Reason.ACCESS_DENIED);
+        assertThat(((Outcome.Rejected) cluster.ask(new RemoveSchedule("report"))).hint())
+                .isEqualTo("'ben' needs the right 'manage' on the queue of schedule 'report'");
     }
 
     @Test

@@ -72,9 +72,14 @@ final class ScheduledPushes {
 
     private @Nullable String lackingToRemove(QueueAccess access, String name) {
         StoredSchedule old = byName.get(name);
+        // The label is not named: the listing hides it from this caller too.
         return old == null
+                        || access.needs(
+                                        Right.MANAGE,
+                                        QueueRef.of(old.definition().queue()))
+                                == null
                 ? null
-                : access.needs(Right.MANAGE, QueueRef.of(old.definition().queue()));
+                : "the right 'manage' on the queue of schedule '" + name + "'";
     }
 
     private boolean lacksTimeOfDay() {
@@ -89,7 +94,7 @@ final class ScheduledPushes {
             return NO_TIME_OF_DAY;
         } else if (queues.read(queue) == null) {
             return Result.noSuchQueue(queue);
-        } else if (old != null && !add.replace()) {
+        } else if (old != null && !add.replace() && !adopts(call, old, definition)) {
             return old.definition().equals(definition)
                     ? Result.number(0)
                     : new Result.Rejected(
@@ -122,6 +127,13 @@ final class ScheduledPushes {
                                 0,
                                 Optional.empty()));
         return Result.number(1);
+    }
+
+    /** A schedule from before access control has no rights, so an equal one gives it those of its caller. */
+    private static boolean adopts(Handler.Call call, StoredSchedule old, ScheduleDefinition definition) {
+        return old.creator().equals(Identity.UNKNOWN)
+                && !call.caller().identity().equals(Identity.UNKNOWN)
+                && old.definition().equals(definition);
     }
 
     private Result remove(RemoveSchedule remove) {
