@@ -3,6 +3,7 @@
 import asyncio
 import atexit
 import os
+import re
 import selectors
 import sys
 import threading
@@ -249,6 +250,13 @@ def _close_all() -> None:
         engine.close()
 
 
+#: A worker may lack the right to read its queue, so it goes by these hints, whose words protocol.md fixes.
+_THROTTLED = re.compile(
+    r"' (has reached its (rate|limit on leased items), [0-9a-z/]+"
+    r"|is still searching for an item that no earlier item of its group holds back)$"
+)
+
+
 class ItemWait:
     """Waits between two attempts to pop or take, until the node reports an item. Confined to the engine's thread."""
 
@@ -258,6 +266,8 @@ class ItemWait:
         self._ticket = 0
         self._woken: asyncio.Future[None] | None = None
         self._cancelled = False
+        #: Whether the last attempt found ready items that their queue did not deliver yet.
+        self.throttled = False
 
     async def retry(self, attempt: Callable[[], Awaitable[list[T]]], seconds: float) -> list[T]:
         """Returns the first items that an attempt gets; none if `seconds` pass or `cancel` is called before."""
@@ -269,7 +279,7 @@ class ItemWait:
             except RejectedError as error:
                 if error.reason is not Reason.QUEUE_EMPTY:
                     raise
-                empty_at = error.log_index
+                empty_at, self.throttled = error.log_index, bool(_THROTTLED.search(error.hint))
             finally:
                 self._leave_line()
             if self._cancelled or loop.time() >= deadline:

@@ -13,7 +13,7 @@ _LEASE_ID_LABEL = struct.Struct(">IQIIQIB")
 _STATE_DELIVERIES_LENGTH = struct.Struct(">BII")
 _NUMBER = struct.Struct(">q")
 _ATTRIBUTES_BODY = struct.Struct(">HI")
-_PUSHED_AT, _FAILURE = 1, 5
+_PUSHED_AT, _FAILURE, _GROUP = 1, 5, 6
 
 
 def nothing(reply: bytes) -> None:
@@ -90,7 +90,8 @@ def _taken_item(reader: Reader) -> Item:
     attributes = _attributes(Reader(reader.take(attribute_bytes))) if attribute_bytes else {}
     pushed_at = _time(tags.get(_PUSHED_AT, b""))
     failure = _failure(Reader(tags[_FAILURE])) if _FAILURE in tags else None
-    return Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure)
+    group = tags[_GROUP].decode() if _GROUP in tags else None
+    return Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group)
 
 
 def _attributes(reader: Reader) -> dict[str, str]:

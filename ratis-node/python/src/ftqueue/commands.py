@@ -98,22 +98,25 @@ def push(
     key: str | None = None,
     key_for: Duration = 0,
     attributes: Mapping[str, str] | None = None,
+    group: str | None = None,
     ids: bool = False,
 ) -> Command[Pushed]:
     """Adds all items at the end of the queue, or none. A str is stored as UTF-8.
 
     The items become ready after `delay`, or `at` a time of day. They become dead letters if no worker takes them within `ttl`.
     A second push with the same `key` within `key_for` stores nothing. With `ids`, the reply has the id of each item.
+    Of the items of one `group`, one is leased at a time, in the order of their pushes.
     """
     target, batch = _reference(queue), _batch(items)
     adds = (queue, len(items), len(batch) - 2 - 4 * len(items))
-    if not (delay or at or ttl or key is not None or key_for or attributes or ids):
+    if not (delay or at or ttl or key is not None or key_for or attributes or group is not None or ids):
         return Command(b"\x03" + target + batch, _replies.pushed, adds)
     delay_millis, key_millis, ttl_millis = _millis("delay", delay), _millis("key_for", key_for), _millis("ttl", ttl)
     if (key is None) != (key_millis == 0):
         raise ValueError("give both key and key_for, or neither")
     key_bytes = b"" if key is None else _label(key, "key")[1:]
-    if not (at or ttl_millis or attributes or ids):
+    group_bytes = b"" if group is None else _label(group, "group")[1:]
+    if not (at or ttl_millis or attributes or group_bytes or ids):
         options = struct.pack(">Q", delay_millis) + sized(1, key_bytes) + struct.pack(">Q", key_millis)
         return Command(b"\x08" + target + options + batch, _replies.pushed, adds)
     if at and (delay_millis or at.utcoffset() is None or at.timestamp() < 0):
@@ -123,9 +126,21 @@ def push(
     adds = (queue, len(items), adds[2] + len(pairs) * len(items))
     if adds[2] > 1_065_024:
         raise ValueError("bodies and attributes of one push have at most 1,065,024 bytes; push fewer items at once")
-    values = (_unless_zero(delay_millis), key_bytes, _unless_zero(key_millis), pairs, due, _unless_zero(ttl_millis))
-    tags = b"".join(bytes([tag]) + sized(2, value) for tag, value in enumerate(values, 1) if value)
-    return Command((b"\x11" if ids else b"\x10") + target + tags + b"\x00" + batch, _replies.pushed, adds)
+    values = (_unless_zero(delay_millis), key_bytes, _unless_zero(key_millis), pairs, due, _unless_zero(ttl_millis), group_bytes)
+    return Command((b"\x11" if ids else b"\x10") + target + _tags(values) + batch, _replies.pushed, adds)
+
+
+def set_pace(queue: Queue, *, rate: int | None = None, per: Duration = 1, max_leased: int | None = None) -> Command[None]:
+    """Limits the queue to `rate` deliveries in each period `per`, and to `max_leased` leased items, over all workers together.
+
+    0 lifts a limit, and None leaves it as it is.
+    """
+    if rate is None and max_leased is None:
+        raise ValueError("give rate, max_leased or both")
+    period_millis = _within("per in milliseconds", _millis("per", per), 1000, 86_400_000)
+    deliveries = b"" if rate is None else struct.pack(">II", _within("rate", rate, 0, 1_000_000), period_millis if rate else 1000)
+    leases = b"" if max_leased is None else struct.pack(">Q", _within("max_leased", max_leased, 0, 1_000_000))
+    return Command(b"\x19" + _reference(queue) + _tags((deliveries, leases), first=5), _replies.nothing)
 
 
 def pop(queue: Queue, count: int = 1) -> Command[list[bytes]]:
@@ -254,6 +269,10 @@ def _millis(what: str, duration: Duration, most_days: int = 366) -> int:
 
 def _unless_zero(millis: int) -> bytes:
     return struct.pack(">Q", millis) if millis else b""
+
+
+def _tags(values: Sequence[bytes], first: int = 1) -> bytes:
+    return b"".join(bytes([tag]) + sized(2, value) for tag, value in enumerate(values, first) if value) + b"\x00"
 
 
 def _label(label: str | int, what: str = "label") -> bytes:

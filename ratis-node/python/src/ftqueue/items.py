@@ -55,7 +55,7 @@ class Pushed(NamedTuple):
 class Item:
     """An item under a lease. `id` is the same in each delivery, and `deliveries` includes this one.
 
-    Below level 3 an item has no attributes, time or failure, and `queue` is an id unless the take named only one queue.
+    Below level 3 an item has no attributes, time, failure or group, and `queue` is an id unless the take named one queue.
     """
 
     body: bytes
@@ -66,6 +66,7 @@ class Item:
     attributes: dict[str, str]
     pushed_at: datetime | None
     failure: Failure | None
+    group: str | None = None
 
     @property
     def text(self) -> str:

@@ -34,6 +34,8 @@ T = TypeVar("T")
 GRACE_SECONDS = 5.0
 _MOST_FAULTS_IN_A_ROW = 3
 _TICK_SECONDS = 0.1
+#: A worker that ends with empty queues waits so long for a throttled one, and then looks whether others have emptied it.
+_THROTTLED_SECONDS = 1.0
 #: With one take at a time, handlers that become free would wait for its answer before theirs is even sent.
 _MOST_TAKES = 4
 _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
@@ -147,6 +149,8 @@ class Worker:
         self._takes: list[int] = []
         #: Whether the last take got all that it asked for.
         self._plenty = False
+        #: Whether the last take found ready items that their queue did not deliver yet.
+        self._throttled = False
         self._left = options.count
         self._blocker: object = None
         self._watched_at = self._blocked_since = self._now()
@@ -309,7 +313,10 @@ class Worker:
             sent_at = self._now()
             return await self._engine.take(take, queues[0], self._insist)
 
-        items = await wait.retry(attempt, math.inf if alone and not decisive else 0)
+        seconds = _THROTTLED_SECONDS if decisive and self._throttled else 0
+        items = await wait.retry(attempt, math.inf if alone and not decisive else seconds)
+        # A suspect may itself hold the lease that the queue waits for.
+        self._throttled = wait.throttled and not items and not self._suspects
         self._left -= len(items)
         self._plenty = len(items) == count and not options.fair
         if items and options.fair:
@@ -320,7 +327,7 @@ class Worker:
         extend_at, deadline = sent_at + options.lease / 3, self._now() + options.timeout
         for item in items:
             self._begin(_Held(WorkItem(*vars(item).values()), extend_at, deadline))
-        if decisive and not items:
+        if decisive and not items and not self._throttled:
             self._found_nothing()
 
     def _must_not_wait(self) -> bool:

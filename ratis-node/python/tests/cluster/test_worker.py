@@ -64,6 +64,16 @@ class WorkerTest(WithNodes):
         self.client.work(jobs, handler, parallel=4, until_empty=True)
         self.assertEqual((sorted(self.client.pop(results, 99)), listed(jobs)), ([bytes([each]) for each in b"ABCDEFGH"], {}))
 
+    def test_groups_keep_their_order_and_a_rate_does_not_end_the_work(self):
+        jobs, seen = self.queue(), []
+        self.client.set_pace(jobs, rate=10, max_leased=2)
+        for group in "xy":
+            self.client.push(jobs, *"abcd", group=group)
+        self.client.work(jobs, seen.append, parallel=4, until_empty=True)
+        self.assertEqual(["".join(item.text for item in seen if item.group == group) for group in "xy"], ["abcd", "abcd"])
+        self.client.set_pace(jobs, rate=0, per=60)
+        self.assertIn('"rate":null,"maxLeased":2', ftq("queue", "show", jobs, "-o", "json"))
+
     def test_queues_are_served_by_priority_or_in_turn(self):
         for fair, expected in ((False, "abxy"), (True, "axby")):
             seen = []

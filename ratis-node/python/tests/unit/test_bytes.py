@@ -43,6 +43,8 @@ class GoldenTest(unittest.TestCase):
             "command-push-with": commands.push("jobs", "42", delay=timedelta(minutes=10), key="k", key_for=3600),
             "command-push-tagged": commands.push("jobs", "42", key="k", key_for=3600, attributes=ATTRIBUTES, at=MORNING, ttl=60),
             "command-push-for-ids": commands.push(1, "42", delay=600, ids=True),
+            "command-push-group": commands.push(1, "42", group="ann"),
+            "command-configure-pace": commands.set_pace(1, rate=100, per=timedelta(minutes=1), max_leased=20),
             "command-pop": commands.pop(1),
             "command-take": commands.take([1, "jobs"], 10, records=False),
             "command-take-items": commands.take(1, 10, name="h:7"),
@@ -60,7 +62,7 @@ class GoldenTest(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(command.encoded.hex(" "), golden(name).hex(" "))
                 self.assertEqual(command.is_query, name.startswith("query"))
-                self.assertEqual(command.needs_level_3(), name.endswith(("tagged", "ids", "items", "give-back")))
+                self.assertEqual(command.needs_level_3(), name.endswith(("tagged", "ids", "items", "give-back", "group", "pace")))
 
     def test_frames_of_the_client(self):
         key = "ftqkey_1a2b3c4d_" + "00112233445566778899aabbccddeeff" * 2
@@ -95,6 +97,8 @@ class GoldenTest(unittest.TestCase):
         self.assertEqual(_replies.pushed(golden("reply-pushed")), Pushed(True, 5, ("3-1042", "3-1043")))
         taken = Item(b"42", LEASE, "3-1042", "jobs", 1, ATTRIBUTES, MORNING, None)
         self.assertEqual(commands.take(1).decode(golden("reply-taken")), [taken])
+        grouped = Item(b"42", LEASE, "3-1042", "jobs", 1, {}, None, None, "ann")
+        self.assertEqual(commands.take(1).decode(golden("reply-taken-group")), [grouped])
         leased = commands.take([3, 4], records=False).decode(golden("reply-leased-items"))
         self.assertEqual(
             [(item.body, item.id, item.queue, item.deliveries) for item in leased],
@@ -188,6 +192,11 @@ class ArgumentTest(unittest.TestCase):
             ("a str as its value", lambda: commands.push("q", "a", attributes={"n": 1})),
             ("characters out of", lambda: commands.push("q", "a", attributes={"a b": ""})),
             ("push fewer items", lambda: commands.push("q", *["a"] * 100, attributes={"a": "x" * 16_000})),
+            ("a group must have 1 to 255 bytes", lambda: commands.push("q", "a", group="")),
+            ("give rate, max_leased or both", lambda: commands.set_pace("q")),
+            ("rate must be an int, not str", lambda: commands.set_pace("q", rate="100/s")),
+            ("per in milliseconds must be 1,000 to", lambda: commands.set_pace("q", rate=1, per=0.5)),
+            ("max_leased must be 0 to 1,000,000", lambda: commands.set_pace("q", max_leased=-1)),
             ("count must be 1 to 10,000", lambda: commands.pop("q", 0)),
             ("count must be an int, not float", lambda: commands.pop("q", 1.0)),
             ("0 seconds to 7 days", lambda: commands.take("q", lease=timedelta(days=8))),

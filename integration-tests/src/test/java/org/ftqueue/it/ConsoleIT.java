@@ -22,6 +22,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
@@ -110,6 +111,22 @@ class ConsoleIT {
 
     private static List<String> texts(List<ItemId> ids) {
         return ids.stream().map(ItemId::toString).toList();
+    }
+
+    @Test
+    void theLimitsOfAQueueAndTheGroupOfAnItemAreShown() throws Exception {
+        QueueRef events = create("events");
+        client.configure(QueueCommand.Configure.pace(events, Rate.perSecond(100), 20))
+                .join();
+        List<ItemId> ids = push(events, PushOptions.NONE.inGroup(Label.of("<b>ann</b>")), mails(1));
+        page.open(address + token);
+
+        page.click("events");
+        page.await("#figures dd", "100/s");
+        assertThat(page.texts("#figures dt")).contains("Rate limit", "Max leased");
+        page.click("Ready");
+        page.click(ids.get(0).toString());
+        page.await("#item-record", "<b>ann</b>");
     }
 
     @Test

@@ -37,7 +37,7 @@ final class QueueContract {
                                 "listed-*",
                                 "[0-9]+\tlisted-1\t0\n[0-9]+\tlisted-2\t0\n",
                                 "position queues[] id label size bytes leased delayed dead oldestReadyMillis waiting"
-                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes")
+                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes rate maxLeased")
                         .after("queue create listed-1", "queue create listed-2"),
                 answering("queue push", "jobs one two", "", "pushed size ids position requestId")
                         .after("queue create jobs"),
@@ -76,7 +76,7 @@ final class QueueContract {
                                 "shown",
                                 "[0-9]+\tshown\t0\t0\t0\t0\t0\n",
                                 "id label size leased delayed dead oldestReadyMillis bytes pushed popped maxDeliveries"
-                                        + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes")
+                                        + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes rate maxLeased")
                         .after("queue create shown"),
                 answering("queue set", "options --max-deliveries 5", "", "maxDeliveries deadLetters position requestId")
                         .after("queue create options"));
@@ -90,7 +90,7 @@ final class QueueContract {
                                 "31 --state leased",
                                 "[0-9]+-0\tleased\t31\t2\tw2\tslow\tone\n",
                                 "more position items[] id item state queue deliveries bytes attributes.a pushedAt dueAt"
-                                        + " expiresAt holder.identity holder.worker holder.since failure.reason failure.at"
+                                        + " expiresAt group holder.identity holder.worker holder.since failure.reason failure.at"
                                         + " failure.identity failure.worker failure.queue")
                         .after(
                                 "queue create 31",

@@ -56,6 +56,11 @@ public final class WorkItem {
         return record.map(item -> item.attributes().values()).orElse(Map.of());
     }
 
+    /** Returns the key of its group; empty if it has none. No later item of the group is delivered while this one is leased or delayed. */
+    public Optional<Label> group() {
+        return record.flatMap(QueuedItem::group);
+    }
+
     /** Returns how often it was delivered, this time included, without the deliveries that went back uncounted. */
     public int deliveries() {
         return record.map(QueuedItem::deliveries).orElse(lease().delivery());

@@ -36,6 +36,9 @@ final class WorkLoop {
 
     private static final Duration ANY_TIME = Duration.ofDays(1);
 
+    /** A worker that ends with empty queues waits so long for a throttled one, and then looks whether others have emptied it. */
+    private static final Duration WHILE_THROTTLED = Duration.ofSeconds(1);
+
     private final FtqClient client;
     private final EventThread thread;
     private final WorkOptions options;
@@ -63,6 +66,9 @@ final class WorkLoop {
     private long left;
     private ItemWait wait;
     private boolean taking;
+
+    /** The last take found ready items that their queue did not deliver yet. */
+    private boolean throttled;
 
     /** Takes nothing any more, for whatever reason. */
     private boolean stopping;
@@ -169,12 +175,13 @@ final class WorkLoop {
         taking = true;
         boolean last = mustNotWait();
         QueueCommand take = requests.take((int) Math.min(left - exchanging, free()));
+        Duration ifLast = throttled ? WHILE_THROTTLED : Duration.ZERO;
         wait = new ItemWait(
                 client,
                 client.dispatcher(),
                 take,
                 options.queues(),
-                last ? Duration.ZERO : ANY_TIME,
+                last ? ifLast : ANY_TIME,
                 client.dispatcher().nowNanos());
         wait.start()
                 .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
@@ -183,6 +190,8 @@ final class WorkLoop {
 
     /** @param last nothing else was under way here that could have filled the queues */
     private void taken(QueueCommand take, Outcome outcome, boolean last) {
+        // A suspect may itself hold the lease that the queue waits for.
+        throttled = faults.suspects() == 0 && Throttling.explains(outcome);
         if (outcome instanceof Outcome.Applied applied) {
             requests.items(take, applied.reply()).thenAccept(items -> {
                 begin(items);
@@ -197,7 +206,7 @@ final class WorkLoop {
             return;
         }
         if (isRefused(outcome, Reason.QUEUE_EMPTY)) {
-            if (last) {
+            if (last && !throttled) {
                 foundNothing();
             }
         } else if (!requests.fallsBack(take, outcome)) {

@@ -22,7 +22,7 @@ import org.ftqueue.env.Randomness;
  * @param firstDelay   the shortest backoff, after an item's first failure; each further failure doubles it, and jitter adds up to half
  * @param longestDelay the longest backoff, jitter included
  * @param count        the worker ends after so many items
- * @param untilEmpty   it ends when nothing is ready and none of its handlers runs
+ * @param untilEmpty   it ends when nothing is ready and none of its handlers runs; a rate or a limit on leased items does not end it
  * @param fair         it serves its queues in turn
  * @param name         how listings show it as the holder of an item; 1 to 128 bytes of UTF-8 (default: {@code HOST:PID})
  */

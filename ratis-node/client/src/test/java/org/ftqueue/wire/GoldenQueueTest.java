@@ -109,6 +109,10 @@ class GoldenQueueTest {
                 "command-set-options",
                 new QueueCommand.SetOptions(BY_ID, new QueueOptions(5, Optional.of(Label.of("failed")))));
         commands.putAll(commandsOfLevelThree());
+        commands.put(
+                "command-push-group",
+                new QueueCommand.Push(BY_ID, List.of(Item.of(42)), PushOptions.NONE.inGroup(Label.of("ann"))));
+        commands.put("command-configure-pace", QueueCommand.Configure.pace(BY_ID, Rate.parse("100/m"), 20));
         commands.put("command-skip-lost", new QueueCommand.SkipLost(BY_ID));
         commands.put("command-add-schedule", new QueueCommand.AddSchedule(REPORT, false));
         commands.put("command-replace-schedule", new QueueCommand.AddSchedule(TICK, true));
@@ -294,6 +298,40 @@ class GoldenQueueTest {
                 new ItemPage(List.of(dead, ready), Optional.of(CURSOR)),
                 ItemReplies::page,
                 ItemCodec::decodePage);
+    }
+
+    @Test
+    void aGroupAndThePaceAreTheirGoldenBytes() {
+        QueuedItem grouped = new QueuedItem(
+                ID,
+                JOBS,
+                ItemState.LEASED,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(Label.of("ann")),
+                Attributes.NONE,
+                2,
+                Item.of(42));
+        assertGolden(
+                "reply-taken-group",
+                List.of(new TakenItem(LEASE, grouped)),
+                ItemReplies::taken,
+                ItemCodec::decodeTaken);
+
+        QueueDetails paced = new QueueDetails(
+                new QueuePage.QueueSummary(1, JOBS, 2, 9, 9, 3),
+                3,
+                1,
+                4,
+                5_000,
+                QueueOptions.DEFAULT,
+                new QueueTraffic(5, OptionalDouble.of(2.5), OptionalDouble.empty()),
+                new QueueSettings(false, false, 0, 0, Rate.parse("100/m"), 20));
+        assertGolden("reply-description-pace", paced, QueueReplies::description, QueueReplies::decodeDescription);
     }
 
     @Test

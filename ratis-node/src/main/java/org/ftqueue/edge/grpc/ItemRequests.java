@@ -3,6 +3,7 @@ package org.ftqueue.edge.grpc;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
@@ -16,6 +17,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.Rate;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ForgetKeyRequest;
 import org.ftqueue.grpc.v1.GiveBackRequest;
@@ -41,7 +43,7 @@ final class ItemRequests {
                         ? Optional.of(Instant.ofEpochMilli(request.getDueAtMillis()))
                         : Optional.empty(),
                 request.getTtlMillis(),
-                Optional.empty());
+                WorkRequests.label(request.getGroup()));
         return new QueueCommand.PushForIds(new QueueCommand.Push(
                 Requests.queue(request.getQueue()), WorkRequests.items(request.getItemsList()), options));
     }
@@ -105,7 +107,15 @@ final class ItemRequests {
                 request.hasOptions() ? Optional.of(WorkRequests.options(request.getOptions())) : Optional.empty(),
                 request.hasDropExpired() ? Optional.of(request.getDropExpired()) : Optional.empty(),
                 request.hasMaxItems() ? OptionalLong.of(request.getMaxItems()) : OptionalLong.empty(),
-                request.hasMaxBytes() ? OptionalLong.of(request.getMaxBytes()) : OptionalLong.empty());
+                request.hasMaxBytes() ? OptionalLong.of(request.getMaxBytes()) : OptionalLong.empty(),
+                request.hasRate() ? Optional.of(rate(request)) : Optional.empty(),
+                request.hasMaxLeased() ? OptionalInt.of(request.getMaxLeased()) : OptionalInt.empty());
+    }
+
+    private static Rate rate(ConfigureQueueRequest request) {
+        int count = request.getRate().getCount();
+        long periodMillis = request.getRate().getPeriodMillis();
+        return periodMillis == 0 ? Rate.perSecond(count) : new Rate(count, periodMillis);
     }
 
     private static List<ItemId> ids(ItemIdsRequest request) {

@@ -108,6 +108,7 @@ final class ItemResponses {
                 .setPushedAtMillis(millis(item.pushedAt()))
                 .setDueAtMillis(millis(item.dueAt()))
                 .setExpiresAtMillis(millis(item.expiresAt()))
+                .setGroup(item.group().map(Label::toString).orElse(""))
                 .putAllAttributes(item.attributes().values())
                 .setLength(item.length())
                 .setItem(ByteString.copyFrom(item.body()));

@@ -46,6 +46,7 @@ final class ItemJson {
         json.writeStringField("queue", item.queue().toString());
         json.writeStringField("state", item.state().word());
         json.writeNumberField("deliveries", item.deliveries());
+        JsonText.optional(json, "group", item.group());
         JsonText.optional(json, "pushedAt", item.pushedAt());
         JsonText.optional(json, "dueAt", item.dueAt());
         JsonText.optional(json, "expiresAt", item.expiresAt());

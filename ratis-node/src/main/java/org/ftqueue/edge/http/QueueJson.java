@@ -42,6 +42,12 @@ public final class QueueJson {
         json.writeNumberField("bytes", queue.bytes());
         traffic(json, details.traffic());
         json.writeBooleanField("paused", details.settings().paused());
+        if (details.settings().rate().limits()) {
+            json.writeStringField("rate", details.settings().rate().toString());
+        }
+        if (details.settings().maxLeased() > 0) {
+            json.writeNumberField("maxLeased", details.settings().maxLeased());
+        }
         json.writeBooleanField("forDeadLetters", details.isForDeadLetters());
         Optional<Label> deadLetters = deadLetters(details);
         if (deadLetters.isPresent()) {

@@ -42,6 +42,7 @@ const show = item => {
   describe($('item-record'), [
     ['State', make('span', { className: item.state === 'dead' ? 'bad' : '' }, item.state)],
     ['Queue', queueLink(item.queue)],
+    Boolean(item.group) && ['Group', named(item.group)],
     ['Deliveries', whole(item.deliveries)],
     time('Pushed', item.pushedAt),
     leased && ['Holder', ...holderName(item.holder)],

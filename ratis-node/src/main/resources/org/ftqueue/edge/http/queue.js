@@ -23,8 +23,10 @@ let paused = false;
 const diagnosis = queue => {
   if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; leases go on.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
+  if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn.`;
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
-    + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.');
+    + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.')
+    + (queue.delayed ? ' A delayed item holds back the later items of its group, if it has one.' : '');
 };
 
 const show = (queue, level) => {
@@ -35,6 +37,8 @@ const show = (queue, level) => {
   say($('queue-news'), diagnosis(queue));
   describe($('figures'), [
     ...FIGURES.map(figure => [figure.title, make('span', { className: figureClass(figure, queue) }, figureText(figure, queue))]),
+    Boolean(queue.rate) && ['Rate limit', queue.rate],
+    Boolean(queue.maxLeased) && ['Max leased', String(queue.maxLeased)],
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
   showCharts(queue.id);

@@ -116,6 +116,36 @@ class ItemCallsTest {
     }
 
     @Test
+    void aGroupDeliversOneItemAtATime() {
+        answer("DeleteItems" + JOBS + "ids: '1-0'");
+        answer("PushItems" + JOBS + "items: 'a' items: 'b' group: 'ann'");
+
+        assertThat(answer("TakeItems queues { id: 1 } count: 9"))
+                .endsWith("item: 'a' group: 'ann' } }")
+                .doesNotContain("item: 'b'");
+        assertThat(answer("TakeItems queues { id: 1 }"))
+                .startsWith("QUEUE_EMPTY")
+                .contains("its group");
+        assertThat(answer("Transact operations { push_items {" + JOBS
+                        + "items: 'c' group: 'bob' } } operations { take_items { queues { id: 1 } } }"))
+                .contains("item: 'c' group: 'bob'");
+    }
+
+    @Test
+    void aRateAndALimitOnLeasesAreSetAndLifted() {
+        answer("ConfigureQueue" + JOBS + "rate { count: 100 } max_leased: 20");
+        assertThat(answer("GetQueue" + JOBS))
+                .contains("settings { rate { count: 100 period_millis: 1000 } max_leased: 20 }");
+
+        answer("ConfigureQueue" + JOBS + "rate { count: 5 period_millis: 60000 }");
+        assertThat(answer("GetQueue" + JOBS))
+                .contains("settings { rate { count: 5 period_millis: 60000 } max_leased: 20 }");
+
+        answer("ConfigureQueue" + JOBS + "rate { } max_leased: 0");
+        assertThat(answer("GetQueue" + JOBS)).doesNotContain("rate {", "max_leased");
+    }
+
+    @Test
     void aForgottenKeyIsStoredAgain() {
         String push = "PushItems" + JOBS + "items: 'a' key: 'k' key_millis: 60000";
         assertThat(answer(push)).isEqualTo("ids: '1-1'");

@@ -83,7 +83,8 @@ final class ItemColumns {
                 .column(Column.onlyData("attributes"), item -> attributes(item.attributes()))
                 .column(Column.onlyData("pushedAt"), QueuedItem::pushedAt)
                 .column(Column.onlyData("dueAt"), QueuedItem::dueAt)
-                .column(Column.onlyData("expiresAt"), QueuedItem::expiresAt);
+                .column(Column.onlyData("expiresAt"), QueuedItem::expiresAt)
+                .column(Column.onlyData("group"), QueuedItem::group);
     }
 
     private static Cell holder(QueuedItem.Holder holder) {

@@ -50,6 +50,7 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
         if (items.stream().anyMatch(item -> item.deliveries() > 0)) {
             columns.put(column("deliveries").rank(3), item -> Optional.of(item.deliveries()));
         }
+        columns.put(column("group"), item -> item.group().flatMap(group -> brief(group.toString())));
         columns.put(column("item"), item -> Optional.of(body(item)));
         if (wide) {
             columns.put(column("attributes"), ItemOverview::attributes);

@@ -37,6 +37,7 @@ final class ItemSheet {
     private void describe(QueuedItem item) {
         add("id", item.id().toString());
         add("state", item.state().word() + ", in '" + item.queue() + "'");
+        item.group().ifPresent(group -> add("group", group.toString()));
         add("pushed", item.pushedAt());
         add("deliveries", Integer.toString(item.deliveries()));
         item.holder().ifPresent(holder -> {

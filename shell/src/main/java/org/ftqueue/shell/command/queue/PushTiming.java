@@ -1,5 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import picocli.CommandLine.Option;
 
-/** When pushed items are ready and when they expire, and whether they are pushed at all if they were before. */
+/** When pushed items are ready, in which order, and when they expire; and whether they are pushed at all if they were before. */
 final class PushTiming {
     @Option(names = "--delay", paramLabel = "DURATION", description = "Nobody gets the items before: 10s, 5m, 2h, 7d.")
     private Duration delay;
@@ -28,6 +29,12 @@ final class PushTiming {
             paramLabel = "DURATION",
             description = "Time to live: an item that is ready for so long without a delivery becomes a dead letter.")
     private Duration ttl;
+
+    @Option(
+            names = "--group",
+            paramLabel = "KEY",
+            description = "Of the items with this key, one is leased at a time, in the order of their pushes.")
+    private String group;
 
     @Option(
             names = "--key",
@@ -58,7 +65,16 @@ final class PushTiming {
                 Attributes.NONE,
                 Optional.ofNullable(at).map(TimeOfDay::parse),
                 ttl == null ? 0 : ttl.toMillis(),
-                Optional.empty()));
+                Optional.ofNullable(group).map(PushTiming::groupNamed)));
+    }
+
+    private static Label groupNamed(String name) {
+        int bytes = name.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes == 0 || bytes > Label.MAX_BYTES) {
+            throw Failure.usage(
+                    "the key of a group has 1 to " + Label.MAX_BYTES + " bytes of UTF-8, this one has " + bytes);
+        }
+        return Label.of(name);
     }
 
     /** The options as they are typed. */
@@ -72,6 +88,9 @@ final class PushTiming {
         }
         if (ttl != null) {
             words.addAll(List.of("--ttl", Durations.format(ttl)));
+        }
+        if (group != null) {
+            words.addAll(List.of("--group", group));
         }
         if (key != null) {
             words.addAll(List.of("--key", key, "--for", Durations.format(keyTime)));

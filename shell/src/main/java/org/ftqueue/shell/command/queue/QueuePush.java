@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "Lines of a file are items as a person sees them, whatever system saved it: without a byte-order",
             "mark and carriage returns at their ends, UTF-16 as UTF-8. What is no text is refused; --raw takes",
             "the bytes between line feeds as they are. An empty line is an item too, with a warning.",
-            "--attr, --at, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3."
+            "--attr, --at, --group, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3."
         },
         footer = {
             "",
@@ -50,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "  seq 1000 | ftq queue push jobs --file -",
             "  ftq queue push jobs --file records.bin --raw",
             "  ftq queue push jobs later --delay 10m",
+            "  ftq queue push events opened paid --group account-7      one at a time, in order",
             "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
             "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      not twice a day"
         })

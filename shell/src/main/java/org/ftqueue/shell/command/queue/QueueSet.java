@@ -3,12 +3,13 @@ package org.ftqueue.shell.command.queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
-import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.Rate;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -17,6 +18,7 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "set",
         description = {
-            "Set how often items of a queue are tried, where they go then, and how much it may hold.",
+            "Set how often items are tried, where they go then, and the size and rate limits of a queue.",
             "After its last delivery an item moves to the dead-letter queue, which is made when it is needed.",
             "Needs a cluster at level 2 ('ftq cluster upgrade'); limits and --drop-expired need level 3."
         },
@@ -34,7 +36,9 @@ import picocli.CommandLine.Option;
             "  ftq queue set jobs --max-deliveries 5",
             "  ftq queue set jobs --dead-letters failed",
             "  ftq queue set jobs --max-deliveries 0      try for ever",
-            "  ftq queue set jobs --max-items 100000 --drop-expired"
+            "  ftq queue set jobs --max-items 100000 --drop-expired",
+            "  ftq queue set mail --rate 100/s --max-leased 20",
+            "  ftq queue set mail --rate none --max-leased 0      lift both limits"
         })
 final class QueueSet extends ShellCommand implements DashedWords {
     @Mixin
@@ -69,17 +73,33 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(names = "--max-bytes", paramLabel = "N", description = "The same for bytes of bodies and attributes.")
     private Long maxBytes;
 
+    @Option(
+            names = "--rate",
+            paramLabel = "RATE",
+            description = "Most deliveries to all workers together: 100/s, 5/m, 1000/h, 1/10s; none for no limit.")
+    private @Nullable String rate;
+
+    @Option(
+            names = "--max-leased",
+            paramLabel = "N",
+            description = "Most items that all workers together hold at once; 0 or none for no limit.")
+    private @Nullable String maxLeased;
+
     @Override
     protected ExitCode run(Invocation shell) {
         boolean setsOptions = maxDeliveries != null || deadLetters != null;
-        boolean setsSettings = dropExpired || keepExpired || maxItems != null || maxBytes != null;
+        boolean setsSettings =
+                dropExpired || keepExpired || maxItems != null || maxBytes != null || rate != null || maxLeased != null;
         if (!setsOptions && !setsSettings) {
-            throw Failure.usage("set what? --max-deliveries N, --dead-letters LABEL, --max-items N, --max-bytes N or"
-                    + " --drop-expired; 'ftq queue show' tells them");
+            throw Failure.usage("set what? --max-deliveries N, --dead-letters LABEL, --max-items N, --max-bytes N,"
+                    + " --rate 100/s, --max-leased N or --drop-expired; 'ftq queue show' tells them");
         }
         if (dropExpired && keepExpired) {
             throw Failure.usage("--drop-expired and --keep-expired are given; use one of them");
         }
+        Optional<Rate> newRate =
+                Invocation.checked(() -> Optional.ofNullable(rate).map(Rate::parse));
+        OptionalInt newMaxLeased = maxLeased == null ? OptionalInt.empty() : OptionalInt.of(leaseLimit(maxLeased));
         var queue = argument.queue();
         Operations operations = new Operations(shell);
         QueueDetails now = LevelThree.describe(queue, operations::readNow).details();
@@ -92,7 +112,9 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 setsOptions ? Optional.of(options) : Optional.empty(),
                 dropExpired || keepExpired ? Optional.of(dropExpired) : Optional.empty(),
                 maxItems == null ? OptionalLong.empty() : OptionalLong.of(maxItems),
-                maxBytes == null ? OptionalLong.empty() : OptionalLong.of(maxBytes)));
+                maxBytes == null ? OptionalLong.empty() : OptionalLong.of(maxBytes),
+                newRate,
+                newMaxLeased));
         var done = LevelThree.required(
                 () -> operations.change(setsSettings ? changes : new QueueCommand.SetOptions(queue, options)));
         List<Field> fields = new ArrayList<>(List.of(
@@ -101,11 +123,18 @@ final class QueueSet extends ShellCommand implements DashedWords {
                         "deadLetters", options.deadLettersOf(now.summary().label())),
                 done.position(),
                 done.requestId()));
-        fields.addAll(SettingsColumns.fields(after(now.settings(), changes)));
+        fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings())));
         return operations.print(done, Result.one(fields));
     }
 
-    private static QueueSettings after(QueueSettings old, QueueCommand.Configure changes) {
-        return changes.appliedTo(old);
+    private static int leaseLimit(String text) {
+        if (text.equalsIgnoreCase("none")) {
+            return 0;
+        }
+        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > QueueCommand.MAX_UNREADY) {
+            throw Failure.usage(
+                    "--max-leased is a number from 1 to " + QueueCommand.MAX_UNREADY + ", or 0 or none for no limit");
+        }
+        return Integer.parseInt(text);
     }
 }

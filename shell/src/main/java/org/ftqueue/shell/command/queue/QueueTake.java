@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
             "Get items to work on, which stay in the queue until the work is done.",
             "Nobody else gets them while their leases last. 'ftq queue ack' removes an item when its work is",
             "done; without it, the item is given out again. Exit code 3 if there is none.",
+            "A take gets at most one item of each group.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
             "Needs a cluster at level 2 ('ftq cluster upgrade'); ids, attributes and the holder need level 3."
         },
@@ -80,10 +81,11 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 () -> wait.takeItems(
                         named, operations, shell.options().requestId().isPresent()));
         var done = taken.done();
+        List<TakenItem> records =
+                taken.newer() ? QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply()) : List.of();
+        boolean grouped = records.stream().anyMatch(each -> each.item().group().isPresent());
         List<List<Cell>> rows = taken.newer()
-                ? QueueOps.TAKE_ITEMS.decodeReply(done.applied().reply()).stream()
-                        .map(QueueTake::row)
-                        .toList()
+                ? records.stream().map(QueueTake::row).toList()
                 : Replies.leasedItems(done.applied()).stream()
                         .map(QueueTake::row)
                         .toList();
@@ -92,7 +94,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 Column.everywhere("delivery"),
                 Column.everywhere("item"),
                 taken.newer() ? Column.notPlain("id").rank(1) : Column.onlyData("id"),
-                Column.onlyData("attributes"));
+                Column.onlyData("attributes"),
+                grouped ? Column.notPlain("group") : Column.onlyData("group"));
         return operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
     }
 
@@ -103,7 +106,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 taken.lease().delivery(),
                 item.body(),
                 item.id(),
-                ItemColumns.attributes(item.attributes()));
+                ItemColumns.attributes(item.attributes()),
+                item.group());
     }
 
     private static List<Cell> row(LeasedItem item) {
@@ -112,6 +116,7 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 item.lease().delivery(),
                 item.item(),
                 Cell.ABSENT,
-                ItemColumns.attributes(Attributes.NONE));
+                ItemColumns.attributes(Attributes.NONE),
+                Cell.ABSENT);
     }
 }

@@ -1,8 +1,10 @@
 package org.ftqueue.shell.command.queue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.Rate;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
@@ -23,12 +25,23 @@ final class SettingsColumns {
                         .rank(1),
                 column("maxBytes", all.stream().anyMatch(each -> each.maxBytes() > 0))
                         .titled("max bytes")
+                        .rank(1),
+                column("rate", all.stream().anyMatch(each -> each.rate().limits()))
+                        .rank(1),
+                column("maxLeased", all.stream().anyMatch(each -> each.maxLeased() > 0))
+                        .titled("max leased")
                         .rank(1));
     }
 
     /** Returns a cell for each of the {@link #columns}. */
     static List<Cell> cells(QueueSettings settings) {
-        return Cell.row(settings.paused(), settings.dropExpired(), settings.maxItems(), settings.maxBytes());
+        return Cell.row(
+                settings.paused(),
+                settings.dropExpired(),
+                settings.maxItems(),
+                settings.maxBytes(),
+                Optional.of(settings.rate()).filter(Rate::limits).map(Rate::toString),
+                settings.maxLeased());
     }
 
     /** Returns the columns of one queue with their cells. */

@@ -97,7 +97,7 @@ record ItemProgram(
             throw new WorkerFaultException(UNREAD);
         }
         Map<String, String> variables =
-                ItemVariables.of(item.id(), item.deliveries(), labels.of(item), item.attributes());
+                ItemVariables.of(item.id(), item.deliveries(), labels.of(item), item.group(), item.attributes());
         ProgramRun run = program.start(item.bytes(), variables);
         report.started(item);
         return run;

@@ -12,12 +12,13 @@ import org.ftqueue.api.Label;
 final class ItemVariables {
     private static final String ATTRIBUTE = "FTQ_ATTR_";
     private static final String QUEUE = "FTQ_QUEUE";
+    private static final String GROUP = "FTQ_GROUP";
 
     private ItemVariables() {}
 
     /** Returns whether an inherited variable would pass for one of this item, as in a worker that another worker started. */
     static boolean isOfAnItem(String name) {
-        return name.startsWith(ATTRIBUTE) || name.equals(QUEUE);
+        return name.startsWith(ATTRIBUTE) || name.equals(QUEUE) || name.equals(GROUP);
     }
 
     /**
@@ -25,12 +26,15 @@ final class ItemVariables {
      * Where names collide, the one that needs the least change wins, and then the first in ASCII order.
      *
      * @param queue empty if the label is not known
+     * @param group empty if the item has none
      */
-    static Map<String, String> of(ItemId id, int deliveries, Optional<Label> queue, Map<String, String> attributes) {
+    static Map<String, String> of(
+            ItemId id, int deliveries, Optional<Label> queue, Optional<Label> group, Map<String, String> attributes) {
         Map<String, String> variables = new TreeMap<>();
         variables.put("FTQ_ITEM", id.toString());
         variables.put("FTQ_DELIVERY", Integer.toString(deliveries));
         queue.ifPresent(label -> variables.put(QUEUE, withoutNul(label.toString())));
+        group.ifPresent(name -> variables.put(GROUP, withoutNul(name.toString())));
         Map<String, String> sorted = new TreeMap<>(attributes);
         add(variables, sorted, UnaryOperator.identity());
         add(variables, sorted, ItemVariables::underscored);

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "",
             "Ctrl-C lets running programs finish; a second one ends them and gives their items back. What a",
             "program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
-            "FTQ_DELIVERY, FTQ_QUEUE, and FTQ_ATTR_NAME for each attribute.",
+            "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP if the item has a group, and FTQ_ATTR_NAME for each attribute.",
             "",
             "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
             "7 if the program cannot be run."
@@ -93,7 +93,9 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(names = "--count", paramLabel = "N", description = "End after so many items.")
     private Long count;
 
-    @Option(names = "--until-empty", description = "End when no item is ready.")
+    @Option(
+            names = "--until-empty",
+            description = "End when no item is ready. A rate or --max-leased of a queue does not end it.")
     private boolean untilEmpty;
 
     @Option(

@@ -12,18 +12,33 @@ import org.junit.jupiter.api.Test;
 class ItemVariablesTest {
 
     private static Map<String, String> of(Map<String, String> attributes) {
-        return ItemVariables.of(new ItemId(3, 7, 0), 2, Optional.of(Label.of("a\0b")), attributes);
+        return ItemVariables.of(
+                new ItemId(3, 7, 0), 2, Optional.of(Label.of("a\0b")), Optional.of(Label.of("$g\0")), attributes);
     }
 
     @Test
     void eachNameIsOneThatAShellCanRead() {
         assertThat(of(Map.of("x-trace.id", "$(date)\0\n")))
                 .isEqualTo(Map.of(
-                        "FTQ_ITEM", "3-7",
-                        "FTQ_DELIVERY", "2",
-                        "FTQ_QUEUE", "a\uFFFDb",
-                        "FTQ_ATTR_x_trace_id", "$(date)\uFFFD\n",
-                        "FTQ_ATTR_X_TRACE_ID", "$(date)\uFFFD\n"));
+                        "FTQ_ITEM",
+                        "3-7",
+                        "FTQ_DELIVERY",
+                        "2",
+                        "FTQ_GROUP",
+                        "$g\uFFFD",
+                        "FTQ_QUEUE",
+                        "a\uFFFDb",
+                        "FTQ_ATTR_x_trace_id",
+                        "$(date)\uFFFD\n",
+                        "FTQ_ATTR_X_TRACE_ID",
+                        "$(date)\uFFFD\n"));
+    }
+
+    @Test
+    void anItemWithoutAGroupInheritsNone() {
+        assertThat(ItemVariables.of(new ItemId(3, 7, 0), 1, Optional.empty(), Optional.empty(), Map.of()))
+                .containsOnlyKeys("FTQ_ITEM", "FTQ_DELIVERY");
+        assertThat(ItemVariables.isOfAnItem("FTQ_GROUP")).isTrue();
     }
 
     @Test

@@ -1,0 +1,131 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.Worker;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Groups and limits on deliveries, as the shell and workers meet them. Each test has queues of its own. */
+class GroupsAndRatesIT {
+    @RegisterExtension
+    static final Desk DESK = new Desk();
+
+    private static final Path PAGE =
+            Path.of(System.getProperty("ftq.repository"), "ratis-node/docs/groups-and-rates.md");
+
+    private static String done(String line) {
+        return DESK.inProcess().done(line.split(" "));
+    }
+
+    private static String lease(String take) {
+        return done(take).split("\t")[0];
+    }
+
+    @Test
+    void everyCommandPrintsWhatThePageShows(@TempDir Path home) throws IOException {
+        ConsoleBlocks.assertPrinted(ConsoleBlocks.of(Files.readString(PAGE)), home);
+    }
+
+    @Test
+    void programsSeeGroupsAndLimits() {
+        done("queue create shown");
+        done("queue push shown a --group ann");
+        done("queue push shown b");
+        done("queue set shown --rate 120/2m --max-leased 20");
+
+        assertThat(done("queue show shown -o json")).contains("\"rate\":\"120/2m\",\"maxLeased\":20");
+        assertThat(done("queue show shown -o table")).contains("120/2m", "max leased");
+        assertThat(done("queue set shown --rate none -o json")).contains("\"rate\":null,\"maxLeased\":20");
+        assertThat(done("queue set shown --max-leased none -o json")).contains("\"maxLeased\":0");
+        assertThat(done("queue items shown -o json")).containsSubsequence("\"group\":\"ann\"", "\"group\":null");
+        assertThat(done("queue take shown --count 2 -o json"))
+                .containsSubsequence("\"group\":\"ann\"", "\"group\":null");
+    }
+
+    @Test
+    void aRateDoesNotEndAWorkerThatRunsUntilItsQueuesAreEmpty() {
+
+        done("queue create idle");
+        done("queue create slow");
+        done("queue set slow --rate 3/s");
+        done("queue push slow 1 2 3 --group ann");
+        done("queue push slow 4 5 6 --group bob");
+
+        FtqCommand.Ended ended = DESK.ftq()
+                .run(
+                        "work",
+                        "idle",
+                        "slow",
+                        "--parallel",
+                        "4",
+                        "--until-empty",
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo $FTQ_GROUP$(cat)");
+
+        assertThat(ended.code()).as(ended.err()).isZero();
+        assertThat(ended.out().lines().toList())
+                .hasSize(6)
+                .containsSubsequence("ann1", "ann2", "ann3")
+                .containsSubsequence("bob4", "bob5", "bob6");
+    }
+
+    @Test
+    void aWaitingTakeGetsItsItemWhenTheGroupOrALeaseIsFree() throws Exception {
+        done("queue create grouped");
+        done("queue push grouped a b --group ann");
+        done("queue create limited");
+        done("queue set limited --max-leased 1");
+        done("queue push limited a b");
+
+        for (String queue : List.of("grouped", "limited")) {
+            String first = lease("queue take " + queue + " --lease 1h");
+            FtqCommand.Ended blocked = DESK.inProcess().run("queue", "take", queue);
+            assertThat(blocked.code()).isEqualTo(3);
+            assertThat(blocked.err())
+                    .contains(queue.equals("grouped") ? "earlier item of its group" : "limit on leased items, 1");
+
+            CompletableFuture<String> waiting =
+                    CompletableFuture.supplyAsync(() -> done("queue take " + queue + " --wait 1m"));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> done("queue show " + queue + " -o json").contains("\"waiting\":1"));
+            assertThat(waiting).isNotDone();
+            done("queue ack " + queue + " " + first);
+            assertThat(waiting.get(1, TimeUnit.MINUTES)).endsWith("\tb\n");
+        }
+    }
+
+    @Test
+    void theItemOfAStoppedWorkerStaysFirstInItsGroup() throws Exception {
+        done("queue create stopped");
+        done("queue push stopped a b c --group ann");
+        CompletableFuture<String> begun = new CompletableFuture<>();
+
+        try (FtqClient client =
+                        FtqClient.connect(ClientOptions.of(DESK.cluster().addresses()));
+                Worker worker = client.work("stopped", item -> {
+                    begun.complete(item.group().orElseThrow() + " " + item.text());
+                    new CountDownLatch(1).await();
+                })) {
+            assertThat(begun.get(1, TimeUnit.MINUTES)).isEqualTo("ann a");
+            worker.stopNow();
+        }
+
+        assertThat(done("queue pop stopped --count 9")).isEqualTo("a\nb\nc\n");
+    }
+}
