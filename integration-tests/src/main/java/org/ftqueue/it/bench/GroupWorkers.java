@@ -1,0 +1,137 @@
+package org.ftqueue.it.bench;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.client.Answer;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Three nodes with small heaps, and 64 workers with a connection each. A worker takes one item and acknowledges it: two requests. */
+final class GroupWorkers implements AutoCloseable {
+    private static final int WORKERS = 64;
+    private static final int TRANSACTIONS_AT_ONCE = 4;
+
+    /** Of each request, and of each wait for an item. No lease expires before. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final FtqBacklog nodes;
+    private final List<FtqClient> clients;
+    private int queues;
+
+    /** Hears of each item after its acknowledgement, on any thread. */
+    interface Listener {
+        Listener NONE = (item, taken, acknowledged) -> {};
+
+        void done(QueuedItem item, Position taken, Position acknowledged);
+    }
+
+    GroupWorkers(Distribution distribution) {
+        nodes = new FtqBacklog(distribution, FtqBacklog.SPEC);
+        nodes.create(0);
+        ClientOptions options = ClientOptions.of(cluster().addresses()).withDeadline(TIMEOUT);
+        clients =
+                Stream.generate(() -> FtqClient.connect(options)).limit(WORKERS).toList();
+        Batches.run(WORKERS, WORKERS, i -> clients.get(i).session());
+    }
+
+    TestCluster cluster() {
+        return nodes.cluster();
+    }
+
+    /** Returns one of the clients, for requests between two measurements. */
+    FtqClient client() {
+        return clients.get(0);
+    }
+
+    QueueRef newQueue() {
+        return QueueRef.of(client().create(Label.of("groups-" + queues++)).join());
+    }
+
+    /** Sends so many pushes in their order, 1,000 in each transaction. Returns the pushes a second. */
+    double push(int count, IntFunction<QueueCommand> push) {
+        long begun = System.nanoTime();
+        int most = QueueCommand.Transaction.MAX_OPERATIONS;
+        Batches.run(
+                (count + most - 1) / most,
+                TRANSACTIONS_AT_ONCE,
+                step -> client().transaction(IntStream.range(step * most, Math.min(count, (step + 1) * most))
+                        .mapToObj(push)
+                        .toList()));
+        return perSecond(count, begun);
+    }
+
+    /** Has the workers finish so many items, and returns the items a second. Throws if a request is not applied. */
+    double work(QueueRef queue, int count, Listener listener) {
+        var take =
+                new QueueCommand.TakeItems(new QueueCommand.Take(List.of(queue), 1, 2 * TIMEOUT.toMillis()), "bench");
+        AtomicLong left = new AtomicLong(count);
+        long begun = System.nanoTime();
+        Batches.run(WORKERS, WORKERS, i -> {
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            next(clients.get(i), take, left, listener, ended);
+            return ended;
+        });
+        return perSecond(count, begun);
+    }
+
+    private static void next(
+            FtqClient client,
+            QueueCommand.TakeItems take,
+            AtomicLong left,
+            Listener listener,
+            CompletableFuture<Void> ended) {
+        if (left.getAndDecrement() <= 0) {
+            ended.complete(null);
+            return;
+        }
+        var unused = client.takeWaiting(take, TIMEOUT)
+                .thenCompose(answer -> acknowledge(client, applied(answer), listener))
+                .whenComplete((done, failure) -> {
+                    if (failure == null) {
+                        next(client, take, left, listener, ended);
+                    } else {
+                        left.set(0);
+                        ended.completeExceptionally(failure);
+                    }
+                });
+    }
+
+    private static CompletableFuture<Void> acknowledge(FtqClient client, Outcome.Applied taken, Listener listener) {
+        TakenItem only = QueueOps.TAKE_ITEMS.decodeReply(taken.reply()).get(0);
+        return client.submit(new QueueCommand.Acknowledge(only.lease()))
+                .thenAccept(answer -> listener.done(
+                        only.item(), taken.position(), applied(answer).position()));
+    }
+
+    private static Outcome.Applied applied(Answer answer) {
+        if (answer.outcome() instanceof Outcome.Applied applied) {
+            return applied;
+        }
+        throw new IllegalStateException("a request of a worker was not applied: " + answer.outcome());
+    }
+
+    private static double perSecond(int count, long begunNanos) {
+        return count * 1e9 / (System.nanoTime() - begunNanos);
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(FtqClient::close);
+        nodes.close();
+    }
+}
