@@ -224,6 +224,41 @@ public enum Mutant {
                     "progress.doneWithin(run.toMillis(), run.toMillis()) == null",
                     "true")),
 
+    LEASES_TWO_OF_A_GROUP(
+            "a leased item does not hold back the later items of its group",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch(
+                    "statemachine/queue/Groups.java",
+                    "return name != null && get(name).first() < number;",
+                    "return false;")),
+    RETRIES_OUT_OF_ORDER(
+            "an item that is released joins the end of its group",
+            List.of(FaultKind.KILL_FOLLOWER),
+            new Patch("statemachine/queue/Deliveries.java", "        boolean stranded = dead &&", """
+                    if (!dead && delayMillis == 0 && item.extras().group() != null) {
+                        queue.settle(item);
+                        queue.arrive(after.with(after.extras().moved(queue.idOf(item), false)), stampNanos);
+                        return new GivenBack(Optional.empty(), 0);
+                    }
+                    boolean stranded = dead &&""")),
+    RESTARTS_RATES(
+            "a rate starts again with each leader",
+            Collections.nCopies(3, FaultKind.HAND_OVER),
+            new Patch("ordering/raft/RatisStateMachine.java", "            stateMachine.deliver(\n", """
+                    System.setProperty("mutant.term", Long.toString(at.getTerm()));
+                    stateMachine.deliver(
+                    """),
+            new Patch("statemachine/queue/Heads.java", "    void timePasses(long stampNanos) {\n", """
+                    void timePasses(long stampNanos) {
+                        String term = System.getProperty("mutant.term", "");
+                        if (!term.equals(System.setProperty("mutant.lastTerm", term))) {
+                            for (int id = 1; id < 1_000; id++) {
+                                if (queues.read(id) != null && queues.read(id).settings().rate().limits()) {
+                                    queues.write(id).setPace(Pace.FREE);
+                                }
+                            }
+                        }
+                    """)),
     DELETES_LISTED_CHUNKS(
             "a chunk is deleted once a snapshot is newer, although that snapshot lists it",
             List.of(FaultKind.KILL_FOLLOWER),

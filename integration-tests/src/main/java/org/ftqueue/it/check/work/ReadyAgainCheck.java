@@ -21,7 +21,8 @@ import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /**
  * What nobody settles is ready again when its lease is over, at most 2 s and the time without a leader later; so is what was
- * delayed. It was not if somebody else who asked then got nothing or an item behind it, while its queue was not paused.
+ * delayed. It was not if somebody else who asked then got nothing or an item behind it, while its queue was not paused. A throttled
+ * queue may answer nothing, and a delayed push may wait for its group.
  */
 final class ReadyAgainCheck {
     private static final long LATEST_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -29,6 +30,7 @@ final class ReadyAgainCheck {
     private final Leases leases;
     private final Records records;
     private final Pauses pauses;
+    private final Paces paces;
     private final Outages outages;
     private final Map<Integer, Unready> unready = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
@@ -36,16 +38,17 @@ final class ReadyAgainCheck {
     /** @param next the lease under which somebody got the item afterwards, if somebody did */
     private record Unready(WorkEvent since, long millis, int queue, Optional<Lease> next) {}
 
-    private ReadyAgainCheck(Leases leases, Records records, Pauses pauses, Outages outages) {
+    private ReadyAgainCheck(Leases leases, Records records, Pauses pauses, Paces paces, Outages outages) {
         this.leases = leases;
         this.records = records;
         this.pauses = pauses;
+        this.paces = paces;
         this.outages = outages;
     }
 
     static List<String> violations(
-            WorkHistory history, Leases leases, Records records, Pauses pauses, Outages outages) {
-        ReadyAgainCheck check = new ReadyAgainCheck(leases, records, pauses, outages);
+            WorkHistory history, Leases leases, Records records, Pauses pauses, Paces paces, Outages outages) {
+        ReadyAgainCheck check = new ReadyAgainCheck(leases, records, pauses, paces, outages);
         for (WorkEvent event : history.inOrderOfPosition()) {
             if (event.operation() instanceof Take take) {
                 check.taken(event, take);
@@ -57,7 +60,7 @@ final class ReadyAgainCheck {
     }
 
     private void applied(WorkEvent event, WorkOperation step) {
-        if (step instanceof Push push && push.delayMillis() > 0) {
+        if (step instanceof Push push && push.delayMillis() > 0 && push.group().isEmpty()) {
             for (int value : push.values()) {
                 Optional<Lease> first = leases.first(push.queue(), value);
                 unready.put(value, new Unready(event, push.delayMillis(), push.queue(), first));
@@ -90,6 +93,7 @@ final class ReadyAgainCheck {
             unready.forEach((value, item) -> {
                 if (item.next().isPresent()
                         && passedOver(item, take, given)
+                        && !mayBeThrottled(item.queue(), event)
                         && isOverdue(item, event)
                         && !pauses.mayBePaused(item.queue(), event)) {
                     violations.add("not ready again: " + event + " did not get item " + value + ", of which "
@@ -100,6 +104,11 @@ final class ReadyAgainCheck {
         if (take.leaseMillis() > 0) {
             given.forEach(delivery -> setUnready(event, delivery.lease(), take.leaseMillis()));
         }
+    }
+
+    private boolean mayBeThrottled(int queue, WorkEvent take) {
+        return paces.mayThrottle(queue, take)
+                && take.given().stream().noneMatch(delivery -> delivery.lease().queueId() == queue);
     }
 
     /** Whether a take that got this would have got the item, had it been ready. */

@@ -16,12 +16,14 @@ import org.ftqueue.it.check.work.WorkOperation.Take;
 /**
  * Ready items come in the order in which they were pushed, and from the first queue that has any. Looks only at items that
  * were ready for certain: pushed without a delay, released at once or retried, and given to somebody later. A dead letter
- * that is retried counts as pushed then. A take passes over paused queues.
+ * that is retried counts as pushed then. A take passes over paused and throttled queues. An item with a group is ready
+ * for certain only after a release, since it was the first of its group when it was delivered.
  */
 final class ReadyOrderCheck {
     private final Leases leases;
     private final Records records;
     private final Pauses pauses;
+    private final Paces paces;
     private final Map<Integer, Place> places = new HashMap<>();
     private final Map<Integer, TreeMap<Long, Integer>> ready = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
@@ -30,14 +32,15 @@ final class ReadyOrderCheck {
     /** @param number smaller ones were pushed earlier */
     private record Place(int queue, long number) {}
 
-    private ReadyOrderCheck(Leases leases, Records records, Pauses pauses) {
+    private ReadyOrderCheck(Leases leases, Records records, Pauses pauses, Paces paces) {
         this.leases = leases;
         this.records = records;
         this.pauses = pauses;
+        this.paces = paces;
     }
 
-    static List<String> violations(WorkHistory history, Leases leases, Records records, Pauses pauses) {
-        ReadyOrderCheck check = new ReadyOrderCheck(leases, records, pauses);
+    static List<String> violations(WorkHistory history, Leases leases, Records records, Pauses pauses, Paces paces) {
+        ReadyOrderCheck check = new ReadyOrderCheck(leases, records, pauses, paces);
         for (WorkEvent event : history.inOrderOfPosition()) {
             if (event.operation() instanceof Take take) {
                 check.taken(event, take);
@@ -54,7 +57,9 @@ final class ReadyOrderCheck {
         if (step instanceof Push push) {
             for (int value : push.values()) {
                 arrive(push.queue(), value);
-                if (push.delayMillis() == 0 && leases.first(push.queue(), value).isPresent()) {
+                if (push.delayMillis() == 0
+                        && push.group().isEmpty()
+                        && leases.first(push.queue(), value).isPresent()) {
                     setReady(push.queue(), value);
                 }
             }
@@ -70,9 +75,10 @@ final class ReadyOrderCheck {
         if (row.state() == ItemState.DEAD) {
             arrive(home, row.value());
         }
-        if (leases.firstAfter(row.value(), event)
-                .filter(lease -> lease.queueId() == home)
-                .isPresent()) {
+        if (records.group(row.value()).isEmpty()
+                && leases.firstAfter(row.value(), event)
+                        .filter(lease -> lease.queueId() == home)
+                        .isPresent()) {
             setReady(home, row.value());
         }
     }
@@ -116,7 +122,8 @@ final class ReadyOrderCheck {
         for (int queue : take.queues()) {
             TreeMap<Long, Integer> left = ready(queue);
             boolean here = queue == from;
-            if (!left.isEmpty() && (here ? left.firstKey() < last : !pauses.mayBePaused(queue, event))) {
+            boolean delivers = !pauses.mayBePaused(queue, event) && !paces.mayThrottle(queue, event);
+            if (!left.isEmpty() && (here ? left.firstKey() < last : delivers)) {
                 violations.add("order: " + event + " passed over item "
                         + left.firstEntry().getValue() + ", which was ready");
             }

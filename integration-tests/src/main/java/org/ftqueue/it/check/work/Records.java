@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -19,6 +20,7 @@ final class Records {
     private final Map<ItemId, Integer> valueOf = new HashMap<>();
     private final Set<Integer> withId = new HashSet<>();
     private final Map<Integer, Integer> homes = new HashMap<>();
+    private final Map<Integer, String> groups = new HashMap<>();
     private final Set<Integer> maybeDeleted = new HashSet<>();
     private final Set<Integer> maybeRetried = new HashSet<>();
 
@@ -35,6 +37,7 @@ final class Records {
         for (WorkEvent event : history.events()) {
             for (Push push : event.steps(Push.class)) {
                 push.values().forEach(value -> homes.put(value, push.queue()));
+                push.group().ifPresent(group -> push.values().forEach(value -> groups.put(value, group)));
             }
             if (event.isUnknown() && event.operation() instanceof ById byId) {
                 (byId instanceof Delete ? maybeDeleted : maybeRetried).addAll(valuesOf(byId));
@@ -75,6 +78,16 @@ final class Records {
      */
     int home(int value) {
         return homes.getOrDefault(value, 0);
+    }
+
+    /** Returns the group that the item was pushed in, which it has in every queue. */
+    Optional<String> group(int value) {
+        return Optional.ofNullable(groups.get(value));
+    }
+
+    /** Returns whether any item was pushed in a group. */
+    boolean hasGroups() {
+        return !groups.isEmpty();
     }
 
     /** Returns the values of the items that the operation names, without ids that no answer told. */

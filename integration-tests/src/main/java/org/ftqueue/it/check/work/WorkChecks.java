@@ -13,7 +13,7 @@ public final class WorkChecks {
     private WorkChecks() {}
 
     /**
-     * Each claim, and whether it held. The claims about deletions, retries, pauses and ids are left out if the history has none.
+     * Each claim, and whether it held. The claims about deletions, retries, pauses, ids, groups and limits are left out if the history has none.
      *
      * @param history must end with queues of which everything was taken, and which were purged then
      */
@@ -29,6 +29,7 @@ public final class WorkChecks {
         Outages outages = new Outages(history);
         Records records = new Records(history);
         Pauses pauses = new Pauses(history);
+        Paces paces = new Paces(history);
         Verdict items = ItemsCheck.verdict(history, leases, records);
         verdicts.put("No item was acknowledged twice", of(AcknowledgedOnceCheck.violations(history, leases, records)));
         verdicts.put("At most one lease of an item was good", of(OneLeaseCheck.violations(history)));
@@ -36,12 +37,15 @@ public final class WorkChecks {
                 "No lease and no delay ended early",
                 of(LeaseLengthCheck.violations(history, leases, records, outages)));
         verdicts.put(
-                "Ready items came in their order", of(ReadyOrderCheck.violations(history, leases, records, pauses)));
+                "Ready items came in their order",
+                of(ReadyOrderCheck.violations(history, leases, records, pauses, paces)));
         verdicts.put("Every item was acknowledged, popped, deleted or purged in the end", items);
-        verdicts.put("Repeated and late settlements changed nothing", of(SettlementCheck.violations(history, leases)));
+        verdicts.put(
+                "Repeated and late settlements changed nothing",
+                of(SettlementCheck.violations(history, leases, paces)));
         verdicts.put(
                 "Items of dead workers were ready again in time",
-                of(ReadyAgainCheck.violations(history, leases, records, pauses, outages)));
+                of(ReadyAgainCheck.violations(history, leases, records, pauses, paces, outages)));
         verdicts.put(
                 "Each transaction was seen whole or not at all",
                 items instanceof Verdict.Undecided ? items : of(TransactionCheck.violations(history, leases, records)));
@@ -56,6 +60,21 @@ public final class WorkChecks {
         }
         if (!records.isEmpty()) {
             verdicts.put("No id was given twice, and each item kept its id", of(IdCheck.violations(history)));
+        }
+        if (records.hasGroups()) {
+            verdicts.put(
+                    "No two items of a group were leased at once",
+                    of(GroupLeaseCheck.violations(history, leases, records)));
+            verdicts.put(
+                    "Each group came in its order, also after a retry",
+                    of(GroupOrderCheck.violations(history, leases, records)));
+        }
+        if (!paces.isEmpty()) {
+            verdicts.put(
+                    "No queue delivered more than its rate and one burst", of(RateCheck.violations(history, paces)));
+            verdicts.put(
+                    "No queue had more leased items than its limit",
+                    of(MaxLeasedCheck.violations(history, leases, records, paces)));
         }
         return verdicts;
     }

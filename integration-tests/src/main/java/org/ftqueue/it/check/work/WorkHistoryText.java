@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Rate;
 import org.ftqueue.it.check.EventLine;
 import org.ftqueue.it.check.work.WorkOperation.Acknowledge;
 import org.ftqueue.it.check.work.WorkOperation.Delete;
@@ -20,6 +21,7 @@ import org.ftqueue.it.check.work.WorkOperation.Push;
 import org.ftqueue.it.check.work.WorkOperation.Reject;
 import org.ftqueue.it.check.work.WorkOperation.Release;
 import org.ftqueue.it.check.work.WorkOperation.Retry;
+import org.ftqueue.it.check.work.WorkOperation.SetPace;
 import org.ftqueue.it.check.work.WorkOperation.SetPaused;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 import org.ftqueue.it.check.work.WorkOperation.Transaction;
@@ -46,6 +48,8 @@ import org.ftqueue.it.check.work.WorkOperation.Transaction;
  * c3#1  41..50  list 1 9 = {1-1:6:ready,1-0:5:dead}   @4-0   # id, value and state
  * c3#2  51..60  retry 1 1-0,1-7 = found dead,none     @5-0
  * c3#3  61..70  pause 1 = 1                           @6-0
+ * c3#4  71..80  pace 1 20/s 4 = 0                     @7-0   # rate and most leased items
+ * c1#2  81..90  push 1 7,8 group ann = 4              @8-0
  * </pre>
  */
 public final class WorkHistoryText {
@@ -91,6 +95,7 @@ public final class WorkHistoryText {
                         EventLine.numbers(words[2]),
                         option(words, "delay").map(Long::valueOf).orElse(0L),
                         option(words, "key"),
+                        option(words, "group"),
                         forIds);
             case "take" ->
                 new Take(EventLine.numbers(words[1]), Integer.parseInt(words[2]), Long.parseLong(words[3]), forIds);
@@ -103,6 +108,7 @@ public final class WorkHistoryText {
             case "retry" -> new Retry(Integer.parseInt(words[1]), EventLine.ids(words[2]));
             case "pause" -> new SetPaused(Integer.parseInt(words[1]), true);
             case "resume" -> new SetPaused(Integer.parseInt(words[1]), false);
+            case "pace" -> new SetPace(Integer.parseInt(words[1]), Rate.parse(words[2]), Integer.parseInt(words[3]));
             case "list" ->
                 new ListItems(
                         Integer.parseInt(words[1]),

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Rate;
 
 /** What a worker, or who has work for one, asks of the queues. How each reads as text: {@link WorkHistoryText}. */
 public sealed interface WorkOperation {
@@ -23,8 +24,15 @@ public sealed interface WorkOperation {
      * @param values each pushed once in the life of a history
      * @param key    for ever, as long as a history lasts
      * @param forIds whether it also answers the ids of the items; from level 3 on
+     * @param group  from level 3 on
      */
-    record Push(int queue, List<Integer> values, long delayMillis, Optional<String> key, boolean forIds)
+    record Push(
+            int queue,
+            List<Integer> values,
+            long delayMillis,
+            Optional<String> key,
+            Optional<String> group,
+            boolean forIds)
             implements WorkOperation {
         public Push {
             values = List.copyOf(values);
@@ -34,7 +42,8 @@ public sealed interface WorkOperation {
         @Override
         public String toString() {
             return "push " + queue + " " + joined(values) + (delayMillis > 0 ? " delay " + delayMillis : "")
-                    + key.map(name -> " key " + name).orElse("") + (forIds ? " ids" : "");
+                    + key.map(name -> " key " + name).orElse("")
+                    + group.map(name -> " group " + name).orElse("") + (forIds ? " ids" : "");
         }
     }
 
@@ -165,6 +174,18 @@ public sealed interface WorkOperation {
         @Override
         public String toString() {
             return (paused ? "pause " : "resume ") + queue;
+        }
+    }
+
+    /**
+     * Limits the deliveries of a queue. A history has none with an unknown outcome.
+     *
+     * @param maxLeased 0 for no limit
+     */
+    record SetPace(int queue, Rate rate, int maxLeased) implements WorkOperation {
+        @Override
+        public String toString() {
+            return "pace " + queue + " " + rate + " " + maxLeased;
         }
     }
 

@@ -25,9 +25,9 @@ final class ItemOperator implements UserThreads.User {
     private final WorkClient client;
     private final List<Integer> queues;
 
-    ItemOperator(ClientOptions options, WorkRecorder recorder, WorkQueues queues) {
+    ItemOperator(ClientOptions options, WorkRecorder recorder, List<Integer> queues) {
         this.client = new WorkClient(options, recorder);
-        this.queues = queues.all();
+        this.queues = queues;
     }
 
     @Override

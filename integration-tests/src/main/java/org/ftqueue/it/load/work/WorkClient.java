@@ -49,6 +49,14 @@ final class WorkClient implements RecordedWork {
                 : List.of();
     }
 
+    /** Performs an operation without which the history cannot be judged. */
+    void require(WorkOperation operation) {
+        Ending ending = perform(operation);
+        if (!(ending instanceof Ending.Answered answered) || answered.result() instanceof Result.Rejected) {
+            throw new IllegalStateException("'" + operation + "' was not applied: " + ending);
+        }
+    }
+
     /** Returns the listed items; none if the listing got no answer. */
     List<Result.Row> list(WorkOperation.ListItems list) {
         long invoked = recorder.now();

@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.it.check.Ending;
 import org.ftqueue.it.check.work.WorkOperation.Purge;
+import org.ftqueue.it.check.work.WorkOperation.SetPace;
 import org.ftqueue.it.check.work.WorkOperation.SetPaused;
 import org.ftqueue.it.check.work.WorkOperation.Take;
 
 /** Takes everything that is left, so that what was lost can be told from what was only not done yet. */
 public final class WorkDrain {
-    /** Longer than any lease, and for a busy machine. */
+    /** Since the last item that came. Longer than any lease, and for a busy machine. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final int ITEMS_AT_ONCE = 500;
@@ -22,17 +24,23 @@ public final class WorkDrain {
     private WorkDrain() {}
 
     /**
-     * Resumes the queues that the history paused. Takes also what is leased or delayed, as soon as it is ready. Then purges the queues of the history, which answers that
-     * nothing was left, or how much.
+     * Resumes the queues that the history paused, and lifts their limits. Takes also what is leased or delayed, as soon as it is ready.
+     * Then purges the queues of the history, which answers that nothing was left, or how much.
      */
     public static void all(ClientOptions options, WorkRecorder recorder) throws InterruptedException {
         List<Integer> queues = recorder.queueIds();
         try (WorkClient client = new WorkClient(options, recorder)) {
             recorder.everPaused().forEach(queue -> client.perform(new SetPaused(queue, false)));
+            recorder.everPaced().forEach(queue -> client.require(new SetPace(queue, Rate.NONE, 0)));
             long end = recorder.now() + PATIENCE.toNanos();
             while (!queues.stream().allMatch(queue -> isEmpty(client, queue)) && recorder.now() < end) {
-                client.perform(new Take(queues, ITEMS_AT_ONCE, 0, false));
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                // Groups whose items are on disk deliver only a few at a time.
+                if (client.take(new Take(queues, ITEMS_AT_ONCE, 0, false), Duration.ZERO)
+                        .isEmpty()) {
+                    TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                } else {
+                    end = recorder.now() + PATIENCE.toNanos();
+                }
             }
             for (int queue : queues) {
                 Ending ending = client.perform(new Purge(queue));

@@ -10,7 +10,7 @@ import org.ftqueue.it.load.UserThreads;
 
 /**
  * Workers, and one client who has work for every four of them, in the background until {@link #finish}. With all opcodes, operators
- * also list, delete and retry items, and pause queues. Leases and pauses may run on at the end.
+ * also list, delete and retry items, and pause queues, and {@link PacedWork} is done beside. Leases and pauses may run on at the end.
  */
 public final class WorkLoad extends UserThreads {
     private static final int WORKERS_OF_A_PUSHER = 4;
@@ -36,7 +36,7 @@ public final class WorkLoad extends UserThreads {
                 boolean inPython = opcodes == Opcodes.ALL && i % WORKERS_PER_PYTHON == 0;
                 Supplier<RecordedWork> clients =
                         () -> inPython ? new PythonWorkClient(options, recorder) : new WorkClient(options, recorder);
-                all.add(new Worker(clients, recorder, work, opcodes));
+                all.add(new Worker(clients, recorder, work, work::any, opcodes));
                 if (i % WORKERS_OF_A_PUSHER == 0) {
                     all.add(new Pusher(clients.get(), recorder, work.tasks(), opcodes));
                 }
@@ -44,11 +44,12 @@ public final class WorkLoad extends UserThreads {
             if (workers > 0 && opcodes == Opcodes.ALL) {
                 int mostlyPaused = work.mostlyPaused().orElseThrow();
                 all.add(new Pusher(new WorkClient(options, recorder), recorder, mostlyPaused, opcodes));
-                all.add(new ItemOperator(options, recorder, work));
+                all.add(new ItemOperator(options, recorder, work.all()));
                 all.add(new Pauser(options, recorder, mostlyPaused, Pauser.MOSTLY));
                 // Otherwise workers take nearly every dead letter before an operator can retry it.
                 all.add(new Pauser(options, recorder, work.deadLetters(), Pauser.HALF_OF_THE_TIME));
                 all.add(new Pauser(options, recorder, work.tasks(), Pauser.RARELY));
+                all.addAll(PacedWork.users(creator, options, recorder, work));
             }
             return new WorkLoad(all, seed);
         }

@@ -21,25 +21,30 @@ import org.ftqueue.it.load.RecordingClient;
  */
 record WorkQueues(int tasks, int results, int deadLetters, OptionalInt mostlyPaused) {
     private static final int MOST_DELIVERIES = 5;
+    private static final Label DEAD = Label.of("work.dead");
 
     /** Creates them. The history of the queues must know of every queue, since it judges ids. */
     static WorkQueues create(RecordingClient creator, Opcodes opcodes) {
-        Label dead = Label.of("work.dead");
         WorkQueues queues = new WorkQueues(
-                creator.create("work"),
+                createLikeTasks(creator, "work"),
                 creator.create("work.results"),
-                creator.create(dead.toString()),
-                opcodes == Opcodes.ALL ? OptionalInt.of(creator.create("work.paused")) : OptionalInt.empty());
+                creator.create(DEAD.toString()),
+                opcodes == Opcodes.ALL ? OptionalInt.of(createLikeTasks(creator, "work.paused")) : OptionalInt.empty());
         FtqClient client = creator.library();
-        QueueOptions ofTasks = new QueueOptions(MOST_DELIVERIES, Optional.of(dead));
-        client.setOptions(QueueRef.of(queues.tasks), ofTasks).join();
-        queues.mostlyPaused.ifPresent(
-                id -> client.setOptions(QueueRef.of(id), ofTasks).join());
         for (int each : List.of(queues.results, queues.deadLetters)) {
-            client.setOptions(QueueRef.of(each), new QueueOptions(0, Optional.of(dead)))
+            client.setOptions(QueueRef.of(each), new QueueOptions(0, Optional.of(DEAD)))
                     .join();
         }
         return queues;
+    }
+
+    /** Creates one more queue whose items have as few deliveries as tasks, and the same dead-letter queue. Returns its id. */
+    static int createLikeTasks(RecordingClient creator, String label) {
+        int id = creator.create(label);
+        creator.library()
+                .setOptions(QueueRef.of(id), new QueueOptions(MOST_DELIVERIES, Optional.of(DEAD)))
+                .join();
+        return id;
     }
 
     /** Returns the ids of all of them. */

@@ -54,6 +54,16 @@ public final class WorkRecorder extends ClientRecorder<WorkEvent> {
                 .toList();
     }
 
+    /** Returns the queues whose deliveries a client has asked to limit. */
+    List<Integer> everPaced() {
+        return events().stream()
+                .flatMap(event -> event.operation() instanceof WorkOperation.SetPace change
+                        ? Stream.of(change.queue())
+                        : Stream.empty())
+                .distinct()
+                .toList();
+    }
+
     public WorkHistory history() {
         return new WorkHistory(events(), List.copyOf(outages));
     }

@@ -58,6 +58,8 @@ final class WorkTranslation {
         } else if (operation instanceof WorkOperation.SetPaused change) {
             QueueRef queue = QueueRef.of(change.queue());
             return change.paused() ? new QueueCommand.Pause(queue) : new QueueCommand.Resume(queue);
+        } else if (operation instanceof WorkOperation.SetPace pace) {
+            return QueueCommand.Configure.pace(QueueRef.of(pace.queue()), pace.rate(), pace.maxLeased());
         } else if (operation instanceof WorkOperation.Transaction transaction) {
             return new QueueCommand.Transaction(transaction.operations().stream()
                     .map(WorkTranslation::command)
@@ -78,6 +80,9 @@ final class WorkTranslation {
         PushOptions options = new PushOptions(push.delayMillis(), key, key.isPresent() ? KEY_MILLIS : 0);
         if (push.forIds() && push.values().get(0) % PUSHES_PER_ATTRIBUTE == 0) {
             options = options.withAttribute("first", push.values().get(0).toString());
+        }
+        if (push.group().isPresent()) {
+            options = options.inGroup(Label.of(push.group().get()));
         }
         return new QueueCommand.Push(QueueRef.of(push.queue()), items, options);
     }

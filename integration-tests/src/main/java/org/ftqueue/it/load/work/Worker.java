@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.api.Lease;
 import org.ftqueue.it.check.Ending;
@@ -40,6 +41,7 @@ final class Worker implements UserThreads.User {
     private final Supplier<RecordedWork> clients;
     private final WorkRecorder recorder;
     private final WorkQueues queues;
+    private final Function<SplittableRandom, List<Integer>> served;
     private final Opcodes opcodes;
     private final Deque<Late> late = new ArrayDeque<>();
     private volatile RecordedWork client;
@@ -48,10 +50,17 @@ final class Worker implements UserThreads.User {
     /** A lease that is to be settled after its end. */
     private record Late(Lease lease, long atNanos) {}
 
-    Worker(Supplier<RecordedWork> clients, WorkRecorder recorder, WorkQueues queues, Opcodes opcodes) {
+    /** @param served chooses the queues of each take */
+    Worker(
+            Supplier<RecordedWork> clients,
+            WorkRecorder recorder,
+            WorkQueues queues,
+            Function<SplittableRandom, List<Integer>> served,
+            Opcodes opcodes) {
         this.clients = clients;
         this.recorder = recorder;
         this.queues = queues;
+        this.served = served;
         this.opcodes = opcodes;
         this.client = clients.get();
     }
@@ -63,7 +72,7 @@ final class Worker implements UserThreads.User {
         }
         int leaseMillis = random.nextInt(5) == 0 ? LONG_LEASE_MILLIS : shortLease(random);
         List<Result.Delivery> taken = client.take(
-                new Take(queues.any(random), 1 + random.nextInt(3), leaseMillis, opcodes.nextIsNew(random)),
+                new Take(served.apply(random), 1 + random.nextInt(3), leaseMillis, opcodes.nextIsNew(random)),
                 Duration.ofMillis(random.nextInt(LONGEST_WAIT_MILLIS)));
         if (random.nextInt(STEPS_OF_A_LIFE) == 0) {
             die(taken, random);
@@ -112,7 +121,8 @@ final class Worker implements UserThreads.User {
         if (lease.queueId() != queues.tasks() || random.nextInt(3) == 0) {
             return acknowledge;
         }
-        Push result = new Push(queues.results(), List.of(recorder.nextValue()), 0, Optional.empty(), false);
+        Push result =
+                new Push(queues.results(), List.of(recorder.nextValue()), 0, Optional.empty(), Optional.empty(), false);
         return new Transaction(random.nextBoolean() ? List.of(acknowledge, result) : List.of(result, acknowledge));
     }
 
