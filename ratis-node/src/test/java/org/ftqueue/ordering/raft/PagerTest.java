@@ -392,6 +392,21 @@ class PagerTest {
         assertThat(replica.figures().items()).isZero();
     }
 
+    @Test
+    void aLargePopThatReachesALostChunkGetsTheItemsBeforeIt() {
+        fill(JOBS, 1_000, PushOptions.NONE);
+        chunks.damaged.add(replica.freeze().chunks().names().get(30));
+
+        Outcome outcome = Backlog.NOT_LOADED;
+        for (int tries = 0; tries < 30 && outcome.equals(Backlog.NOT_LOADED); tries++, session.number--) {
+            CompletableFuture<Outcome> answer = session.send(new QueueCommand.Pop(JOBS, 900, false));
+            pass(1);
+            outcome = answer.getNow(null);
+        }
+
+        assertThat(outcome).isInstanceOf(Outcome.Applied.class);
+    }
+
     private int skipLost(QueueRef queue) {
         return (int) QueueReplies.decodeNumber(session.reply(new QueueCommand.SkipLost(queue)));
     }
