@@ -315,8 +315,7 @@ class Worker:
 
         seconds = _THROTTLED_SECONDS if decisive and self._throttled else 0
         items = await wait.retry(attempt, math.inf if alone and not decisive else seconds)
-        # A suspect may itself hold the lease that the queue waits for.
-        self._throttled = wait.throttled and not items and not self._suspects
+        self._throttled = wait.throttled and not items
         self._left -= len(items)
         self._plenty = len(items) == count and not options.fair
         if items and options.fair:

@@ -21,12 +21,15 @@ import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is at fault: the item or the worker. One delivery is allowed, so whatever is counted makes a dead letter. */
 class WorkerFailuresTest extends WorkerFixture {
@@ -231,6 +234,17 @@ class WorkerFailuresTest extends WorkerFixture {
         assertThat(handled).containsExactly("a", "b");
         assertThat(heard).containsOnly("done a", "done b", "returned odd 1000").hasSizeLessThan(13);
         assertThat(storedReason()).isEqualTo("no converter");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOddFirstItemOfAPacedQueueDoesNotEndTheWorker(boolean byRate) {
+        push("odd", "a", "b");
+        order(QueueCommand.Configure.pace(QUEUE, byRate ? Rate.perSecond(1) : Rate.NONE, byRate ? 0 : 1));
+        WorkLoop loop = work(WorkOptions.of("jobs"), 0, this::failAtOdd);
+        cluster.pass(30 * SECOND);
+        assertThat(loop.ended()).isNotDone();
+        assertThat(handled).containsExactly("a", "b");
     }
 
     @Test

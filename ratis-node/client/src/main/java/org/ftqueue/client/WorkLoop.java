@@ -190,8 +190,7 @@ final class WorkLoop {
 
     /** @param last nothing else was under way here that could have filled the queues */
     private void taken(QueueCommand take, Outcome outcome, boolean last) {
-        // A suspect may itself hold the lease that the queue waits for.
-        throttled = faults.suspects() == 0 && Throttling.explains(outcome);
+        throttled = Throttling.explains(outcome);
         if (outcome instanceof Outcome.Applied applied) {
             requests.items(take, applied.reply()).thenAccept(items -> {
                 begin(items);

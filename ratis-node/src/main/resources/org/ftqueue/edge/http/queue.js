@@ -23,7 +23,7 @@ let paused = false;
 const diagnosis = queue => {
   if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; leases go on.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
-  if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn.`;
+  if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn. If none leaves in that time, check that its workers run.`;
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
     + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.')
     + (queue.delayed ? ' A delayed item holds back the later items of its group, if it has one.' : '');
