@@ -13,6 +13,7 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.it.check.OrderCheck;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.work.Outage;
 import org.ftqueue.it.fault.Fault;
@@ -41,7 +42,7 @@ import org.ftqueue.ordering.ChunkList;
 
 /** One run of a plan: a cluster of its own, load on it, one fault after the other. */
 public final class Campaign implements AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Duration DEADLINE = OrderCheck.DEADLINE;
 
     /** So that there are snapshots to restart from, and a node that was away needs one. */
     private static final int SNAPSHOT_EVERY_ENTRIES = 500;

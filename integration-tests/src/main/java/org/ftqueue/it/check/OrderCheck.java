@@ -1,5 +1,6 @@
 package org.ftqueue.it.check;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,12 @@ import org.ftqueue.api.Position;
  * order in which it gave them.
  */
 public final class OrderCheck {
+    /**
+     * The deadline of the clients. Beyond it a command's outcome is unknown, and the library lets later commands pass; the history has
+     * the outcome that was asked for afterwards.
+     */
+    public static final Duration DEADLINE = Duration.ofSeconds(30);
+
     private OrderCheck() {}
 
     /** @param inOrder the answered events by position */
@@ -31,7 +38,9 @@ public final class OrderCheck {
             }
             if (event.isCommand()) {
                 ClientEvent earlier = lastCommandOf.put(event.client(), event);
-                if (earlier != null && earlier.id() > event.id()) {
+                if (earlier != null
+                        && earlier.id() > event.id()
+                        && earlier.answer().returned() - event.invoked() < DEADLINE.toNanos()) {
                     violations.add("client order: " + event + " was sent before " + earlier
                             + " in one session, but has the larger position");
                 }

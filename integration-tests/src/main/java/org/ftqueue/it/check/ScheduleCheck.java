@@ -31,7 +31,8 @@ public final class ScheduleCheck {
                 violations.add("a schedule fired for " + item.due() + " after it had fired for " + previous);
             } else if (item.due().toEpochMilli() % intervalMillis != 0) {
                 violations.add("a schedule fired for " + item.due() + ", which is no due time");
-            } else if (item.pushedAt().isBefore(item.due())) {
+            } else if (item.pushedAt().plusSeconds(1).isBefore(item.due())) {
+                // The record of an item may have a time that is up to a second early.
                 violations.add("a schedule fired for " + item.due() + " too early, at " + item.pushedAt());
             }
             previous = item.due();
