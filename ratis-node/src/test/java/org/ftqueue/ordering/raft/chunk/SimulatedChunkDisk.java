@@ -93,7 +93,7 @@ public final class SimulatedChunkDisk implements ChunkDisk {
     }
 
     /** Returns the disk that a process finds after a kill now: it sees what is not durable. */
-    synchronized SimulatedChunkDisk afterKill() {
+    public synchronized SimulatedChunkDisk afterKill() {
         SimulatedChunkDisk after = new SimulatedChunkDisk();
         files.forEach((number, file) -> after.files.put(number, file.copy()));
         durableFiles.forEach(

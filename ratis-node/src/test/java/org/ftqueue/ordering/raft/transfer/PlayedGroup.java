@@ -26,6 +26,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.chunk.SimulatedChunkDisk;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 
 /** Nodes with real stores and exchanges, without Ratis and without a network. n1 leads; n1, n2 and n3 are the members. */
@@ -86,8 +87,17 @@ final class PlayedGroup implements AutoCloseable {
         return start(id, root.resolve(id + "-" + directories++));
     }
 
+    /** Starts a node on a simulated disk. It has no files that {@link #kill}, {@link #restart} or {@link Node#damage} could use. */
+    Node start(String id, SimulatedChunkDisk disk) throws IOException {
+        return start(id, null, new ChunkStore(disk, ChunkStore.Listener.NONE));
+    }
+
     private Node start(String id, Path directory) throws IOException {
-        Node node = new Node(id, directory);
+        return start(id, directory, ChunkStore.at(directory));
+    }
+
+    private Node start(String id, Path directory, ChunkStore store) throws IOException {
+        Node node = new Node(id, directory, store);
         running.put(id, node);
         return node;
     }
@@ -174,10 +184,10 @@ final class PlayedGroup implements AutoCloseable {
 
         private final Path directory;
 
-        Node(String id, Path directory) throws IOException {
+        Node(String id, Path directory, ChunkStore store) throws IOException {
             this.id = id;
             this.directory = directory;
-            this.store = ChunkStore.at(directory);
+            this.store = store;
             this.exchange = new ChunkExchange(
                     this,
                     store,
