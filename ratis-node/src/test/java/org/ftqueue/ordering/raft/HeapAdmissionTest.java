@@ -133,7 +133,9 @@ class HeapAdmissionTest extends BatcherRig {
         begin(3);
         Client client = new Client();
         QueueCommand push = new QueueCommand.Push(
-                JOBS, Collections.nCopies(500, new byte[8]), PushOptions.NONE.expiringAfter(MINUTE_MILLIS));
+                JOBS,
+                Collections.nCopies(500, new byte[0]),
+                PushOptions.NONE.expiringAfter(MINUTE_MILLIS).withAttribute("a", ""));
         int pushes = 0;
         while (client.send(push) instanceof Outcome.Applied) {
             pushes++;

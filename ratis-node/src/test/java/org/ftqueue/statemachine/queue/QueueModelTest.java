@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clever code against dumb code. */
 class QueueModelTest {
-    /** 50, and 200 with {@code -Pfull}. */
-    private static final int SEEDS = Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 10);
+    /** 20, and 200 with {@code -Pfull}. */
+    private static final int SEEDS = Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 25);
 
     private static final int COMMANDS = 1_500;
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Identity;
@@ -50,7 +51,7 @@ import org.junit.jupiter.api.Test;
  * command: it compares where each item was before and after, and looks at what the answer shows.
  */
 class RightsPropertyTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = Tier.sized(60, 150);
     private static final int COMMANDS = 300;
     private static final String ADMIN = "root";
     private static final List<String> NAMES = List.of(ADMIN, "ann", "ben", "cal");
