@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
@@ -264,8 +266,12 @@ class HeldBytesTest {
         Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Tier.sized(1, 3));
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void allKindsMixed(long seed) {
         Size empty = Size.of(rig);
         int compared = 0;

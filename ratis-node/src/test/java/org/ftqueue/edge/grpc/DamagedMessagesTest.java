@@ -12,6 +12,7 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -40,12 +41,20 @@ class DamagedMessagesTest {
     /** Names of fields. */
     private static final Set<String> LEASES = Set.of("lease", "ack", "reject");
 
+    private static final Map<String, Long> LONGS = Map.of("acknowledged_through", 1L, "period_millis", 3_000L);
+
     private static final ByteString LOGIN =
             ByteString.copyFrom(ChatCodec.encodeLogin(new LoginId(1, new Position(5, 0), 9)));
 
     /** Every method that makes something of a message. */
     static Stream<Method> decoders() {
-        return Stream.of(Requests.class, ChatRequests.class, WorkRequests.class, ItemRequests.class, WorkService.class)
+        return Stream.of(
+                        Requests.class,
+                        ChatRequests.class,
+                        WorkRequests.class,
+                        ItemRequests.class,
+                        WorkService.class,
+                        ScheduleMessages.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
                 .filter(method ->
                         !Modifier.isPrivate(method.getModifiers()) && Modifier.isStatic(method.getModifiers()))
@@ -103,7 +112,10 @@ class DamagedMessagesTest {
 
     private static Message whole(Message.Builder message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (field.isRepeated()) {
+            if (field.getName().equals("every_millis")) {
+                // It would replace the cron expression.
+                continue;
+            } else if (field.isRepeated()) {
                 message.addRepeatedField(field, value(message, field));
             } else {
                 message.setField(field, value(message, field));
@@ -118,7 +130,7 @@ class DamagedMessagesTest {
             case STRING -> field.getName().equals("cursor") ? CURSOR : LEASES.contains(field.getName()) ? LEASE : TEXT;
             case BYTE_STRING -> LOGIN;
             case INT -> 3;
-            case LONG -> field.getName().equals("acknowledged_through") ? 1L : 3L;
+            case LONG -> LONGS.getOrDefault(field.getName(), 3L);
             case BOOLEAN -> true;
             case ENUM -> field.getEnumType().findValueByNumber(1);
             case FLOAT, DOUBLE -> throw new IllegalStateException("no request has a " + field);
