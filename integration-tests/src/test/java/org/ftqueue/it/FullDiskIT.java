@@ -166,14 +166,15 @@ class FullDiskIT {
         SCENARIO.conclude();
     }
 
-    /** There are no chunks: log and snapshots fill the disks. */
+    /** There are no chunks: log and snapshots fill the disk. With the other follower down, the majority needs this one. */
     @Test
-    void pushesAreRefusedBeforeTheSmallerDisksOfBothFollowersAreFull() {
+    void pushesAreRefusedBeforeTheSmallerDiskOfANeededFollowerIsFull() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("big")).join();
         FtqClient client = SCENARIO.client();
         List<NodeId> followers = cluster.followers();
-        followers.forEach(node -> cluster.smallDisk(node).leaveFree(SMALLER_KIBIBYTES));
+        cluster.kill(followers.get(1));
+        cluster.smallDisk(followers.get(0)).leaveFree(SMALLER_KIBIBYTES);
         int pushed = 0;
         Outcome last;
         while ((last = push(client)) instanceof Outcome.Applied) {
@@ -188,8 +189,10 @@ class FullDiskIT {
             pop(client);
         }
         cluster.assertNoneDied();
-        followers.forEach(node -> cluster.smallDisk(node).giveBack());
-        awaitRoomOnAllBut(followers.get(0));
+        cluster.smallDisk(followers.get(0)).giveBack();
+        cluster.restart(followers.get(1));
+        cluster.awaitCaughtUp(followers.get(1));
+        awaitRoomOnAllBut(followers.get(1));
     }
 
     /** It has bytes, so it refuses nothing, but its next segment cannot be created. Another leads on. */
