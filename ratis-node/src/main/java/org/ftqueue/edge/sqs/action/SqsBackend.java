@@ -8,10 +8,13 @@ import org.ftqueue.api.QueueRef;
 /** The cluster, with the rights of one caller. Thread-safe; no method blocks, and callbacks of its futures must not block. */
 public interface SqsBackend {
     /**
-     * Executes a command at most once, or a linearizable query. Retries through a change of leader for about ten seconds. The future
+     * Executes a command at most once. Retries through a change of leader for about ten seconds. The future
      * never completes exceptionally.
      */
     CompletableFuture<Outcome> submit(QueueCommand command);
+
+    /** Answers a linearizable query, and retries as {@link #submit} does. */
+    CompletableFuture<Outcome> query(QueueCommand.Query query);
 
     /**
      * Executes a command that takes items. While it is rejected with {@code QUEUE_EMPTY}, waits until {@code queue} has an item and
