@@ -35,7 +35,7 @@ public interface Backlog {
      * Says that a request has used a queue with items on disk.
      *
      * @param count how many of the first ready items it waits for; 0 if it does not
-     * @param ids   of the items that it waits for
+     * @param ids   of the items that it waits for; with a count, it waits for the bodies of these leased items instead
      * @param place the number of an item of a group that it waits for, or -1. A transaction that was undone had freed that group itself
      */
     record Want(int queueId, int count, List<ItemId> ids, long place) {

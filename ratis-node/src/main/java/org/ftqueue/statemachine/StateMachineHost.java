@@ -91,6 +91,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         queues.entryBegins(index / ERA, entry.crc(), entry.dayMillis());
         access.entryBegins(beforeNanos, stampNanos, level);
         queues.timePasses(stampNanos, access::excusedBeforeNanos);
+        queues.runTasks(this::rightsOf);
         chat.timePasses(stampNanos);
         DigestChain.Link link = chain.next(entry);
         List<Envelope> envelopes = entry.envelopes();
@@ -132,10 +133,13 @@ public final class StateMachineHost implements ReplicatedStateMachine {
             case DIGEST -> digest(at, envelope);
             case RAISE_LEVEL -> raise(at, envelope.command());
             case BACKLOG -> queues.applyToBacklog(at, envelope.command());
-            case SCHEDULE ->
-                queues.applyToSchedule(at, envelope.command(), creator -> access.permissions(Optional.of(creator)));
+            case SCHEDULE -> queues.applyToSchedule(at, envelope.command(), this::rightsOf);
             case READ -> throw new IllegalStateException("reads are answered apart");
         };
+    }
+
+    private Permissions rightsOf(Identity creator) {
+        return access.permissions(Optional.of(creator));
     }
 
     private Optional<Identity> owner(Envelope request) {

@@ -347,11 +347,27 @@ public sealed interface QueueCommand {
         }
     }
 
+    /** One of {@link SqsCommands}. */
+    sealed interface Sqs extends QueueCommand
+            permits SqsCommands.SqsSetQueue,
+                    SqsCommands.SqsClear,
+                    SqsCommands.SqsSend,
+                    SqsCommands.SqsReceive,
+                    SqsCommands.SqsSettle,
+                    SqsCommands.SqsStartMove,
+                    SqsCommands.SqsCancelMove {
+        /** Returns the label of the queue that it is about. */
+        Label queue();
+    }
+
     /** Reads; ordered when strict, from one node's applied state when stale. */
     sealed interface Query {
 
         /** Most rows of one page of a listing. */
         int MAX_PAGE = 1_000;
+
+        /** One of the queries of {@link SqsCommands}. */
+        sealed interface Sqs extends Query permits SqsCommands.SqsDescribe, SqsCommands.SqsList {}
 
         /** Answer: the id, or -1 if there is no such label. */
         record Id(Label label) implements Query {}

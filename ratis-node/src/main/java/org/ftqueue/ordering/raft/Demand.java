@@ -2,8 +2,10 @@ package org.ftqueue.ordering.raft;
 
 import java.util.List;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.Growth;
@@ -113,6 +115,8 @@ record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
     private static QueueCommand.@Nullable Take takeOf(QueueCommand operation) {
         if (operation instanceof QueueCommand.TakeItems items) {
             return items.take();
+        } else if (operation instanceof SqsCommands.SqsReceive receive) {
+            return receive.asTake(Lease.DEFAULT_MILLIS);
         }
         return operation instanceof QueueCommand.Take take ? take : null;
     }

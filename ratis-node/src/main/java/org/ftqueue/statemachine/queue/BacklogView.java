@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
@@ -34,6 +35,9 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
     @Override
     public List<Backlog.Load> load(Backlog.Want want, long aheadBytes) {
         Queue queue = queues.get(want.queueId());
+        if (queue != null && want.count() > 0 && !want.ids().isEmpty()) {
+            return bodies(queue, want.ids());
+        }
         if (queue == null || (!queue.hasReadyOnDisk() && queue.groups().parts().isEmpty() && want.place() < 0)) {
             return List.of();
         }
@@ -57,6 +61,17 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
             addFirst(loads, queue, ahead, lacking > 0 ? lacking : want.count());
         }
         ofGroups.addAhead();
+        return loads.finish(true);
+    }
+
+    private List<Backlog.Load> bodies(Queue queue, List<ItemId> ids) {
+        Loads loads = new Loads(queue, store, chunks);
+        for (ItemId id : ids) {
+            StoredItem item = queue.find(id);
+            if (item != null && item.body() instanceof ColdBody body) {
+                loads.addBody(item.number(), body);
+            }
+        }
         return loads.finish(true);
     }
 

@@ -169,6 +169,12 @@ final class Deliveries {
                             + "' has since reached its limit on leased items, "
                             + queue.settings().maxLeased());
         }
+        if (queue.groups().holdBack(item.extras().group(), item.number())
+                && queue.tracked().stateOf(item) != ItemState.LEASED) {
+            return new Result.Rejected(
+                    Reason.LEASE_LOST,
+                    "lease " + extend.lease() + " has expired, and an earlier item of its group is not finished");
+        }
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
         queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
         timers.unready().note(queue);

@@ -6,17 +6,19 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * Those items of one group that are not in the queue's {@link FreshList}. Only the first item of a group is ever delivered. Immutable.
+ * Those items of one group that are not in the queue's {@link FreshList}. A delivery begins with the first item of a group, and
+ * only while none is leased. Immutable.
  *
  * @param tracked the numbers of those that are {@link TrackedItems}
  * @param parts   the first numbers of its parts on disk
+ * @param leased  how many are leased; more than one only after an SQS receive
  */
-record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts) {
+record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, int leased) {
     private static final TreePSet<Long> NO_NUMBERS = TreePSet.empty();
 
     /** Returns a group without items. */
     static Group named(Label name) {
-        return new Group(name, NO_NUMBERS, NO_NUMBERS);
+        return new Group(name, NO_NUMBERS, NO_NUMBERS, 0);
     }
 
     /** Returns the bytes of heap that the name of a group takes; 0 for null. */
@@ -48,11 +50,11 @@ record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts) {
         return second == null || second > parts.first();
     }
 
-    Group withTracked(TreePSet<Long> numbers) {
-        return new Group(name, numbers.isEmpty() ? NO_NUMBERS : numbers, parts);
+    Group withTracked(TreePSet<Long> numbers, int moreLeased) {
+        return new Group(name, numbers.isEmpty() ? NO_NUMBERS : numbers, parts, leased + moreLeased);
     }
 
     Group withParts(TreePSet<Long> firstNumbers) {
-        return new Group(name, tracked, firstNumbers.isEmpty() ? NO_NUMBERS : firstNumbers);
+        return new Group(name, tracked, firstNumbers.isEmpty() ? NO_NUMBERS : firstNumbers, leased);
     }
 }

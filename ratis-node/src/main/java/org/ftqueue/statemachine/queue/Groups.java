@@ -16,7 +16,7 @@ import org.pcollections.TreePSet;
  */
 final class Groups {
     /** The record, one set of numbers, and its place by name. */
-    private static final long BYTES_PER_GROUP = 24 + 24 + HeapSize.TREE_NODE;
+    private static final long BYTES_PER_GROUP = 32 + 24 + HeapSize.TREE_NODE;
 
     private static final long BYTES_PER_NUMBER = HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 

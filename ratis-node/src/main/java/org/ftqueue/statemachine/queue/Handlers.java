@@ -54,6 +54,11 @@ final class Handlers {
         return denial == null ? handler.apply(call, operation) : denial;
     }
 
+    /** Applies a command as a part of another one, whose rights were checked. */
+    Result apply(Handler.Call call, QueueCommand part) {
+        return of(part).apply(call, part);
+    }
+
     /** Returns null if the caller may do it. */
     Result.@Nullable Rejected denial(Handler<?> handler, Permissions caller, Object operation) {
         if (caller.isAdmin()) {

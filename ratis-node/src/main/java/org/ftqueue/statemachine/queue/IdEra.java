@@ -33,6 +33,11 @@ final class IdEra {
         }
     }
 
+    /** Returns the checksum of the entry that is being applied. */
+    int entryCrc() {
+        return entryCrc;
+    }
+
     /** Returns the era of the ids that are given now. */
     int tag() {
         return tag;

@@ -1,6 +1,9 @@
 package org.ftqueue.statemachine.queue;
 
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +78,21 @@ final class NextItem {
                         + queue.groups().firstParts().size()
                         + Math.min(1, queue.fresh().size());
         return Math.min(known, allowed(queue, stampNanos));
+    }
+
+    /** Returns the item of a group that follows the leased one with this number, if its taker can get it too; otherwise null. */
+    static @Nullable StoredItem after(Queue queue, Label name, long number, long stampNanos) {
+        Group group = queue.groups().get(name);
+        Long next = group.tracked().higher(number);
+        // An earlier item of the group may be on disk, or anywhere in the list.
+        if (next == null
+                || next > group.firstOnDisk()
+                || (queue.fresh().size() > 0 && queue.fresh().first() < next)) {
+            return null;
+        }
+        StoredItem item = queue.tracked().get(next);
+        boolean ready = queue.tracked().stateOf(item) == ItemState.READY && item.expiresAtNanos() > stampNanos;
+        return ready && !(item.body() instanceof ColdBody) && allowed(queue, stampNanos) > 0 ? item : null;
     }
 
     /** Returns how many deliveries the limits on the pace allow now. */

@@ -42,6 +42,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     private QueueSettings settings = QueueSettings.DEFAULT;
     private ItemIds ids = ItemIds.FIRST;
     private Pace pace = Pace.FREE;
+    private SqsQueue sqs = SqsQueue.NONE;
 
     /** How much was set aside, item by item, in the search that is going on. */
     private long setAsideBytes;
@@ -107,6 +108,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         queue.settings = settings;
         queue.ids = ids;
         queue.pace = pace;
+        queue.sqs = sqs;
         queue.setAsideBytes = setAsideBytes;
         queue.countedWaiting = countedWaiting;
         queue.countedReferenceBytes = countedReferenceBytes;
@@ -481,6 +483,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
                 + (settings.equals(QueueSettings.DEFAULT) ? 0 : 40)
                 + (settings.rate().limits() ? 56 : 0)
                 + ids.heldBytes()
+                + sqs.heldBytes()
                 + fresh.heldBytes()
                 + tracked.heldBytes()
                 + keys.heldBytes();
@@ -563,6 +566,14 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     void setSettings(QueueSettings newSettings) {
         settings = newSettings.equals(QueueSettings.DEFAULT) ? QueueSettings.DEFAULT : newSettings;
+    }
+
+    SqsQueue sqs() {
+        return sqs;
+    }
+
+    void setSqs(SqsQueue next) {
+        sqs = next;
     }
 
     ItemIds ids() {

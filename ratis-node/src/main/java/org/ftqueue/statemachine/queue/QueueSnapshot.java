@@ -28,13 +28,19 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
  * @param level at level 1 a queue has only its items
  */
 record QueueSnapshot(
-        Level level, ItemStore store, Header header, Collection<StoredSchedule> schedules, Collection<Queue> queues)
+        Level level,
+        ItemStore store,
+        Header header,
+        SqsMemory.Frozen sqs,
+        Collection<StoredSchedule> schedules,
+        Collection<Queue> queues)
         implements QueueStateMachine.FrozenQueues {
 
     // The bits that say which optional parts of a queue follow.
     private static final int MISSING_CHUNK = 1;
     private static final int PACE = 2;
     private static final int GROUPS = 4;
+    private static final int SQS = 8;
 
     /** What stands before the queues; the last three from level 3 on. */
     record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra, long lastChunkNumber) {}
@@ -69,6 +75,7 @@ record QueueSnapshot(
             out.writeLong(header.dayMillis());
             header.idEra().writeTo(out);
             out.writeLong(header.lastChunkNumber());
+            sqs.writeTo(out);
             ScheduleFormat.write(out, schedules);
         }
         out.writeInt(queues.size());
@@ -103,7 +110,10 @@ record QueueSnapshot(
         QueueSettings settings = queue.settings();
         boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
         boolean groups = queue.setAsideBytes() > 0 || !queue.groups().parts().isEmpty();
-        out.writeByte((missing == null ? 0 : MISSING_CHUNK) | (pace ? PACE : 0) | (groups ? GROUPS : 0));
+        out.writeByte((missing == null ? 0 : MISSING_CHUNK)
+                | (pace ? PACE : 0)
+                | (groups ? GROUPS : 0)
+                | (queue.sqs().isUsed() ? SQS : 0));
         if (missing != null) {
             missing.writeTo(out);
         }
@@ -121,11 +131,14 @@ record QueueSnapshot(
                 part.writeTo(out);
             }
         }
+        if (queue.sqs().isUsed()) {
+            queue.sqs().writeTo(out);
+        }
     }
 
     private static void readOptional(DataInputStream in, Queue queue) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (MISSING_CHUNK | PACE | GROUPS)) {
+        if (parts > (MISSING_CHUNK | PACE | GROUPS | SQS)) {
             throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts);
         }
         queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
@@ -145,6 +158,9 @@ record QueueSnapshot(
                 queue.tracked().addPart(part);
             }
         }
+        if ((parts & SQS) != 0) {
+            queue.setSqs(SqsQueue.read(in));
+        }
     }
 
     static Header read(
@@ -152,6 +168,7 @@ record QueueSnapshot(
             Level level,
             ItemStore store,
             Totals totals,
+            SqsMemory sqs,
             Consumer<StoredSchedule> schedules,
             Consumer<Queue> queues)
             throws IOException {
@@ -162,7 +179,7 @@ record QueueSnapshot(
                     ? new Header(limits, in.readInt(), in.readLong(), IdEra.Stored.read(in), in.readLong())
                     : new Header(limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0);
             int count = format.hasRecords()
-                    ? ScheduleFormat.readUpToQueues(in, schedules)
+                    ? ScheduleFormat.readUpToQueues(sqs.read(in), in, schedules)
                     : SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
                 queues.accept(queue(in, level, format, totals));

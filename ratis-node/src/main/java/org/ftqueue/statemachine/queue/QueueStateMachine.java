@@ -47,6 +47,8 @@ public final class QueueStateMachine implements StateMachine {
     private final QueueTable queues = new QueueTable(store);
     private final Handlers handlers = new Handlers(queues);
     private final Timers timers = new Timers(queues);
+    private final SqsMemory sqs = new SqsMemory(queues);
+    private final SqsTasks tasks;
     private final Heads heads;
     private final Deliveries deliveries;
     private final Expiries expiries;
@@ -91,10 +93,16 @@ public final class QueueStateMachine implements StateMachine {
         this.expiries = new Expiries(timers, deadLetters, new Failures(queues));
         this.pushes = new Pushes(queues, store, timers, changes);
         this.scheduled = new ScheduledPushes(queues, handlers, heads);
+        this.tasks = new SqsTasks(queues, timers, heads, pushes, sqs);
+        Takes takes = new Takes(queues, timers, heads);
         handlers.set(List.of(
                 pushes.handlers(),
                 scheduled.handlers(),
-                new Takes(queues, timers, heads).handlers(),
+                takes.handlers(),
+                tasks.handlers(),
+                new SqsQueues(queues, handlers, timers, sqs).handlers(),
+                new SqsSends(queues, handlers, sqs).handlers(),
+                new SqsReceives(queues, handlers, takes, sqs).handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes, heads).handlers(),
                 new ItemCommands(queues, pushes, deliveries).handlers(),
@@ -138,9 +146,10 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
-    /** As {@link #timePasses(long, ToLongFunction)} where no client ever loses access. */
+    /** As {@link #timePasses(long, ToLongFunction)} and {@link #runTasks} where no client ever loses access. */
     public void timePasses(long stampNanos) {
         timePasses(stampNanos, name -> 0);
+        runTasks(creator -> Permissions.ALL);
     }
 
     /**
@@ -154,7 +163,17 @@ public final class QueueStateMachine implements StateMachine {
         deliveries.timePasses(stampNanos, excusedBeforeNanos);
         expiries.timePasses(stampNanos);
         pushes.timePasses(stampNanos);
+        sqs.timePasses(stampNanos);
         heads.timePasses(stampNanos);
+    }
+
+    /**
+     * Advances the move tasks and retention periods of SQS programs; to be called after {@link #timePasses(long, ToLongFunction)}.
+     *
+     * @param rights returns what the creator of a task may do now
+     */
+    public void runTasks(Function<Identity, Permissions> rights) {
+        tasks.timePasses(nowNanos, rights);
     }
 
     /** The time at which the next item may become ready or expire; the largest number if none does by itself. */
@@ -164,7 +183,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
     public boolean needsTime() {
-        return nextDueNanos() != Schedule.NEVER || pushes.needsTime(nowNanos);
+        return nextDueNanos() != Schedule.NEVER || pushes.needsTime(nowNanos) || sqs.needsTime();
     }
 
     // ---- commands
@@ -351,7 +370,11 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
-        return queues.heldBytes() + timers.heldBytes() + pushes.keyEnds().heldBytes() + scheduled.heldBytes();
+        return queues.heldBytes()
+                + timers.heldBytes()
+                + pushes.keyEnds().heldBytes()
+                + scheduled.heldBytes()
+                + sqs.heldBytes();
     }
 
     /**
@@ -387,6 +410,7 @@ public final class QueueStateMachine implements StateMachine {
                 queues.level(),
                 store,
                 queues.header(),
+                sqs.freeze(),
                 scheduled.all(),
                 queues.listing(nowNanos, traffic).queues().values());
     }
@@ -395,12 +419,14 @@ public final class QueueStateMachine implements StateMachine {
     public void restore(DataInputStream in) throws IOException {
         queues.clear();
         scheduled.clear();
+        sqs.clear();
         schedules().forEach(Schedule::clear);
         heads.clear();
         QueueSnapshot.Header header =
-                QueueSnapshot.read(in, queues.level(), store, queues.totals(), scheduled::put, queue -> {
+                QueueSnapshot.read(in, queues.level(), store, queues.totals(), sqs, scheduled::put, queue -> {
                     queues.restore(queue);
                     timers.note(queue);
+                    timers.sqs().note(queue);
                     heads.note(queue);
                     pushes.schedule(queue);
                 });

@@ -27,6 +27,7 @@ final class RecordFormat {
     private static final int TIME_TO_LIVE = 4;
     private static final int FAILURE = 8;
     private static final int GROUP = 16;
+    private static final int FIRST_RECEIVED = 32;
 
     private final boolean hasRecords;
     private final ItemStore store;
@@ -146,7 +147,8 @@ final class RecordFormat {
                 | (extras.attributeBytes() == 0 ? 0 : ATTRIBUTES)
                 | (extras.expires() ? TIME_TO_LIVE : 0)
                 | (failure == null ? 0 : FAILURE)
-                | (group == null ? 0 : GROUP));
+                | (group == null ? 0 : GROUP)
+                | (extras.firstReceivedMillis() == 0 ? 0 : FIRST_RECEIVED));
         if (id != null) {
             out.writeInt(id.queueId());
             out.writeLong(id.number());
@@ -169,21 +171,27 @@ final class RecordFormat {
         if (group != null) {
             SnapshotFormat.writeBytes(out, group.utf8());
         }
+        if (extras.firstReceivedMillis() != 0) {
+            out.writeLong(extras.firstReceivedMillis());
+        }
     }
 
     ItemExtras readExtras(DataInputStream in) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP)) {
+        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP | FIRST_RECEIVED)) {
             throw new IOException("snapshot is damaged: the parts of a record are " + parts);
         }
         return ItemExtras.of(
-                (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt()),
-                (parts & ATTRIBUTES) == 0
-                        ? 0
-                        : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
-                (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
-                (parts & FAILURE) == 0 ? null : readFailure(in),
-                (parts & GROUP) == 0 ? null : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)));
+                        (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt()),
+                        (parts & ATTRIBUTES) == 0
+                                ? 0
+                                : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
+                        (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
+                        (parts & FAILURE) == 0 ? null : readFailure(in),
+                        (parts & GROUP) == 0
+                                ? null
+                                : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)))
+                .receivedAt((parts & FIRST_RECEIVED) == 0 ? 0 : in.readLong());
     }
 
     private StoredFailure readFailure(DataInputStream in) throws IOException {

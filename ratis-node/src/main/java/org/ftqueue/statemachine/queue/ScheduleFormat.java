@@ -71,9 +71,8 @@ final class ScheduleFormat {
         }
     }
 
-    /** Passes on the schedules, if there are any, and returns the number of queues that follow. */
-    static int readUpToQueues(DataInputStream in, Consumer<StoredSchedule> schedules) throws IOException {
-        int count = in.readInt();
+    /** Passes on the schedules, if there are any, and returns the number of queues; {@code count} is the first int, already read. */
+    static int readUpToQueues(int count, DataInputStream in, Consumer<StoredSchedule> schedules) throws IOException {
         if (count >= 0) {
             return count;
         } else if (count < -ScheduleDefinition.MAX_SCHEDULES) {

@@ -47,7 +47,8 @@ final class Takes {
         return access.each(take.queues(), (same, queue) -> same.needs(Right.TAKE, queue));
     }
 
-    private Result take(Handler.Call call, Take take, String worker, Answer answer) {
+    /** Leases items of the first queue that delivers any, and adds them to the answer. */
+    Result take(Handler.Call call, Take take, String worker, Answer answer) {
         Queue first = null;
         for (QueueRef ref : take.queues()) {
             Queue queue = queues.read(ref);
@@ -104,11 +105,17 @@ final class Takes {
     private void deliver(Queue queue, int count, long leaseMillis, long stampNanos, byte[] holder, Answer answer) {
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
         long storedMillis = queues.isAt(Level.THIRD) ? leaseMillis : 0;
-        for (int taken = 0; taken < count && queue.delivers(stampNanos) && queue.firstIsInHeap(); taken++) {
-            StoredItem first = queue.firstReady();
+        for (int taken = 0; taken < count; taken++) {
+            StoredItem first = answer.successor(queue);
+            if (first == null) {
+                if (!queue.delivers(stampNanos) || !queue.firstIsInHeap()) {
+                    break;
+                }
+                first = queue.firstReady();
+            }
             // Each item is counted with a holder of its own, as it has after a snapshot.
-            StoredItem leased = first.leasedUntil(
-                    untilNanos, storedMillis, taken == 0 || holder.length == 0 ? holder : holder.clone());
+            StoredItem leased = answer.marked(first.leasedUntil(
+                    untilNanos, storedMillis, taken == 0 || holder.length == 0 ? holder : holder.clone()));
             if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
                 break;
             }
@@ -127,7 +134,17 @@ final class Takes {
     }
 
     /** Collects the reply of one take. */
-    private interface Answer {
+    interface Answer {
+        /** Returns an item that follows one of its group in this answer, and is delivered next; otherwise null. */
+        default @Nullable StoredItem successor(Queue queue) {
+            return null;
+        }
+
+        /** Returns an item that has just been leased as it is to be stored. */
+        default StoredItem marked(StoredItem leased) {
+            return leased;
+        }
+
         /** Adds an item and returns true, unless the reply is full. The first item always fits. */
         boolean add(Queue queue, Lease lease, StoredItem item);
 

@@ -8,6 +8,7 @@ final class Timers {
     private final Schedule byTimeOfDay;
     private final Schedule expiring;
     private final Schedule paced;
+    private final Schedule sqs;
     private final TimeOfDay timeOfDay;
 
     Timers(QueueTable queues) {
@@ -15,6 +16,7 @@ final class Timers {
         byTimeOfDay = new Schedule(queues, queue -> queue.tracked().nextTimeOfDayNanos());
         expiring = new Schedule(queues, queue -> queue.tracked().nextExpiryNanos());
         paced = new Schedule(queues, queue -> queue.pace().wakeAtNanos());
+        sqs = new Schedule(queues, queue -> queue.sqs().dueNanos());
         timeOfDay = queues.timeOfDay();
     }
 
@@ -38,8 +40,13 @@ final class Timers {
         return paced;
     }
 
+    /** Steps of move tasks and of retention, in replicated time. */
+    Schedule sqs() {
+        return sqs;
+    }
+
     List<Schedule> all() {
-        return List.of(unready, byTimeOfDay, expiring, paced);
+        return List.of(unready, byTimeOfDay, expiring, paced, sqs);
     }
 
     /** Must be called after a queue got a tracked item, or one of its items changed its state. */
@@ -52,11 +59,16 @@ final class Timers {
     /** Returns the replicated time at which an item is due next if both clocks go on alike, or {@link Schedule#NEVER}. */
     long nextNanos(long nowNanos) {
         long dayNanos = byTimeOfDay.nextNanos();
-        long next = Math.min(Math.min(unready.nextNanos(), expiring.nextNanos()), paced.nextNanos());
+        long next = Math.min(
+                Math.min(unready.nextNanos(), expiring.nextNanos()), Math.min(paced.nextNanos(), sqs.nextNanos()));
         return dayNanos == Schedule.NEVER ? next : Math.min(next, nowNanos + (dayNanos - timeOfDay.nanos()));
     }
 
     long heldBytes() {
-        return unready.heldBytes() + byTimeOfDay.heldBytes() + expiring.heldBytes() + paced.heldBytes();
+        return unready.heldBytes()
+                + byTimeOfDay.heldBytes()
+                + expiring.heldBytes()
+                + paced.heldBytes()
+                + sqs.heldBytes();
     }
 }

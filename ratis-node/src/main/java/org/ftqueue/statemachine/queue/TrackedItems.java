@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -23,7 +24,8 @@ import org.pcollections.TreePSet;
 /**
  * The items of one queue that have a state of their own. Each change costs O(log n); a copy costs nothing.
  *
- * <p>Invariant: a ready item with a group is in {@link #ready} if it is the first of its {@link Group}, and otherwise in {@link #heldBack}.
+ * <p>Invariant: a ready item with a group is in {@link #ready} if it is the first of its {@link Group} and none of that is leased, and
+ * otherwise in {@link #heldBack}.
  */
 final class TrackedItems {
     /** Beside its body and its extras: the record and its place by number. */
@@ -189,6 +191,15 @@ final class TrackedItems {
         return ready.isEmpty() ? null : ready.firstEntry().getValue();
     }
 
+    /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@link FreshList#NONE}. */
+    long lowestReadyNumber() {
+        return Math.min(Math.min(lowest(ready), lowest(heldBack)), lowest(groups.parts()));
+    }
+
+    private static long lowest(NavigableMap<Long, ?> byNumber) {
+        return byNumber.isEmpty() ? FreshList.NONE : byNumber.firstKey();
+    }
+
     // ---- groups
 
     /** Returns the groups, to look at. */
@@ -247,12 +258,13 @@ final class TrackedItems {
         Group after = change.apply(before);
         groups = groups.copy();
         groups.replace(before, after);
-        StoredItem overtaken = before.first() == after.first() ? null : ready.get(before.first());
+        StoredItem overtaken =
+                before.first() == after.first() && after.leased() == 0 ? null : ready.get(before.first());
         if (overtaken != null) {
             removeReady(overtaken);
             putHeldBack(overtaken);
         }
-        StoredItem first = heldBack.get(after.first());
+        StoredItem first = after.leased() == 0 ? heldBack.get(after.first()) : null;
         if (first != null) {
             removeHeldBack(first);
             putReady(first);
@@ -357,7 +369,7 @@ final class TrackedItems {
         if (item.extras().expires()) {
             expiring = expiring.plus(item);
         }
-        added(item);
+        added(item, 0);
     }
 
     private StoredItem sharingGroup(StoredItem item) {
@@ -408,23 +420,24 @@ final class TrackedItems {
         } else {
             schedule = schedule.plus(item);
         }
-        leased += item.leaseHolds() ? 1 : 0;
-        added(item);
+        added(item, item.leaseHolds() ? 1 : 0);
     }
 
-    private void added(StoredItem item) {
+    private void added(StoredItem item, int leases) {
+        leased += leases;
         if (item.extras().id() != null) {
             moved = moved.plus(item.extras().id(), item.number());
         }
         count(item, 1);
         Label name = item.extras().group();
         if (name != null) {
-            change(name, group -> group.withTracked(group.tracked().plus(item.number())));
+            change(name, group -> group.withTracked(group.tracked().plus(item.number()), leases));
         }
     }
 
     /** @param item as it is here */
     void remove(StoredItem item) {
+        int leasedBefore = leased;
         if (unready.containsKey(item.number())) {
             unready = unready.minus(item.number());
             if (item.byTimeOfDay()) {
@@ -447,7 +460,7 @@ final class TrackedItems {
         count(item, -1);
         Label name = item.extras().group();
         if (name != null) {
-            change(name, group -> group.withTracked(group.tracked().minus(item.number())));
+            change(name, group -> group.withTracked(group.tracked().minus(item.number()), leased - leasedBefore));
         }
     }
 

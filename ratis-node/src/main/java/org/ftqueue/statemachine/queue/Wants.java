@@ -7,6 +7,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,18 @@ final class Wants {
             named.add(new Backlog.Want(queue.id(), 0, ids));
         }
         return true;
+    }
+
+    /** Returns whether the body of one of these tracked items is on disk; the operation must wait then. */
+    boolean needBodies(Queue queue, List<StoredItem> items) {
+        List<ItemId> ids = items.stream()
+                .filter(item -> item.body() instanceof ColdBody)
+                .map(queue::idOf)
+                .toList();
+        if (!ids.isEmpty() && named.size() < MOST_LISTS_OF_IDS) {
+            named.add(new Backlog.Want(queue.id(), ids.size(), ids));
+        }
+        return !ids.isEmpty();
     }
 
     boolean isEmpty() {

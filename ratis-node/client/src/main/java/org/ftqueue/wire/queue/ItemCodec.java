@@ -155,7 +155,7 @@ public final class ItemCodec {
         }
     }
 
-    private static QueuedItem item(WireReader in) {
+    static QueuedItem item(WireReader in) {
         ItemId id = id(in);
         Label queue = QueueFields.label(in);
         ItemState state = state(in.u8("state"));

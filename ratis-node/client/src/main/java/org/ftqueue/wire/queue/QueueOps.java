@@ -411,6 +411,10 @@ public final class QueueOps {
             in -> new Query.ListSchedules(in.text8("after")),
             ScheduleCodec::decodePage);
 
+    static {
+        SqsOps.ALL.forEach(QueueOps::add);
+    }
+
     private QueueOps() {}
 
     private static @Nullable Void nothing(byte[] reply) {

@@ -12,20 +12,22 @@ import org.jspecify.annotations.Nullable;
  * @param ttlNanos       how long it may be ready without being delivered, or {@link #NO_TTL}
  * @param failure        null if no attempt has failed
  * @param group          null if it is in none
+ * @param firstReceivedMillis time of day at which an SQS program first received it; 0 if none has
  */
 public record ItemExtras(
         @Nullable ItemId id,
         int attributeBytes,
         long ttlNanos,
         @Nullable StoredFailure failure,
-        @Nullable Label group) {
+        @Nullable Label group,
+        long firstReceivedMillis) {
     /** The item never expires. */
     public static final long NO_TTL = -1;
 
     /** Shared by all items without extras. */
-    public static final ItemExtras NONE = new ItemExtras(null, 0, NO_TTL, null, null);
+    public static final ItemExtras NONE = new ItemExtras(null, 0, NO_TTL, null, null, 0);
 
-    private static final int OBJECT_BYTES = 40;
+    private static final int OBJECT_BYTES = 48;
     private static final int ID_BYTES = 32;
 
     /** Returns these extras; {@link #NONE} itself if there are none. */
@@ -35,13 +37,18 @@ public record ItemExtras(
             long ttlNanos,
             @Nullable StoredFailure failure,
             @Nullable Label group) {
-        ItemExtras extras = new ItemExtras(id, attributeBytes, ttlNanos, failure, group);
+        ItemExtras extras = new ItemExtras(id, attributeBytes, ttlNanos, failure, group, 0);
         return extras.isEmpty() ? NONE : extras;
     }
 
     /** Returns whether there are none. */
     public boolean isEmpty() {
-        return id == null && attributeBytes == 0 && ttlNanos == NO_TTL && failure == null && group == null;
+        return id == null
+                && attributeBytes == 0
+                && ttlNanos == NO_TTL
+                && failure == null
+                && group == null
+                && firstReceivedMillis == 0;
     }
 
     /** Returns whether the item has a time to live. */
@@ -56,17 +63,26 @@ public record ItemExtras(
 
     /** Returns them with another time to live, or {@link #NO_TTL}. */
     public ItemExtras withTtl(long nanos) {
-        return nanos == ttlNanos ? this : of(id, attributeBytes, nanos, failure, group);
+        return nanos == ttlNanos
+                ? this
+                : of(id, attributeBytes, nanos, failure, group).receivedAt(firstReceivedMillis);
+    }
+
+    /** Returns them with this time of the first receive, unless they have one. */
+    public ItemExtras receivedAt(long millis) {
+        return firstReceivedMillis != 0 || millis == 0
+                ? this
+                : new ItemExtras(id, attributeBytes, ttlNanos, failure, group, millis);
     }
 
     /** Returns them with another last failure. */
     public ItemExtras withFailure(StoredFailure last) {
-        return new ItemExtras(id, attributeBytes, ttlNanos, last, group);
+        return new ItemExtras(id, attributeBytes, ttlNanos, last, group, firstReceivedMillis);
     }
 
     /** Returns them with this object for the name of their group, so that items share it. */
     public ItemExtras withGroup(Label name) {
-        return new ItemExtras(id, attributeBytes, ttlNanos, failure, name);
+        return new ItemExtras(id, attributeBytes, ttlNanos, failure, name, firstReceivedMillis);
     }
 
     /** Returns them for an item that leaves its queue, keeps this id, and is a dead letter where it arrives or not. */
@@ -76,14 +92,15 @@ public record ItemExtras(
                 attributeBytes,
                 dead ? NO_TTL : ttlNanos,
                 failure == null ? null : failure.asDead(dead),
-                group);
+                group,
+                dead ? firstReceivedMillis : 0);
     }
 
     /** Returns those of the item so many places later in a run of equal items with consecutive ids. */
     public ItemExtras plus(long places) {
         return id == null || places == 0
                 ? this
-                : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure, group);
+                : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure, group, firstReceivedMillis);
     }
 
     /** Returns the bytes of heap that they take if no other item shares them, without the name of the group. */

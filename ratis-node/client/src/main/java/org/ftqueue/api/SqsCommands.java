@@ -1,0 +1,234 @@
+package org.ftqueue.api;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The commands and queries that SQS listeners send, from level 3 on. Their answers are in {@link SqsReplies}. Each constructor throws
+ * {@link IllegalArgumentException} for a value that is out of bounds.
+ *
+ * <p>An SDK has no session, and its retry may reach another node. So a command has a {@code token}, which is the same in each retry,
+ * and the cluster remembers recent tokens. An empty token is not remembered.
+ */
+public final class SqsCommands {
+    /** Most messages in one command. */
+    public static final int MAX_BATCH = 10;
+
+    /** Most tags of a queue. */
+    public static final int MAX_TAGS = 50;
+
+    /** Longest visibility timeout. */
+    public static final int MAX_VISIBILITY_SECONDS = 43_200;
+
+    /** Longest delay of a message. */
+    public static final int MAX_DELAY_SECONDS = 900;
+
+    /** Most messages that a task moves in a second. */
+    public static final int MAX_MOVE_RATE = 500;
+
+    /** In place of a delay or a visibility timeout: that of the queue. */
+    public static final int OF_QUEUE = -1;
+
+    /** The attribute in which the cluster stores the sender's identity, while access control is on. */
+    public static final String SENDER = "AWS.SenderId";
+
+    private SqsCommands() {}
+
+    private static void require(String what, long value, long least, long most) {
+        if (value < least || value > most) {
+            throw new IllegalArgumentException(what + " must be from " + least + " to " + most + ", not " + value);
+        }
+    }
+
+    private static void requireText(String what, String text, int least, int most) {
+        require("the length of " + what, text.codePointCount(0, text.length()), least, most);
+    }
+
+    private static Map<String, String> sorted(Map<String, String> values) {
+        return Collections.unmodifiableMap(new TreeMap<>(values));
+    }
+
+    /**
+     * Creates or changes a queue. Answer: empty; or, if the queue to create exists, the name of a given attribute that differs.
+     *
+     * @param attributes canonical values by {@link SqsAttribute#title}; an empty value removes the attribute
+     * @param redrive    empty to keep the queue's; a new queue then has no limit on deliveries
+     * @param untagged   the keys of tags to remove
+     */
+    public record SqsSetQueue(
+            Label queue,
+            String token,
+            boolean create,
+            Map<String, String> attributes,
+            Optional<QueueOptions> redrive,
+            Map<String, String> tags,
+            List<String> untagged)
+            implements QueueCommand.Sqs {
+        /** The options of a queue without a redrive policy. */
+        public static final QueueOptions NO_REDRIVE = new QueueOptions(0, Optional.empty());
+
+        public SqsSetQueue {
+            attributes = sorted(attributes);
+            tags = sorted(tags);
+            untagged = List.copyOf(untagged);
+            attributes.forEach((name, value) -> {
+                if (SqsAttribute.titled(name)
+                        .filter(known -> known.canonical(value).equals(value))
+                        .isEmpty()) {
+                    throw new IllegalArgumentException(
+                            "an attribute of the queue is unknown, or its value is not canonical");
+                }
+            });
+            require("the number of tags", Math.max(tags.size(), untagged.size()), 0, MAX_TAGS);
+            Stream.concat(tags.keySet().stream(), untagged.stream())
+                    .forEach(key -> requireText("a tag's key", key, 1, 128));
+            tags.values().forEach(value -> requireText("a tag's value", value, 0, 256));
+        }
+    }
+
+    /** Purges or destroys a queue. Answer: nothing. */
+    public record SqsClear(Label queue, String token, boolean destroy) implements QueueCommand.Sqs {}
+
+    /**
+     * One message to send.
+     *
+     * @param size            as SQS counts it, which the queue may limit
+     * @param delaySeconds    or {@link #OF_QUEUE}
+     * @param deduplicationId empty for none
+     * @param idFromContent   whether that id is a hash of the body, which the queue must allow
+     */
+    public record Message(
+            byte[] body,
+            Attributes attributes,
+            int size,
+            int delaySeconds,
+            Optional<Label> group,
+            String deduplicationId,
+            boolean idFromContent) {
+        /** Most {@link Attributes#storedBytes}; the rest is kept free for the sender. */
+        public static final int MAX_ATTRIBUTE_BYTES = 16_000;
+
+        public Message {
+            require("the size of a body", body.length, 0, Item.MAX_BYTES);
+            require("the size of a message", size, body.length, Item.MAX_BYTES);
+            require("the number of attributes", attributes.values().size(), 0, Attributes.MAX_COUNT - 1);
+            require("the stored size of a message's attributes", attributes.storedBytes(), 0, MAX_ATTRIBUTE_BYTES);
+            require("the delay", delaySeconds, OF_QUEUE, MAX_DELAY_SECONDS);
+        }
+    }
+
+    /** Adds messages in their order; each is stored or fails alone. Answer: {@link SqsReplies.Stored}. */
+    public record SqsSend(Label queue, String token, List<Message> messages) implements QueueCommand.Sqs {
+        /** Bounds the fields of a command beside bodies and attributes. */
+        private static final int OTHER_BYTES = 6 << 10;
+
+        public SqsSend {
+            messages = List.copyOf(messages);
+            require("the number of messages", messages.size(), 1, MAX_BATCH);
+            long size = 0;
+            long bytes = 0;
+            for (Message message : messages) {
+                size += message.size();
+                bytes += message.body().length + message.attributes().storedBytes();
+            }
+            require("the size of a batch", size, 0, MAX_BATCH_BYTES);
+            require("the stored size of a batch", bytes, 0, Envelope.MAX_COMMAND_BYTES - OTHER_BYTES);
+        }
+    }
+
+    /**
+     * Leases the next messages, also several of one group. A retry gets the same messages and leases while none of them has changed.
+     * Answer: {@link SqsReplies.Received}.
+     *
+     * @param visibilitySeconds or {@link #OF_QUEUE}
+     * @param worker            as in {@link QueueCommand.TakeItems}
+     */
+    public record SqsReceive(Label queue, String token, int count, int visibilitySeconds, String worker)
+            implements QueueCommand.Sqs {
+        public SqsReceive {
+            require("the number of messages", count, 1, MAX_BATCH);
+            require("the visibility timeout", visibilitySeconds, OF_QUEUE, MAX_VISIBILITY_SECONDS);
+            require(
+                    "the length of the worker's name",
+                    worker.getBytes(StandardCharsets.UTF_8).length,
+                    0,
+                    QueueCommand.TakeItems.MAX_WORKER_BYTES);
+        }
+
+        /** Returns a take of as many items from the same queue. */
+        public QueueCommand.Take asTake(long leaseMillis) {
+            return new QueueCommand.Take(List.of(QueueRef.of(queue)), count, leaseMillis);
+        }
+    }
+
+    /**
+     * Settles one received message.
+     *
+     * @param epoch   of the answer that had the lease
+     * @param seconds its new visibility timeout, {@link #DELETE} or {@link #UNDO}
+     */
+    public record Change(long epoch, Lease lease, int seconds) {
+        /** Acknowledges the message. */
+        public static final int DELETE = -1;
+
+        /** Returns the message uncounted, because the answer to the receive could not be delivered. */
+        public static final int UNDO = -2;
+
+        public Change {
+            require("the visibility timeout", seconds, UNDO, MAX_VISIBILITY_SECONDS);
+        }
+    }
+
+    /**
+     * Applies each change alone. Answer: a {@link SqsReplies.Status} for each.
+     *
+     * @param token of the receive to undo, otherwise empty. Nothing is undone after a retry has got the same leases
+     */
+    public record SqsSettle(Label queue, String token, List<Change> changes) implements QueueCommand.Sqs {
+        public SqsSettle {
+            changes = List.copyOf(changes);
+            require("the number of changes", changes.size(), 1, MAX_BATCH);
+        }
+    }
+
+    /**
+     * Starts a task that empties a dead-letter queue. Answer: the number of the task.
+     *
+     * @param destination empty to return each message to the queue in which it failed
+     * @param perSecond   0 for {@link #MAX_MOVE_RATE}
+     */
+    public record SqsStartMove(Label queue, String token, Optional<Label> destination, int perSecond)
+            implements QueueCommand.Sqs {
+        public SqsStartMove {
+            require("the rate", perSecond, 0, MAX_MOVE_RATE);
+        }
+    }
+
+    /** Answer: how many messages the task has moved; -1 if it is neither running nor cancelled. */
+    public record SqsCancelMove(Label queue, long task) implements QueueCommand.Sqs {}
+
+    /** Answer: {@link SqsReplies.Description}. */
+    public record SqsDescribe(Label queue) implements QueueCommand.Query.Sqs {}
+
+    /**
+     * Answer: the labels of the queues on which the caller has any right, in their order.
+     *
+     * @param after       list the labels that follow this one
+     * @param sourcesOf   list only the queues with this dead-letter queue, which must exist
+     * @param onlyIgnored list only the queues for which {@link SqsAttribute#anyIgnored} holds
+     */
+    public record SqsList(
+            String prefix, Optional<Label> after, int rows, Optional<Label> sourcesOf, boolean onlyIgnored)
+            implements QueueCommand.Query.Sqs {
+        public SqsList {
+            requireText("the prefix", prefix, 0, Label.MAX_BYTES);
+            // The row beyond a page shows that there is another page.
+            require("the number of rows", rows, 1, MAX_PAGE + 1);
+        }
+    }
+}

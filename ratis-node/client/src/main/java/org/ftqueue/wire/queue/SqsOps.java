@@ -1,0 +1,224 @@
+package org.ftqueue.wire.queue;
+
+import static org.ftqueue.wire.QueueFields.label;
+import static org.ftqueue.wire.QueueFields.optionalLabel;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.SqsCancelMove;
+import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsDescribe;
+import org.ftqueue.api.SqsCommands.SqsList;
+import org.ftqueue.api.SqsCommands.SqsReceive;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsCommands.SqsSetQueue;
+import org.ftqueue.api.SqsCommands.SqsSettle;
+import org.ftqueue.api.SqsCommands.SqsStartMove;
+import org.ftqueue.api.SqsReplies.Description;
+import org.ftqueue.api.SqsReplies.Received;
+import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.api.SqsReplies.Stored;
+import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+
+/** The rows of {@link QueueOps} for {@link SqsCommands}. Must not use that class, which adds these rows while it is initialised. */
+public final class SqsOps {
+    /** Bounds what one remembered token or id takes of the heap. */
+    private static final int TOKEN_BYTES = 40;
+
+    public static final Op<SqsSetQueue, String> SET_QUEUE = new Op<>(
+            id(0x28, "sqs-set-queue"),
+            SqsSetQueue.class,
+            SqsOps::writeSetQueue,
+            SqsOps::readSetQueue,
+            reply -> new WireReader(reply).restAsText("attribute"),
+            SqsOps::growth,
+            (set, payload) -> text(set)
+                    + (set.create() ? ", create " : " ")
+                    + set.attributes().keySet());
+
+    public static final Op<SqsClear, byte[]> CLEAR = new Op<>(
+            id(0x29, "sqs-clear"),
+            SqsClear.class,
+            (out, clear) -> head(out, clear, clear.token()).flag(clear.destroy()),
+            in -> new SqsClear(label(in), in.text8("token"), in.flag("destroy")),
+            reply -> reply,
+            Growth.always(Growth.Kind.KEEPS, 0),
+            (clear, payload) -> text(clear) + (clear.destroy() ? ": destroy" : ": purge"));
+
+    public static final Op<SqsSend, Stored> SEND = new Op<>(
+            id(0x2a, "sqs-send"),
+            SqsSend.class,
+            SqsOps::writeSend,
+            in -> new SqsSend(label(in), in.text8("token"), in.list(in.u8("message count"), SqsOps::readMessage)),
+            SqsCodec::decodeStored,
+            send -> new Growth(Growth.Kind.ADDS, 0, send.messages().size(), 1),
+            (send, payload) -> LongRows.text(
+                    new QueueCommand.Push(
+                            QueueRef.of(send.queue()),
+                            send.messages().stream().map(Message::body).toList()),
+                    payload));
+
+    public static final Op<SqsReceive, Received> RECEIVE = new Op<>(
+            id(0x2b, "sqs-receive"),
+            SqsReceive.class,
+            (out, receive) -> head(out, receive, receive.token())
+                    .u8(receive.count())
+                    .u32(receive.visibilitySeconds())
+                    .text8(receive.worker()),
+            in -> new SqsReceive(
+                    label(in), in.text8("token"), in.u8("count"), in.i32("visibility"), in.text8("worker")),
+            SqsCodec::decodeReceived,
+            receive -> new Growth(
+                    Growth.Kind.KEEPS,
+                    receive.count(),
+                    receive.count(),
+                    0,
+                    receive.count() * (ItemCodec.MAX_HEAD_BYTES + TOKEN_BYTES)),
+            (receive, payload) -> text(receive) + ": " + receive.count());
+
+    public static final Op<SqsSettle, List<Status>> SETTLE = new Op<>(
+            id(0x2c, "sqs-settle"),
+            SqsSettle.class,
+            SqsOps::writeSettle,
+            in -> new SqsSettle(label(in), in.text8("token"), in.list(in.u8("change count"), SqsOps::readChange)),
+            SqsCodec::decodeStatuses,
+            Growth.always(Growth.Kind.KEEPS, 0),
+            (settle, payload) -> text(settle) + ": "
+                    + settle.changes().stream().map(SqsOps::text).collect(Collectors.joining(", ")));
+
+    public static final Op<SqsStartMove, Long> START_MOVE = new Op<>(
+            id(0x2d, "sqs-start-move"),
+            SqsStartMove.class,
+            (out, start) -> optionalLabel(head(out, start, start.token()), start.destination())
+                    .u16(start.perSecond()),
+            in -> new SqsStartMove(label(in), in.text8("token"), optionalLabel(in), in.u16("rate")),
+            QueueReplies::decodeNumber,
+            Growth.always(Growth.Kind.KEEPS, 1),
+            (start, payload) -> text(start)
+                    + start.destination().map(to -> " to '" + to + "'").orElse(""));
+
+    public static final Op<SqsCancelMove, Long> CANCEL_MOVE = new Op<>(
+            id(0x2e, "sqs-cancel-move"),
+            SqsCancelMove.class,
+            (out, cancel) -> out.bytes8(cancel.queue().utf8()).u64(cancel.task()),
+            in -> new SqsCancelMove(label(in), in.i64("task")),
+            QueueReplies::decodeNumber,
+            Growth.always(Growth.Kind.KEEPS, 0),
+            (cancel, payload) -> text(cancel) + ": task " + cancel.task());
+
+    public static final Op<SqsDescribe, Description> DESCRIBE = new Op<>(
+            id(0x50, "sqs-show"),
+            SqsDescribe.class,
+            (out, show) -> out.bytes8(show.queue().utf8()),
+            in -> new SqsDescribe(label(in)),
+            SqsCodec::decodeDescription,
+            Growth.always(Growth.Kind.KEEPS, 0),
+            (show, payload) -> "");
+
+    public static final Op<SqsList, List<Label>> LIST = new Op<>(
+            id(0x51, "sqs-list"),
+            SqsList.class,
+            SqsOps::writeList,
+            in -> new SqsList(
+                    in.text16("prefix"), optionalLabel(in), in.u16("rows"), optionalLabel(in), in.flag("only ignored")),
+            SqsCodec::decodeLabels,
+            Growth.always(Growth.Kind.KEEPS, 0),
+            (list, payload) -> "");
+
+    static final List<Op<?, ?>> ALL =
+            List.of(SET_QUEUE, CLEAR, SEND, RECEIVE, SETTLE, START_MOVE, CANCEL_MOVE, DESCRIBE, LIST);
+
+    private SqsOps() {}
+
+    private static Op.Id id(int opcode, String name) {
+        return new Op.Id(opcode, name, Level.THIRD);
+    }
+
+    private static WireWriter head(WireWriter out, QueueCommand.Sqs command, String token) {
+        return out.bytes8(command.queue().utf8()).text8(token);
+    }
+
+    private static String text(QueueCommand.Sqs command) {
+        return "'" + command.queue() + "'";
+    }
+
+    private static String text(Change change) {
+        return switch (change.seconds()) {
+            case Change.DELETE -> "delete " + change.lease();
+            case Change.UNDO -> "undo " + change.lease();
+            default -> "hide " + change.lease() + " for " + change.seconds() + " s";
+        };
+    }
+
+    /** A text may take two bytes of heap for each character. */
+    private static Growth growth(SqsSetQueue set) {
+        int characters =
+                set.attributes().values().stream().mapToInt(String::length).sum();
+        return new Growth(Growth.Kind.ADDS, 0, 0, 2 + set.tags().size(), characters);
+    }
+
+    private static void writeSetQueue(WireWriter out, SqsSetQueue set) {
+        SqsCodec.texts(head(out, set, set.token()).flag(set.create()), set.attributes());
+        out.flag(set.redrive().isPresent());
+        set.redrive().ifPresent(options -> QueueFields.options(out, options));
+        SqsCodec.texts(out, set.tags()).u8(set.untagged().size());
+        set.untagged().forEach(out::text16);
+    }
+
+    private static SqsSetQueue readSetQueue(WireReader in) {
+        return new SqsSetQueue(
+                label(in),
+                in.text8("token"),
+                in.flag("create"),
+                SqsCodec.texts(in),
+                in.flag("redrive") ? Optional.of(QueueFields.options(in)) : Optional.empty(),
+                SqsCodec.texts(in),
+                in.list(in.u8("key count"), each -> each.text16("key")));
+    }
+
+    private static void writeSend(WireWriter out, SqsSend send) {
+        head(out, send, send.token()).u8(send.messages().size());
+        for (Message message : send.messages()) {
+            out.bytes32(message.body()).bytes16(ItemCodec.attributes(message.attributes()));
+            out.u32(message.size()).u32(message.delaySeconds());
+            optionalLabel(out, message.group()).text8(message.deduplicationId()).flag(message.idFromContent());
+        }
+    }
+
+    private static Message readMessage(WireReader in) {
+        return new Message(
+                in.bytes32("body", Item.MAX_BYTES),
+                ItemCodec.attributes(new WireReader(in.bytes16("attributes"))),
+                in.i32("size"),
+                in.i32("delay"),
+                optionalLabel(in),
+                in.text8("deduplication id"),
+                in.flag("id from content"));
+    }
+
+    private static void writeSettle(WireWriter out, SqsSettle settle) {
+        head(out, settle, settle.token()).u8(settle.changes().size());
+        for (Change change : settle.changes()) {
+            QueueFields.lease(out.u64(change.epoch()), change.lease()).u32(change.seconds());
+        }
+    }
+
+    private static Change readChange(WireReader in) {
+        return new Change(in.i64("epoch"), QueueFields.lease(in), in.i32("seconds"));
+    }
+
+    private static void writeList(WireWriter out, SqsList list) {
+        optionalLabel(out.text16(list.prefix()), list.after()).u16(list.rows());
+        optionalLabel(out, list.sourcesOf()).flag(list.onlyIgnored());
+    }
+}

@@ -1,0 +1,56 @@
+package org.ftqueue.edge.sqs.action;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import org.ftqueue.api.ItemId;
+
+/** The checksums that SDKs verify, and the ids that are derived from hashes. */
+final class Checksums {
+    private Checksums() {}
+
+    static MessageDigest digest(String algorithm) {
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has " + algorithm, e);
+        }
+    }
+
+    static String hex(String algorithm, byte[] bytes) {
+        return HexFormat.of().formatHex(digest(algorithm).digest(bytes));
+    }
+
+    /** Returns the MD5 of attributes, which must be in the order of their names. */
+    static String of(List<MessageAttribute> attributes) {
+        MessageDigest md5 = digest("MD5");
+        for (MessageAttribute attribute : attributes) {
+            addWithLength(md5, attribute.name().getBytes(UTF_8));
+            addWithLength(md5, attribute.type().getBytes(UTF_8));
+            md5.update((byte) (attribute.isBinary() ? 2 : 1));
+            addWithLength(md5, attribute.bytes());
+        }
+        return HexFormat.of().formatHex(md5.digest());
+    }
+
+    static void addWithLength(MessageDigest digest, byte[] bytes) {
+        digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+        digest.update(bytes);
+    }
+
+    /** Returns the {@code MessageId} of an item. It is a UUID, which Spring Cloud AWS requires. */
+    static String messageId(long salt, ItemId id) {
+        return UUID.nameUUIDFromBytes(ByteBuffer.allocate(24)
+                        .putLong(salt)
+                        .putInt(id.era())
+                        .putInt(id.queueId())
+                        .putLong(id.number())
+                        .array())
+                .toString();
+    }
+}

@@ -1,0 +1,140 @@
+package org.ftqueue.edge.sqs.action;
+
+import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
+import static org.ftqueue.edge.sqs.action.SqsError.MISSING_PARAMETER;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the parameters of a request, or of one of its entries. Each method throws {@link SqsException} for a wrong value. */
+record Parameters(Map<?, ?> values) {
+    private static final int MOST_QUOTED = 80;
+
+    /** Returns the beginning of a caller's text in quotes, for an error message. */
+    static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("'");
+        text.codePoints()
+                .limit(MOST_QUOTED)
+                .forEach(each -> quoted.appendCodePoint(isAllowed(each) && !Character.isISOControl(each) ? each : '?'));
+        return quoted.append(quoted.length() <= text.length() ? "...'" : "'").toString();
+    }
+
+    /** Returns whether a text has only characters that SQS allows, which are those of XML 1.0. */
+    static boolean isAllowed(String text) {
+        for (int at = 0; at < text.length(); ) {
+            int each = text.codePointAt(at);
+            if (!isAllowed(each)) {
+                return false;
+            }
+            at += Character.charCount(each);
+        }
+        return true;
+    }
+
+    private static boolean isAllowed(int each) {
+        return each < ' '
+                ? each == '\t' || each == '\n' || each == '\r'
+                : each < 0xD800 || (each >= 0xE000 && each != 0xFFFE && each != 0xFFFF);
+    }
+
+    /** Returns a text; empty if it is missing. */
+    String text(String name) {
+        Object value = values.get(name);
+        return value == null ? "" : asText(name, value);
+    }
+
+    private static String asText(String name, Object value) {
+        if (value instanceof String text) {
+            return text;
+        }
+        throw INVALID_PARAMETER.because(quote(name) + " has a list or an object where a single value is expected");
+    }
+
+    /** Returns a text that is not empty. */
+    String required(String name) {
+        String text = text(name);
+        if (text.isEmpty()) {
+            throw MISSING_PARAMETER.because("the request must contain the parameter " + name);
+        }
+        return text;
+    }
+
+    /** Returns the id of a group, a message or an attempt; empty if it is missing. */
+    String id(String name) {
+        String id = text(name);
+        if (id.length() > 128 || !id.chars().allMatch(each -> each > ' ' && each <= '~')) {
+            throw INVALID_PARAMETER.because(name + " must have 1 to 128 letters, digits or punctuation marks of ASCII");
+        }
+        return id;
+    }
+
+    OptionalInt number(String name, int least, int most) {
+        String text = text(name);
+        if (text.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        boolean digits = text.length() < 10 && text.chars().allMatch(each -> each >= '0' && each <= '9');
+        int number = digits ? Integer.parseInt(text) : -1;
+        if (number < least || number > most) {
+            throw INVALID_PARAMETER.because(name + " is " + quote(text) + "; it must be from " + least + " to " + most);
+        }
+        return OptionalInt.of(number);
+    }
+
+    private List<?> list(String name) {
+        Object value = values.get(name);
+        if (isAbsent(value)) {
+            return List.of();
+        } else if (value instanceof List<?> list) {
+            return list;
+        }
+        throw INVALID_PARAMETER.because(name + " must be a list");
+    }
+
+    /** A form sends an empty list as an empty text, and PHP sends an empty object as a list. */
+    private static boolean isAbsent(@Nullable Object value) {
+        return value == null || value.equals("") || value.equals(List.of());
+    }
+
+    List<String> texts(String name) {
+        return list(name).stream().map(each -> asText(name, each)).toList();
+    }
+
+    List<Parameters> objects(String name) {
+        return list(name).stream().map(each -> asObject(name, each)).toList();
+    }
+
+    /** Returns an object, which is empty if it is missing. */
+    Parameters object(String name) {
+        return asObject(name, values.get(name));
+    }
+
+    private static Parameters asObject(String name, @Nullable Object value) {
+        if (isAbsent(value)) {
+            return new Parameters(Map.of());
+        } else if (value instanceof Map<?, ?> map) {
+            return new Parameters(map);
+        }
+        throw INVALID_PARAMETER.because(quote(name) + " has a single value or a list where an object is expected");
+    }
+
+    List<String> names() {
+        return values.keySet().stream().map(String::valueOf).sorted().toList();
+    }
+
+    /** Returns all values by name, in a new map. */
+    Map<String, String> asTexts() {
+        Map<String, String> texts = new TreeMap<>();
+        for (String name : names()) {
+            if (!isAllowed(name) || !isAllowed(text(name))) {
+                throw INVALID_PARAMETER.because(
+                        quote(name) + " has a character that XML 1.0 does not allow; remove it");
+            }
+            texts.put(name, text(name));
+        }
+        return texts;
+    }
+}

@@ -1,0 +1,140 @@
+package org.ftqueue.edge.sqs.action;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ftqueue.edge.sqs.action.SqsError.BATCH_TOO_LONG;
+import static org.ftqueue.edge.sqs.action.SqsError.INVALID_MESSAGE_CONTENTS;
+import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsReplies.Receipt;
+import org.ftqueue.wire.queue.SqsOps;
+
+/** {@code SendMessage} and {@code SendMessageBatch}. */
+final class Sends {
+    private Sends() {}
+
+    /** A valid message, and the checksums of its answer. */
+    private record Outgoing(Message message, Map<String, Object> checksums) {}
+
+    private record Result(long salt, Receipt receipt) {}
+
+    static Entries<?, ?> of(Call call) {
+        Label queue = call.queue();
+        boolean fifo = QueueNames.isFifo(queue);
+        return new Entries<Outgoing, Result>(
+                entry -> parse(entry, fifo),
+                entries -> send(call, queue, entries),
+                (entry, result) -> answer(entry, result, fifo));
+    }
+
+    private static Outgoing parse(Parameters entry, boolean fifo) {
+        String text = entry.required("MessageBody");
+        if (!Parameters.isAllowed(text)) {
+            throw INVALID_MESSAGE_CONTENTS.because(
+                    "the body has a character that XML 1.0 does not allow; encode it, for example as base64");
+        }
+        byte[] body = text.getBytes(UTF_8);
+        List<MessageAttribute> attributes = MessageAttribute.parse(entry.object("MessageAttributes"));
+        int size = body.length
+                + attributes.stream().mapToInt(MessageAttribute::size).sum();
+        Map<String, String> stored = MessageAttribute.stored(attributes);
+        Map<String, Object> checksums = new LinkedHashMap<>();
+        checksums.put("MD5OfMessageBody", Checksums.hex("MD5", body));
+        if (!attributes.isEmpty()) {
+            checksums.put("MD5OfMessageAttributes", Checksums.of(attributes));
+        }
+        for (MessageAttribute system : MessageAttribute.parse(entry.object("MessageSystemAttributes"))) {
+            if (!system.name().equals("AWSTraceHeader") || !system.type().equals("String")) {
+                throw INVALID_PARAMETER.because(
+                        "the only system attribute of a message is AWSTraceHeader, with the type String");
+            }
+            stored.put(MessageAttribute.TRACE, system.value());
+            checksums.put("MD5OfMessageSystemAttributes", Checksums.of(List.of(system)));
+        }
+        return new Outgoing(
+                Call.bounded(
+                        INVALID_PARAMETER,
+                        () -> fifo ? ofFifo(entry, body, stored, size) : ofStandard(entry, body, stored, size)),
+                checksums);
+    }
+
+    private static int delay(Parameters entry) {
+        return entry.number("DelaySeconds", 0, SqsCommands.MAX_DELAY_SECONDS).orElse(SqsCommands.OF_QUEUE);
+    }
+
+    private static Message ofStandard(Parameters entry, byte[] body, Map<String, String> stored, int size) {
+        if (!entry.text("MessageDeduplicationId").isEmpty()) {
+            throw INVALID_PARAMETER.because("only a FIFO queue accepts a MessageDeduplicationId; leave it out");
+        }
+        String tenant = entry.id("MessageGroupId");
+        if (!tenant.isEmpty()) {
+            stored.put(MessageAttribute.TENANT, tenant);
+        }
+        return new Message(
+                body,
+                stored.isEmpty() ? Attributes.NONE : new Attributes(stored),
+                size,
+                delay(entry),
+                Optional.empty(),
+                "",
+                false);
+    }
+
+    private static Message ofFifo(Parameters entry, byte[] body, Map<String, String> stored, int size) {
+        entry.required("MessageGroupId");
+        if (delay(entry) > 0) {
+            throw INVALID_PARAMETER.because(
+                    "a message to a FIFO queue cannot have DelaySeconds; set that attribute on the queue");
+        }
+        String given = entry.id("MessageDeduplicationId");
+        String id = given.isEmpty() ? Checksums.hex("SHA-256", body) : given;
+        stored.put(MessageAttribute.DEDUPLICATION_ID, id);
+        return new Message(
+                body,
+                new Attributes(stored),
+                size,
+                SqsCommands.OF_QUEUE,
+                Optional.of(Label.of(entry.id("MessageGroupId"))),
+                id,
+                given.isEmpty());
+    }
+
+    private static CompletableFuture<List<Result>> send(Call call, Label queue, List<Outgoing> entries) {
+        SqsSend send = Call.bounded(
+                BATCH_TOO_LONG,
+                () -> new SqsSend(
+                        queue,
+                        call.token(),
+                        entries.stream().map(Outgoing::message).toList()));
+        return call.submit(SqsOps.SEND, send)
+                .thenApply(stored -> stored.receipts().stream()
+                        .map(receipt -> new Result(stored.salt(), receipt))
+                        .toList());
+    }
+
+    private static Map<String, Object> answer(Outgoing entry, Result result, boolean fifo) {
+        Entries.requireDone(result.receipt().status());
+        ItemId id = result.receipt().id().orElseThrow();
+        Map<String, Object> fields = entry.checksums();
+        fields.put("MessageId", Checksums.messageId(result.salt(), id));
+        if (fifo) {
+            fields.put("SequenceNumber", sequenceNumber(id.number()));
+        }
+        return fields;
+    }
+
+    /** All have the same length, so they sort alike as text and as numbers. */
+    static String sequenceNumber(long itemNumber) {
+        return Long.toString(1_000_000_000_000_000_000L + itemNumber);
+    }
+}

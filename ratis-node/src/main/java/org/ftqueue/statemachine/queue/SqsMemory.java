@@ -1,0 +1,141 @@
+package org.ftqueue.statemachine.queue;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** The recent requests of SQS programs to all queues, by which retries and duplicates are recognised. */
+final class SqsMemory {
+    /** Precedes it in a snapshot, in place of the number of schedules or queues. */
+    static final int MARK = Integer.MIN_VALUE;
+
+    private final RecentKeys requests = new RecentKeys(1 << 19, TimeUnit.MINUTES.toNanos(15));
+    private final RecentKeys receives = new RecentKeys(1 << 18, TimeUnit.MINUTES.toNanos(5));
+    private final RecentKeys deduplicationIds = new RecentKeys(1 << 21, TimeUnit.MINUTES.toNanos(5));
+    private final List<RecentKeys> tables = List.of(requests, receives, deduplicationIds);
+    private final QueueTable queues;
+    private @Nullable MessageDigest digest;
+
+    /** 0 until the first message was sent or received. */
+    private long salt;
+
+    SqsMemory(QueueTable queues) {
+        this.queues = queues;
+    }
+
+    /** Returns the tokens of sends and of changes to queues. */
+    RecentKeys requests() {
+        return requests;
+    }
+
+    /** Returns the leases of receives, by their tokens. */
+    RecentKeys receives() {
+        return receives;
+    }
+
+    /** Returns the numbers of FIFO messages, by their deduplication ids. Nothing may be added while it is full. */
+    RecentKeys deduplicationIds() {
+        return deduplicationIds;
+    }
+
+    /** Returns the key for a list of texts. */
+    RecentKeys.Key key(String... parts) {
+        WireWriter out = new WireWriter(128);
+        for (String part : parts) {
+            out.text16(part);
+        }
+        try {
+            digest = digest == null ? MessageDigest.getInstance("SHA-256") : digest;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+        ByteBuffer hash = ByteBuffer.wrap(digest.digest(out.toByteArray()));
+        return new RecentKeys.Key(hash.getLong(), hash.getLong());
+    }
+
+    /** Returns the key of a command in {@link #requests}; null if it has no token. */
+    RecentKeys.@Nullable Key keyOf(Handler.Call call, QueueCommand.Sqs command, String token) {
+        return token.isEmpty()
+                ? null
+                : key(
+                        QueueOps.of(command).name(),
+                        command.queue().toString(),
+                        call.caller().name(),
+                        token);
+    }
+
+    /** Returns {@link SqsReplies.Stored#salt}. The first call chooses it, so a command that is rejected must not call this. */
+    long salt() {
+        if (salt == 0) {
+            salt = ((long) queues.idEra().entryCrc() << 32 ^ queues.timeOfDay().millis()) | 1;
+        }
+        return salt;
+    }
+
+    /** Returns {@link SqsReplies.Received#epoch}. */
+    long epoch() {
+        return salt + queues.idEra().tag();
+    }
+
+    void timePasses(long stampNanos) {
+        for (int i = 0; i < tables.size(); i++) {
+            tables.get(i).timePasses(stampNanos);
+        }
+    }
+
+    /** Returns whether anything has yet to be forgotten. */
+    boolean needsTime() {
+        return heldBytes() > 0;
+    }
+
+    long heldBytes() {
+        return requests.heldBytes() + receives.heldBytes() + deduplicationIds.heldBytes();
+    }
+
+    // ---- snapshots
+
+    /** Its state at one moment. */
+    record Frozen(long salt, List<RecentKeys.Frozen> tables) {
+        /** Writes nothing for a cluster that SQS programs do not use. */
+        void writeTo(DataOutputStream out) throws IOException {
+            if (salt != 0 || tables.stream().anyMatch(table -> table.first() < table.end())) {
+                out.writeInt(MARK);
+                out.writeLong(salt);
+                for (RecentKeys.Frozen table : tables) {
+                    table.writeTo(out);
+                }
+            }
+        }
+    }
+
+    Frozen freeze() {
+        return new Frozen(salt, tables.stream().map(RecentKeys::freeze).toList());
+    }
+
+    void clear() {
+        salt = 0;
+        tables.forEach(RecentKeys::clear);
+    }
+
+    /** Reads what {@link Frozen#writeTo} wrote, and returns the int that follows it. */
+    int read(DataInputStream in) throws IOException {
+        int next = in.readInt();
+        if (next != MARK) {
+            return next;
+        }
+        salt = in.readLong();
+        for (RecentKeys table : tables) {
+            table.read(in);
+        }
+        return in.readInt();
+    }
+}

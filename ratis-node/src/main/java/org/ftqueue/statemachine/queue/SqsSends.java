@@ -1,0 +1,132 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.SqsAttribute;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsReplies.Receipt;
+import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.api.SqsReplies.Stored;
+import org.ftqueue.wire.queue.SqsCodec;
+import org.ftqueue.wire.queue.SqsOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the sends of SQS programs: each message becomes a push, unless it is a retry or a duplicate. */
+final class SqsSends {
+    private final QueueTable queues;
+    private final Handlers handlers;
+    private final SqsMemory memory;
+
+    SqsSends(QueueTable queues, Handlers handlers, SqsMemory memory) {
+        this.queues = queues;
+        this.handlers = handlers;
+        this.memory = memory;
+    }
+
+    List<Handler<?>> handlers() {
+        return List.of(new Handler<>(
+                SqsOps.SEND, (access, send) -> access.needs(Right.PUSH, QueueRef.of(send.queue())), this::send));
+    }
+
+    /**
+     * An attempt that stores anything leaves one row: the number of its first item, and a bit for each message that it stored. A retry
+     * tries the other messages again, and leaves its row under the next key.
+     */
+    private Result send(Handler.Call call, SqsSend send) {
+        Queue queue = queues.write(QueueRef.of(send.queue()));
+        if (queue == null) {
+            return Result.noSuchQueue(QueueRef.of(send.queue()));
+        }
+        RecentKeys.Key key = memory.keyOf(call, send, send.token());
+        List<RecentKeys.Row> attempts = key == null ? List.of() : attempts(key);
+        List<Receipt> receipts = new ArrayList<>();
+        long first = queue.pushed();
+        int stored = 0;
+        for (Message message : send.messages()) {
+            int bit = 1 << receipts.size();
+            long before = queue.pushed();
+            Receipt earlier = earlier(queue, attempts, bit);
+            receipts.add(earlier == null ? store(call, queue, message) : earlier);
+            stored |= queue.pushed() > before ? bit : 0;
+        }
+        if (key != null && stored != 0) {
+            memory.requests().put(key.plus(attempts.size()), first, stored, call.stampNanos());
+        }
+        return new Result.Bytes(SqsCodec.stored(new Stored(memory.salt(), receipts)));
+    }
+
+    private List<RecentKeys.Row> attempts(RecentKeys.Key key) {
+        List<RecentKeys.Row> rows = new ArrayList<>();
+        for (RecentKeys.Row row = memory.requests().get(key);
+                row != null;
+                row = memory.requests().get(key.plus(rows.size()))) {
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    private static @Nullable Receipt earlier(Queue queue, List<RecentKeys.Row> attempts, int bit) {
+        for (RecentKeys.Row attempt : attempts) {
+            if ((attempt.detail() & bit) != 0) {
+                return done(queue, attempt.value() + Integer.bitCount(attempt.detail() & (bit - 1)));
+            }
+        }
+        return null;
+    }
+
+    private Receipt store(Handler.Call call, Queue queue, Message message) {
+        SqsQueue sqs = queue.sqs();
+        if (message.size() > sqs.number(SqsAttribute.MAXIMUM_MESSAGE_SIZE)) {
+            return failed(Status.TOO_LARGE);
+        } else if (message.deduplicationId().isEmpty()) {
+            return push(call, queue, message);
+        } else if (message.idFromContent()
+                && !sqs.text(SqsAttribute.CONTENT_BASED_DEDUPLICATION).equals("true")) {
+            return failed(Status.NO_DEDUPLICATION_ID);
+        }
+        String scope = sqs.text(SqsAttribute.DEDUPLICATION_SCOPE).equals("queue")
+                ? ""
+                : message.group().map(Label::toString).orElse("");
+        RecentKeys.Key key = memory.key(Integer.toString(queue.id()), scope, message.deduplicationId());
+        RecentKeys.Row original = memory.deduplicationIds().get(key);
+        if (original != null && original.value() >= sqs.purgedBelow()) {
+            return done(queue, original.value());
+        } else if (memory.deduplicationIds().isFull()) {
+            return failed(Status.TOO_MANY_IDS);
+        }
+        Receipt receipt = push(call, queue, message);
+        receipt.id().ifPresent(id -> memory.deduplicationIds().put(key, id.number(), 0, call.stampNanos()));
+        return receipt;
+    }
+
+    private Receipt push(Handler.Call call, Queue queue, Message message) {
+        String sender = call.caller().name();
+        PushOptions options = new PushOptions(
+                queue.sqs().millis(message.delaySeconds(), SqsAttribute.DELAY_SECONDS),
+                Optional.empty(),
+                0,
+                sender.isEmpty() ? message.attributes() : message.attributes().with(SqsCommands.SENDER, sender),
+                Optional.empty(),
+                0,
+                message.group());
+        Result result =
+                handlers.apply(call, new QueueCommand.Push(QueueRef.of(queue.id()), List.of(message.body()), options));
+        return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
+    }
+
+    private static Receipt done(Queue queue, long number) {
+        return new Receipt(Status.DONE, Optional.of(queue.ids().of(queue.id(), number)));
+    }
+
+    private static Receipt failed(Status status) {
+        return new Receipt(status, Optional.empty());
+    }
+}
