@@ -283,12 +283,20 @@ class RightsPropertyTest {
             Map<String, String> queueOfItem = new HashMap<>();
             Map<String, String> deadLetters = new HashMap<>();
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(QueueModelTest.write(queues.freeze())));
-            int lastId = QueueSnapshot.read(in, level, store, new Totals(), schedule -> {}, queue -> {
-                        String label = queue.label().toString();
-                        deadLetters.put(label, queue.deadLetters().orElseThrow().toString());
-                        queue.itemsFrom(0, true, true, new ColdReader(Chunks.NONE, new HeapItemStore()))
-                                .forEachRemaining(item -> queueOfItem.put(text(store, item.content()), label));
-                    })
+            int lastId = QueueSnapshot.read(
+                            in,
+                            level,
+                            store,
+                            new Totals(),
+                            new SqsMemory(new QueueTable(store)),
+                            schedule -> {},
+                            queue -> {
+                                String label = queue.label().toString();
+                                deadLetters.put(
+                                        label, queue.deadLetters().orElseThrow().toString());
+                                queue.itemsFrom(0, true, true, new ColdReader(Chunks.NONE, new HeapItemStore()))
+                                        .forEachRemaining(item -> queueOfItem.put(text(store, item.content()), label));
+                            })
                     .lastId();
             return new Contents(queueOfItem, deadLetters, lastId);
         }

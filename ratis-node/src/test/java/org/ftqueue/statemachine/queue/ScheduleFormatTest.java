@@ -27,7 +27,8 @@ class ScheduleFormatTest {
 
     private static List<StoredSchedule> read(byte[] bytes) throws IOException {
         List<StoredSchedule> schedules = new ArrayList<>();
-        assertThat(ScheduleFormat.readUpToQueues(new DataInputStream(new ByteArrayInputStream(bytes)), schedules::add))
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        assertThat(ScheduleFormat.readUpToQueues(in.readInt(), in, schedules::add))
                 .isZero();
         return schedules;
     }
