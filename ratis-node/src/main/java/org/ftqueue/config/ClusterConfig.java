@@ -16,12 +16,17 @@ import org.ftqueue.api.QueueLimits;
  * @param limits the first limits; once the cluster is founded they are replicated state
  */
 public record ClusterConfig(
-        String name, Path data, List<NodeConfig> nodes, Optional<TlsConfig> tls, RaftConfig raft, QueueLimits limits) {
+        String name, Path data, List<NodeConfig> nodes, Optional<TlsConfig> tls, SqsConfig sqs, RaftConfig raft, QueueLimits limits) {
     /** What a node can tell of, in one answer. */
     public static final int MAX_NODES = 256;
 
     public ClusterConfig {
         nodes = List.copyOf(nodes);
+    }
+
+    /** Creates one with the default settings for SQS. */
+    public ClusterConfig(String name, Path data, List<NodeConfig> nodes, Optional<TlsConfig> tls, RaftConfig raft, QueueLimits limits) {
+        this(name, data, nodes, tls, SqsConfig.DEFAULT, raft, limits);
     }
 
     public ClusterConfig(String name, Path data, List<NodeConfig> nodes, RaftConfig raft, QueueLimits limits) {
@@ -35,7 +40,7 @@ public record ClusterConfig(
 
     /** The same cluster with its nodes elsewhere, or with others. */
     public ClusterConfig with(Path newData, List<NodeConfig> newNodes) {
-        return new ClusterConfig(name, newData, newNodes, tls, raft, limits);
+        return new ClusterConfig(name, newData, newNodes, tls, sqs, raft, limits);
     }
 
     public Optional<NodeConfig> node(NodeId id) {

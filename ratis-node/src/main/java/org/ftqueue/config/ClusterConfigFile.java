@@ -58,6 +58,7 @@ public final class ClusterConfigFile {
             node.grpcPort().ifPresent(port -> out.append(", grpc: ").append(port));
             node.linePort().ifPresent(port -> out.append(", line: ").append(port));
             node.httpPort().ifPresent(port -> out.append(", http: ").append(port));
+node.sqsPort().ifPresent(port -> out.append(", sqs: ").append(port));
             out.append("}\n");
         }
         config.tls().ifPresent(tls -> {
@@ -71,6 +72,11 @@ public final class ClusterConfigFile {
             tls.files().authority().ifPresent(ca -> line(out, "  ", ConfigKeys.AUTHORITY, quoted(ca.toString())));
             line(out, "  ", ConfigKeys.TLS_MODE, tls.mode());
         });
+        if (!config.sqs().equals(SqsConfig.DEFAULT)) {
+            out.append("sqs:\n");
+            line(out, "  ", ConfigKeys.SQS_REGION, config.sqs().region());
+            config.sqs().url().ifPresent(url -> line(out, "  ", ConfigKeys.SQS_URL, quoted(url)));
+        }
         RaftConfig raft = config.raft();
         out.append("raft:\n");
         line(out, "  ", ConfigKeys.ELECTION_MIN, raft.electionTimeoutMinMillis());

@@ -12,6 +12,7 @@ public final class ConfigExample {
     private static final int FIRST_GRPC_PORT = 7401;
     private static final int FIRST_LINE_PORT = 7501;
     private static final int FIRST_HTTP_PORT = 7301;
+    private static final int FIRST_SQS_PORT = 7601;
 
     private final ExampleText out = new ExampleText();
 
@@ -40,7 +41,8 @@ public final class ConfigExample {
             out.append(", binary: ").append(FIRST_BINARY_PORT - 1 + number);
             out.append(", grpc: ").append(FIRST_GRPC_PORT - 1 + number);
             out.append(", line: ").append(FIRST_LINE_PORT - 1 + number);
-            out.append(", http: ").append(FIRST_HTTP_PORT - 1 + number).append("}\n");
+            out.append(", http: ").append(FIRST_HTTP_PORT - 1 + number);
+out.append(", sqs: ").append(FIRST_SQS_PORT - 1 + number).append("}\n");
         }
         out.append(
                 "\n# Nodes with certificates speak TLS at every port. 'ftq cert init' begins to make some.\n#tls:\n");
@@ -48,6 +50,9 @@ public final class ConfigExample {
         out.leftOut("  ", ConfigKeys.PRIVATE_KEY, "tls.key");
         out.leftOut("  ", ConfigKeys.AUTHORITY, "ca.crt");
         out.leftOut("  ", ConfigKeys.TLS_MODE, ConfigKeys.TLS_MODE.says());
+        out.append("\n#sqs:\n");
+        out.leftOut("  ", ConfigKeys.SQS_REGION, SqsConfig.DEFAULT.region());
+        out.leftOut("  ", ConfigKeys.SQS_URL, "https://queues.example.com");
         out.append("\nraft:\n");
         for (ConfigKey<?> key : ConfigKeys.FILE.of(Section.RAFT)) {
             if (nodes > FEW_NODES && key == ConfigKeys.ELECTION_MIN) {

@@ -26,6 +26,7 @@ record ConfigKey<T>(
         /** A list; each of its entries has the keys of this section. */
         NODES("nodes"),
         TLS("tls"),
+        SQS("sqs"),
         RAFT("raft"),
         LIMITS("limits"),
         /** A list as that of the nodes, in the file of a sequencer group. */
@@ -78,7 +79,7 @@ record ConfigKey<T>(
         return switch (section) {
             case TOP -> name;
             case NODES, MEMBERS, DATA_CENTRES -> node + "." + name;
-            case TLS, RAFT, LIMITS, MULTICAST, LINKS, PREREQUISITES -> section.title() + "." + name;
+            case TLS, SQS, RAFT, LIMITS, MULTICAST, LINKS, PREREQUISITES -> section.title() + "." + name;
         };
     }
 

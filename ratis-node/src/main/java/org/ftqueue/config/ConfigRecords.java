@@ -40,6 +40,7 @@ final class ConfigRecords {
         }
         nodes.sort(Comparator.comparing(NodeConfig::id));
         Optional<TlsConfig> tls = tls(directory);
+        SqsConfig sqs = new SqsConfig(settings.read(ConfigKeys.SQS_REGION), settings.read(ConfigKeys.SQS_URL, ""));
         RaftConfig raft = raft();
         if (raft.throughGrpc() && tls.isPresent()) {
             settings.reject(
@@ -50,7 +51,7 @@ final class ConfigRecords {
         QueueLimits limits = limits(settings, ConfigKeys.MAX_ITEMS, ConfigKeys.MAX_BYTES);
         settings.errors().throwIfAny();
 
-        ClusterConfig config = new ClusterConfig(name.orElseThrow(), data, nodes, tls, raft, limits);
+        ClusterConfig config = new ClusterConfig(name.orElseThrow(), data, nodes, tls, sqs, raft, limits);
         List<Setting> effective = settings.effective().stream()
                 .map(setting -> setting.path().equals(ConfigKeys.DATA.path())
                         ? new Setting(setting.path(), data.toString(), setting.origin())
@@ -117,16 +118,18 @@ final class ConfigRecords {
         Optional<Integer> grpc = settings.read(ConfigKeys.GRPC_PORT, path);
         Optional<Integer> line = settings.read(ConfigKeys.LINE_PORT, path);
         Optional<Integer> http = settings.read(ConfigKeys.HTTP_PORT, path);
+Optional<Integer> sqs = settings.read(ConfigKeys.SQS_PORT, path);
         if (id.isEmpty() || raft.isEmpty() || binary.isEmpty()) {
             return Optional.empty();
         }
         NodeConfig node = new NodeConfig(
-                id.get(), host, bind, raft.get(), binary.get(), optional(grpc), optional(line), optional(http));
+                id.get(), host, bind, raft.get(), binary.get(), optional(grpc), optional(line), optional(http), optional(sqs));
         unique(node, ConfigKeys.RAFT_PORT.path(path), node.raftAddress());
         unique(node, ConfigKeys.BINARY_PORT.path(path), node.binaryAddress());
         node.grpcAddress().ifPresent(address -> unique(node, ConfigKeys.GRPC_PORT.path(path), address));
         node.lineAddress().ifPresent(address -> unique(node, ConfigKeys.LINE_PORT.path(path), address));
         node.httpAddress().ifPresent(address -> unique(node, ConfigKeys.HTTP_PORT.path(path), address));
+node.sqsAddress().ifPresent(address -> unique(node, ConfigKeys.SQS_PORT.path(path), address));
         return Optional.of(node);
     }
 

@@ -17,6 +17,7 @@ import org.ftqueue.api.NodeId;
  * @param grpcPort   for clients that speak gRPC; empty if that port stays shut
  * @param linePort   for lines of chat, which a person can type; empty if that port stays shut
  * @param httpPort   for those who watch: health and metrics; empty if that port stays shut
+ * @param sqsPort    for programs written for Amazon SQS; empty if that port stays shut
  */
 public record NodeConfig(
         NodeId id,
@@ -26,7 +27,13 @@ public record NodeConfig(
         int binaryPort,
         OptionalInt grpcPort,
         OptionalInt linePort,
-        OptionalInt httpPort) {
+        OptionalInt httpPort, OptionalInt sqsPort) {
+
+    /** Creates one without an SQS port. */
+    public NodeConfig(NodeId id, String host, String bind, int raftPort, int binaryPort, OptionalInt grpcPort, OptionalInt linePort, OptionalInt httpPort) {
+        this(id, host, bind, raftPort, binaryPort, grpcPort, linePort, httpPort, OptionalInt.empty());
+    }
+
 
     /** Listens where it is reached, and has only the ports that every node has. */
     public NodeConfig(NodeId id, String host, int raftPort, int binaryPort) {
@@ -34,15 +41,20 @@ public record NodeConfig(
     }
 
     public NodeConfig withGrpc(int port) {
-        return new NodeConfig(id, host, bind, raftPort, binaryPort, OptionalInt.of(port), linePort, httpPort);
+        return new NodeConfig(id, host, bind, raftPort, binaryPort, OptionalInt.of(port), linePort, httpPort, sqsPort);
     }
 
     public NodeConfig withLine(int port) {
-        return new NodeConfig(id, host, bind, raftPort, binaryPort, grpcPort, OptionalInt.of(port), httpPort);
+        return new NodeConfig(id, host, bind, raftPort, binaryPort, grpcPort, OptionalInt.of(port), httpPort, sqsPort);
     }
 
     public NodeConfig withHttp(int port) {
-        return new NodeConfig(id, host, bind, raftPort, binaryPort, grpcPort, linePort, OptionalInt.of(port));
+        return new NodeConfig(id, host, bind, raftPort, binaryPort, grpcPort, linePort, OptionalInt.of(port), sqsPort);
+    }
+
+    /** Returns the same node with this SQS port. */
+    public NodeConfig withSqs(int port) {
+        return new NodeConfig(id, host, bind, raftPort, binaryPort, grpcPort, linePort, httpPort, OptionalInt.of(port));
     }
 
     public String raftAddress() {
@@ -63,6 +75,11 @@ public record NodeConfig(
 
     public Optional<String> httpAddress() {
         return address(httpPort);
+    }
+
+    /** Returns {@code host:port}. It is not among the {@link #endpoints}, which the log keeps, so that it can be added at any restart. */
+    public Optional<String> sqsAddress() {
+        return address(sqsPort);
     }
 
     public Endpoints endpoints() {

@@ -54,6 +54,16 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
                 text -> Optional.of(text).filter(ValueType::isHost));
     }
 
+    static ValueType<String> region() {
+        return text("1 to 32 lower-case letters, digits or -", Pattern.compile("[a-z0-9-]{1,32}"));
+    }
+
+    /** A slash at the end is dropped. */
+    static ValueType<String> baseUrl() {
+        ValueType<String> url = text("http:// or https:// with a host and an optional port", Pattern.compile("https?://([\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?/?"));
+        return new ValueType<>(url.says, "", url.parse.andThen(value -> value.map(text -> text.replaceFirst("/$", ""))));
+    }
+
     static ValueType<Integer> port() {
         return whole(1, 65_535, "port");
     }

@@ -48,6 +48,7 @@ record PortsCheck(String cluster, NodeConfig node, Ports ports, Supplier<Cluster
         node.grpcPort().ifPresent(port -> findings.add(of("grpc", port)));
         node.linePort().ifPresent(port -> findings.add(of("line", port)));
         node.httpPort().ifPresent(port -> findings.add(of("http", port)));
+        node.sqsPort().ifPresent(port -> findings.add(of("sqs", port)));
         return findings;
     }
 
