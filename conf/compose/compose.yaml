@@ -2,7 +2,7 @@
 #   docker compose up --detach
 #   docker compose exec n1 ftq queue create jobs
 #   docker compose exec n1 ftq queue push jobs hello
-# From this machine, with the binary ports 7201 to 7203 (gRPC: 7401 to 7403):
+# From this machine, with the binary ports 7201 to 7203 (gRPC: 7401 to 7403; SQS: 7601 to 7603):
 #   (umask 077; docker compose run --rm -T certificates 'cat certs/operator.pem' > operator.pem)
 #   ftq queue pop jobs --connect 127.0.0.1:7201,127.0.0.1:7202 --certificate operator.pem
 # The console: https://127.0.0.1:7301/, behind a certificate that the browser does not know.
@@ -51,7 +51,7 @@ services:
       - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
       - certificate-n1:/etc/ftqueue/certs:ro
       - data-n1:/var/lib/ftqueue
-    ports: ["127.0.0.1:7201:7201", "127.0.0.1:7301:7301", "127.0.0.1:7401:7401"]
+    ports: ["127.0.0.1:7201:7201", "127.0.0.1:7301:7301", "127.0.0.1:7401:7401", "127.0.0.1:7601:7601"]
   n2:
     <<: *node
     command: node start --config /etc/ftqueue/cluster.yaml --id n2 --bootstrap
@@ -60,7 +60,7 @@ services:
       - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
       - certificate-n2:/etc/ftqueue/certs:ro
       - data-n2:/var/lib/ftqueue
-    ports: ["127.0.0.1:7202:7201", "127.0.0.1:7302:7301", "127.0.0.1:7402:7401"]
+    ports: ["127.0.0.1:7202:7201", "127.0.0.1:7302:7301", "127.0.0.1:7402:7401", "127.0.0.1:7602:7601"]
   n3:
     <<: *node
     command: node start --config /etc/ftqueue/cluster.yaml --id n3 --bootstrap
@@ -69,7 +69,7 @@ services:
       - ./cluster.yaml:/etc/ftqueue/cluster.yaml:ro,z
       - certificate-n3:/etc/ftqueue/certs:ro
       - data-n3:/var/lib/ftqueue
-    ports: ["127.0.0.1:7203:7201", "127.0.0.1:7303:7301", "127.0.0.1:7403:7401"]
+    ports: ["127.0.0.1:7203:7201", "127.0.0.1:7303:7301", "127.0.0.1:7403:7401", "127.0.0.1:7603:7601"]
 
 volumes:
   certificates:

@@ -21,6 +21,7 @@ items:
         - {name: binary, port: 7201}
         - {name: http, port: 7301}
         - {name: grpc, port: 7401}
+        - {name: sqs, port: 7601}
 
   # For clients: one address that leads to ready nodes only. For clients outside the cluster, change the type to LoadBalancer.
   - apiVersion: v1
@@ -34,6 +35,7 @@ items:
       ports:
         - {name: binary, port: 7201}
         - {name: grpc, port: 7401}
+        - {name: sqs, port: 7601}
 
   # Evictions leave a majority. With five nodes, make it 4.
   - apiVersion: policy/v1
@@ -102,6 +104,7 @@ items:
                 - {name: binary, containerPort: 7201}
                 - {name: http, containerPort: 7301}
                 - {name: grpc, containerPort: 7401}
+                - {name: sqs, containerPort: 7601}
               resources:
                 requests: {cpu: 500m, memory: 2Gi}
                 limits: {memory: 2Gi}

@@ -199,6 +199,7 @@ final class BinaryMessages {
                 new ClientFrame.Watch(1, NO_LOGIN, 0),
                 new ClientFrame.CancelWatch(1),
                 new ClientFrame.AskStatus(1),
+                new ClientFrame.AskStatus(1, true),
                 new ClientFrame.AskMembers(1),
                 // None of them changes anything: the cluster of the test has no such members, and is not drained.
                 new ClientFrame.Change(1, new ClusterChange.Members(List.of("n9"), List.of(NOBODY), true)),

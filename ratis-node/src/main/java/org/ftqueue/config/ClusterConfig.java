@@ -16,7 +16,13 @@ import org.ftqueue.api.QueueLimits;
  * @param limits the first limits; once the cluster is founded they are replicated state
  */
 public record ClusterConfig(
-        String name, Path data, List<NodeConfig> nodes, Optional<TlsConfig> tls, SqsConfig sqs, RaftConfig raft, QueueLimits limits) {
+        String name,
+        Path data,
+        List<NodeConfig> nodes,
+        Optional<TlsConfig> tls,
+        SqsConfig sqs,
+        RaftConfig raft,
+        QueueLimits limits) {
     /** What a node can tell of, in one answer. */
     public static final int MAX_NODES = 256;
 
@@ -25,7 +31,13 @@ public record ClusterConfig(
     }
 
     /** Creates one with the default settings for SQS. */
-    public ClusterConfig(String name, Path data, List<NodeConfig> nodes, Optional<TlsConfig> tls, RaftConfig raft, QueueLimits limits) {
+    public ClusterConfig(
+            String name,
+            Path data,
+            List<NodeConfig> nodes,
+            Optional<TlsConfig> tls,
+            RaftConfig raft,
+            QueueLimits limits) {
         this(name, data, nodes, tls, SqsConfig.DEFAULT, raft, limits);
     }
 

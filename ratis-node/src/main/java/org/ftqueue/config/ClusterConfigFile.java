@@ -58,7 +58,7 @@ public final class ClusterConfigFile {
             node.grpcPort().ifPresent(port -> out.append(", grpc: ").append(port));
             node.linePort().ifPresent(port -> out.append(", line: ").append(port));
             node.httpPort().ifPresent(port -> out.append(", http: ").append(port));
-node.sqsPort().ifPresent(port -> out.append(", sqs: ").append(port));
+            node.sqsPort().ifPresent(port -> out.append(", sqs: ").append(port));
             out.append("}\n");
         }
         config.tls().ifPresent(tls -> {

@@ -42,7 +42,7 @@ public final class ConfigExample {
             out.append(", grpc: ").append(FIRST_GRPC_PORT - 1 + number);
             out.append(", line: ").append(FIRST_LINE_PORT - 1 + number);
             out.append(", http: ").append(FIRST_HTTP_PORT - 1 + number);
-out.append(", sqs: ").append(FIRST_SQS_PORT - 1 + number).append("}\n");
+            out.append(", sqs: ").append(FIRST_SQS_PORT - 1 + number).append("}\n");
         }
         out.append(
                 "\n# Nodes with certificates speak TLS at every port. 'ftq cert init' begins to make some.\n#tls:\n");

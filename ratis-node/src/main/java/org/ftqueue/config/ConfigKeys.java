@@ -61,10 +61,17 @@ final class ConfigKeys {
             "The port for chat in lines of text, which a person can type into nc.");
     static final ConfigKey<Integer> HTTP_PORT = follows(
             Section.NODES, "http", ValueType.port(), "closed", "The port for health checks and metrics over HTTP.");
-    static final ConfigKey<Integer> SQS_PORT = follows(Section.NODES, "sqs", ValueType.port(), "closed", "The port for programs written for Amazon SQS.");
+    static final ConfigKey<Integer> SQS_PORT =
+            follows(Section.NODES, "sqs", ValueType.port(), "closed", "The port for programs written for Amazon SQS.");
 
-    static final ConfigKey<String> SQS_REGION = otherwise(Section.SQS, "region", ValueType.region(), SqsConfig.DEFAULT.region(), "The region in the ARNs of queues.");
-    static final ConfigKey<String> SQS_URL = follows(Section.SQS, "url", ValueType.baseUrl(), "that of the request", "The beginning of queue URLs. Set it behind a proxy that ends TLS or changes the Host header.");
+    static final ConfigKey<String> SQS_REGION = otherwise(
+            Section.SQS, "region", ValueType.region(), SqsConfig.DEFAULT.region(), "The region in the ARNs of queues.");
+    static final ConfigKey<String> SQS_URL = follows(
+            Section.SQS,
+            "url",
+            ValueType.baseUrl(),
+            "that of the request",
+            "The beginning of queue URLs. Set it behind a proxy that ends TLS or changes the Host header.");
 
     static final ConfigKey<String> CERTIFICATE = follows(
             Section.TLS,
@@ -180,12 +187,13 @@ final class ConfigKeys {
                     GRPC_PORT,
                     LINE_PORT,
                     HTTP_PORT,
-SQS_PORT,
+                    SQS_PORT,
                     CERTIFICATE,
                     PRIVATE_KEY,
                     AUTHORITY,
                     TLS_MODE,
-SQS_REGION, SQS_URL,
+                    SQS_REGION,
+                    SQS_URL,
                     ELECTION_MIN,
                     ELECTION_MAX,
                     IN_FLIGHT,

@@ -118,18 +118,26 @@ final class ConfigRecords {
         Optional<Integer> grpc = settings.read(ConfigKeys.GRPC_PORT, path);
         Optional<Integer> line = settings.read(ConfigKeys.LINE_PORT, path);
         Optional<Integer> http = settings.read(ConfigKeys.HTTP_PORT, path);
-Optional<Integer> sqs = settings.read(ConfigKeys.SQS_PORT, path);
+        Optional<Integer> sqs = settings.read(ConfigKeys.SQS_PORT, path);
         if (id.isEmpty() || raft.isEmpty() || binary.isEmpty()) {
             return Optional.empty();
         }
         NodeConfig node = new NodeConfig(
-                id.get(), host, bind, raft.get(), binary.get(), optional(grpc), optional(line), optional(http), optional(sqs));
+                id.get(),
+                host,
+                bind,
+                raft.get(),
+                binary.get(),
+                optional(grpc),
+                optional(line),
+                optional(http),
+                optional(sqs));
         unique(node, ConfigKeys.RAFT_PORT.path(path), node.raftAddress());
         unique(node, ConfigKeys.BINARY_PORT.path(path), node.binaryAddress());
         node.grpcAddress().ifPresent(address -> unique(node, ConfigKeys.GRPC_PORT.path(path), address));
         node.lineAddress().ifPresent(address -> unique(node, ConfigKeys.LINE_PORT.path(path), address));
         node.httpAddress().ifPresent(address -> unique(node, ConfigKeys.HTTP_PORT.path(path), address));
-node.sqsAddress().ifPresent(address -> unique(node, ConfigKeys.SQS_PORT.path(path), address));
+        node.sqsAddress().ifPresent(address -> unique(node, ConfigKeys.SQS_PORT.path(path), address));
         return Optional.of(node);
     }
 

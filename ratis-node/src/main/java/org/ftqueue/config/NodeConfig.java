@@ -27,13 +27,21 @@ public record NodeConfig(
         int binaryPort,
         OptionalInt grpcPort,
         OptionalInt linePort,
-        OptionalInt httpPort, OptionalInt sqsPort) {
+        OptionalInt httpPort,
+        OptionalInt sqsPort) {
 
     /** Creates one without an SQS port. */
-    public NodeConfig(NodeId id, String host, String bind, int raftPort, int binaryPort, OptionalInt grpcPort, OptionalInt linePort, OptionalInt httpPort) {
+    public NodeConfig(
+            NodeId id,
+            String host,
+            String bind,
+            int raftPort,
+            int binaryPort,
+            OptionalInt grpcPort,
+            OptionalInt linePort,
+            OptionalInt httpPort) {
         this(id, host, bind, raftPort, binaryPort, grpcPort, linePort, httpPort, OptionalInt.empty());
     }
-
 
     /** Listens where it is reached, and has only the ports that every node has. */
     public NodeConfig(NodeId id, String host, int raftPort, int binaryPort) {

@@ -18,10 +18,13 @@ public record SqsConfig(String region, Optional<String> url) {
      * @throws IllegalArgumentException if a value is invalid, with one line for the user
      */
     public static SqsConfig parse(String region, Optional<String> url) {
-        return new SqsConfig(parse("region", ValueType.region(), region), url.map(text -> parse("URL", ValueType.baseUrl(), text)));
+        return new SqsConfig(
+                parse("region", ValueType.region(), region), url.map(text -> parse("URL", ValueType.baseUrl(), text)));
     }
 
     private static String parse(String name, ValueType<String> type, String text) {
-        return type.parse().apply(text).orElseThrow(() -> new IllegalArgumentException("the " + name + " must be " + type.says()));
+        return type.parse()
+                .apply(text)
+                .orElseThrow(() -> new IllegalArgumentException("the " + name + " must be " + type.says()));
     }
 }

@@ -60,8 +60,11 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
 
     /** A slash at the end is dropped. */
     static ValueType<String> baseUrl() {
-        ValueType<String> url = text("http:// or https:// with a host and an optional port", Pattern.compile("https?://([\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?/?"));
-        return new ValueType<>(url.says, "", url.parse.andThen(value -> value.map(text -> text.replaceFirst("/$", ""))));
+        ValueType<String> url = text(
+                "http:// or https:// with a host and an optional port",
+                Pattern.compile("https?://([\\w.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?/?"));
+        return new ValueType<>(
+                url.says, "", url.parse.andThen(value -> value.map(text -> text.replaceFirst("/$", ""))));
     }
 
     static ValueType<Integer> port() {

@@ -104,7 +104,7 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
     }
 
     /** A quarter of the file descriptors stays for other clients, other nodes and the log. */
-    private static int connectionsPerClient() {
+    static int connectionsPerClient() {
         long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : -1;

@@ -35,6 +35,9 @@ import org.ftqueue.edge.http.ConsoleAccess;
 import org.ftqueue.edge.http.ConsoleToken;
 import org.ftqueue.edge.http.HttpServer;
 import org.ftqueue.edge.line.LineServer;
+import org.ftqueue.edge.sqs.NodeCallers;
+import org.ftqueue.edge.sqs.SqsServer;
+import org.ftqueue.edge.sqs.action.SqsActions;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.EventThread;
@@ -250,6 +253,11 @@ public final class FtqNode implements AutoCloseable {
                 new ConsoleAccess(view, router, keys, consoleToken));
         this.listeners = new Listeners(sockets, self.bind(), metrics);
         listeners.add(http, self.httpPort(), Stage.FIRST);
+        NodeCallers sqsCallers = new NodeCallers(view, self.binaryAddress(), router, keys, clock);
+        listeners.add(
+                new SqsServer(config.sqs(), sqsCallers, SqsActions::answer, CertificateGuard.connectionsPerClient()),
+                self.sqsPort(),
+                Stage.WITH_ENGINE);
         listeners.add(binary, OptionalInt.of(self.binaryPort()), Stage.LAST);
         listeners.add(new GrpcServer(view, router, passwords, keys), self.grpcPort(), Stage.WITH_ENGINE);
         listeners.add(new LineServer(view, chats, keys), self.linePort(), Stage.WITH_ENGINE);
@@ -292,7 +300,7 @@ public final class FtqNode implements AutoCloseable {
         view.portsAreOpen();
         queues.begin();
         schedules.start(this::halt);
-        events.started(config.name(), self.endpoints());
+        events.started(config.name(), self.endpoints(), self.sqsAddress());
         new MembershipMonitor(
                         config,
                         sockets,

@@ -145,7 +145,10 @@ final class NodeView implements NodeDirectory {
         Replica.Figures figures = replica.figures();
         List<NodeStatus.Peer> peers = membership().members().stream()
                 .map(member -> new NodeStatus.Peer(
-                        member.id(), member.endpoints(), raft.lastHeardMillis().getOrDefault(member.id(), -1L)))
+                        member.id(),
+                        member.endpoints(),
+                        raft.lastHeardMillis().getOrDefault(member.id(), -1L),
+                        config.node(member.id()).flatMap(NodeConfig::sqsAddress)))
                 .toList();
         return new NodeStatus(
                 config.name(),

@@ -25,16 +25,17 @@ public final class EventLog {
         this.self = self;
     }
 
-    public void started(String cluster, Endpoints endpoints) {
+    public void started(String cluster, Endpoints endpoints, Optional<String> sqs) {
         LOG.info(
-                "node {} of cluster {} started: raft {} binary {}{}{}{}",
+                "node {} of cluster {} started: raft {} binary {}{}{}{}{}",
                 self,
                 cluster,
                 endpoints.raft(),
                 endpoints.binary(),
                 endpoints.grpc().map(address -> " grpc " + address).orElse(""),
                 endpoints.line().map(address -> " line " + address).orElse(""),
-                endpoints.http().map(address -> " http " + address).orElse(""));
+                endpoints.http().map(address -> " http " + address).orElse(""),
+                sqs.map(address -> " sqs " + address).orElse(""));
     }
 
     /** One line for each change of the role of this node or of the leader. */

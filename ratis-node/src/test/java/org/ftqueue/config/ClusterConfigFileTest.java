@@ -161,7 +161,7 @@ class ClusterConfigFileTest {
             cluster: demo                 | clusterr: demo                | raft.yaml:1: unknown key 'clusterr'; did you mean 'cluster'?
             cluster: demo                 | cluster: my demo              | raft.yaml:1: 'cluster' must be 1 to 64 letters, digits, - or _, not 'my demo'
             cluster: demo                 | cluster: [a]                  | raft.yaml:1: 'cluster' must be a single value
-            data: state                   | zzzzzzzzz: 1                  | raft.yaml:2: unknown key 'zzzzzzzzz'; known keys are cluster, data, nodes, tls, raft, limits
+            data: state                   | zzzzzzzzz: 1                  | raft.yaml:2: unknown key 'zzzzzzzzz'; known keys are cluster, data, nodes, tls, sqs, raft, limits
             data: state                   | cluster: other                | raft.yaml:2: key 'cluster' stands here a second time
             id: n1,                       | id: x1,                       | raft.yaml:4: 'nodes[0].id' must be a node id such as n1, not 'x1'
             id: n1,                       | id: 2,                        | raft.yaml:5: node n2 stands here a second time
@@ -224,7 +224,8 @@ class ClusterConfigFileTest {
 
     @Test
     void everyKeyIsWritten() {
-        String written = ClusterConfigFile.write(parse(GOOD))
+        String written = ClusterConfigFile.write(parse(GOOD + "sqs: {url: 'http://q'}\n"))
+                + ClusterConfigFile.write(parse(GOOD.replace("line:", "sqs:")))
                 + ClusterConfigFile.write(parse(SECURED.replace("mode:", "key: k, authority: a, mode:")));
         assertThat(ConfigKeys.FILE.keys()).allSatisfy(key -> assertThat(written).contains(key.name() + ": "));
     }

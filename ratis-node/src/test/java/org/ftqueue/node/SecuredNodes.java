@@ -62,11 +62,12 @@ final class SecuredNodes implements AutoCloseable {
     /** Adds the next node to the configuration. */
     NodeId configureAnother() {
         NodeId id = new NodeId("n" + (nodes.size() + 1));
-        List<Integer> ports = FreePorts.take(5);
+        List<Integer> ports = FreePorts.take(6);
         nodes.add(new NodeConfig(id, "127.0.0.1", ports.get(0), ports.get(1))
                 .withGrpc(ports.get(2))
                 .withLine(ports.get(3))
-                .withHttp(ports.get(4)));
+                .withHttp(ports.get(4))
+                .withSqs(ports.get(5)));
         return id;
     }
 

@@ -17,7 +17,7 @@ import java.util.function.IntPredicate;
  * which systems take ports for outgoing connections and above the one of {@code ftq local start}, and each JVM that
  * runs tests at the same time has a share of its own. Thread-safe.
  */
-final class FreePorts {
+public final class FreePorts {
     private static final int FIRST = 20_000;
     private static final int SHARE = 3_000;
     private static final int MOST_JVMS = 4;
@@ -28,7 +28,7 @@ final class FreePorts {
 
     private FreePorts() {}
 
-    static Deque<Integer> take(int count) {
+    public static Deque<Integer> take(int count) {
         return take(count, FreePorts::isFree);
     }
 

@@ -55,6 +55,10 @@ class ArchitectureTest {
             Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "schedule", "tls")),
             Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "tls")),
             Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "tls")),
+            Map.entry(
+                    "edge.sqs",
+                    List.of("edge", "edge.http", "edge.sqs.action", "api", "wire", "env", "config", "client", "tls")),
+            Map.entry("edge.sqs.action", List.of("api", "wire")),
             Map.entry("client", List.of("api", "wire", "config", "env", "text", "tls")),
             Map.entry("certificate", List.of("env")),
             Map.entry(
@@ -100,6 +104,8 @@ class ArchitectureTest {
                             "edge",
                             "edge.grpc",
                             "edge.http",
+                            "edge.sqs",
+                            "edge.sqs.action",
                             "client",
                             "text",
                             "tls"))));
@@ -119,6 +125,8 @@ class ArchitectureTest {
                             "io.netty.",
                             GENERATED)),
             Map.entry("edge.http", List.of("io.netty.", "com.fasterxml.jackson.core.")),
+            Map.entry("edge.sqs", List.of("com.fasterxml.jackson.core.")),
+            Map.entry("edge.sqs.action", List.of("com.fasterxml.jackson.core.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
             Map.entry("schedule", List.of("com.cronutils.")),
             Map.entry("config", List.of("org.snakeyaml.")),

@@ -49,6 +49,7 @@ class ShellArchitectureTest {
             commands("schedule", "command.queue"),
             commands("sequencer", "command.cluster", "command.local"),
             commands("session"),
+            commands("sqs"),
             commands("support", "command.cluster", "command.doctor"),
             commands("top"),
             commands("work")));

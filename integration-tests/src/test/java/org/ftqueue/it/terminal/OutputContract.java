@@ -114,6 +114,7 @@ final class OutputContract {
             Map.entry("local isolate", "PartitionIT"),
             Map.entry("local heal", "PartitionIT"),
             Map.entry("sequencer start", "SequencerIT"),
+            Map.entry("sqs gateway", "SqsGatewayCommandIT"),
             Map.entry("sequencer leave", "SequencerGrowthIT"),
             Map.entry("causal demo", "CausalIT"),
             Map.entry("causal start", "CausalIT"));
@@ -121,7 +122,7 @@ final class OutputContract {
     static final String NUMBER = "-?[0-9]+\n";
     private static final String NODE_FIELDS =
             "nodes[] id role state term leader pid lastHeardMillis endpoints.raft endpoints.binary endpoints.grpc"
-                    + " endpoints.line endpoints.http";
+                    + " endpoints.line endpoints.http endpoints.sqs";
     private static final String MEMBER_FIELDS =
             "members[] id phase nextDelivered nextOrdered turn waiting missing nacks repairs dropped silent endpoint pid reachable"
                     + " highest stable probes refused droppedByKind silentSince";

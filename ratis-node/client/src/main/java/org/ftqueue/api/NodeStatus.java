@@ -44,8 +44,14 @@ public record NodeStatus(
 
     /**
      * @param lastHeardMillis milliseconds since this node last heard it, 0 for itself, -1 if it does not know
+     * @param sqs             its SQS port as {@code host:port}, by the configuration of the node that answers; empty if it has none
      */
-    public record Peer(NodeId id, Endpoints endpoints, long lastHeardMillis) {}
+    public record Peer(NodeId id, Endpoints endpoints, long lastHeardMillis, Optional<String> sqs) {
+        /** Creates one without an SQS port. */
+        public Peer(NodeId id, Endpoints endpoints, long lastHeardMillis) {
+            this(id, endpoints, lastHeardMillis, Optional.empty());
+        }
+    }
 
     public NodeStatus {
         peers = List.copyOf(peers);

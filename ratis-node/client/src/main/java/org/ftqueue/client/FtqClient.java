@@ -207,12 +207,22 @@ public final class FtqClient implements AutoCloseable {
     }
 
     private CompletableFuture<Answer> waiting(QueueCommand command, List<QueueRef> queues, Duration wait) {
+        return submitWaiting(command, queues, wait, new CompletableFuture<>());
+    }
+
+    /**
+     * As {@link #popWaiting}, of any command that takes items of these queues.
+     *
+     * @param cancelled ends the wait when it completes; an attempt that is in flight then still decides the result
+     */
+    public CompletableFuture<Answer> submitWaiting(
+            QueueCommand command, List<QueueRef> queues, Duration wait, CompletableFuture<?> cancelled) {
         CompletableFuture<Answer> result = new CompletableFuture<>();
-        dispatcher
-                .thread()
-                .execute(() -> new ItemWait(this, dispatcher, command, queues, wait, dispatcher.nowNanos())
-                        .start()
-                        .thenAccept(result::complete));
+        dispatcher.thread().execute(() -> {
+            ItemWait waiting = new ItemWait(this, dispatcher, command, queues, wait, dispatcher.nowNanos());
+            waiting.start().thenAccept(result::complete);
+            cancelled.thenRunAsync(waiting::cancel, dispatcher.thread());
+        });
         return result;
     }
 

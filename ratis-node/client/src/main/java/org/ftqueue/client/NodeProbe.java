@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Digest;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
@@ -44,18 +46,23 @@ public final class NodeProbe {
                 sockets,
                 node,
                 timeout,
-                new ClientFrame.AskStatus(CORRELATION),
-                (welcome, answer) -> StatusCodec.decodeStatus(answer.reply()));
+                welcome -> new ClientFrame.AskStatus(CORRELATION, knowsSqs(welcome)),
+                (welcome, answer) -> StatusCodec.decodeStatus(answer.reply(), knowsSqs(welcome)));
     }
 
     /** @param clusterId from the welcome, which has it also while a restarted node has not applied its log */
     record Report(NodeAddress address, Optional<UUID> clusterId, NodeStatus status) {}
 
     static CompletableFuture<Report> report(NodeAddress node, Duration timeout) {
-        return ask(ClientThreads.SOCKETS, node, timeout, new ClientFrame.AskStatus(CORRELATION), (welcome, answer) -> {
-            NodeStatus status = StatusCodec.decodeStatus(answer.reply());
-            return new Report(node, welcome.clusterId().or(status::clusterId), status);
-        });
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskStatus(CORRELATION, knowsSqs(welcome)),
+                (welcome, answer) -> {
+                    NodeStatus status = StatusCodec.decodeStatus(answer.reply(), knowsSqs(welcome));
+                    return new Report(node, welcome.clusterId().or(status::clusterId), status);
+                });
     }
 
     /** Who belongs to the cluster, as the node has it; {@link UnavailableException} if it does not say so in time. */
@@ -69,7 +76,7 @@ public final class NodeProbe {
                 sockets,
                 node,
                 timeout,
-                new ClientFrame.AskMembers(CORRELATION),
+                welcome -> new ClientFrame.AskMembers(CORRELATION),
                 (welcome, answer) -> new NodeInfo(
                         welcome.node(),
                         welcome.cluster(),
@@ -92,7 +99,7 @@ public final class NodeProbe {
                 sockets,
                 node,
                 timeout,
-                new ClientFrame.StaleRead(CORRELATION, Machine.ACCESS, query),
+                welcome -> new ClientFrame.StaleRead(CORRELATION, Machine.ACCESS, query),
                 (welcome, answer) -> new Revocations(
                         welcome.node(),
                         answer.position().index(),
@@ -105,15 +112,19 @@ public final class NodeProbe {
                 ClientThreads.SOCKETS,
                 node,
                 timeout,
-                new ClientFrame.AskDigest(CORRELATION, index),
+                welcome -> new ClientFrame.AskDigest(CORRELATION, index),
                 (welcome, answer) -> StatusCodec.decodeDigest(answer.reply()));
+    }
+
+    private static boolean knowsSqs(NodeFrame.Welcome welcome) {
+        return welcome.levels().node().isAbove(Level.SECOND);
     }
 
     private static <T> CompletableFuture<T> ask(
             Sockets sockets,
             NodeAddress node,
             Duration timeout,
-            ClientFrame question,
+            Function<NodeFrame.Welcome, ClientFrame> question,
             BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode) {
         CompletableFuture<T> result = new CompletableFuture<>();
         EventThread thread = sockets.nextThread();
@@ -126,7 +137,7 @@ public final class NodeProbe {
     }
 
     private static final class Asking<T> implements NodeLink.Listener {
-        private final ClientFrame question;
+        private final Function<NodeFrame.Welcome, ClientFrame> question;
         private final BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode;
         private final CompletableFuture<T> result;
         private final EventThread thread;
@@ -136,7 +147,7 @@ public final class NodeProbe {
         private NodeFrame.Welcome welcome;
 
         Asking(
-                ClientFrame question,
+                Function<NodeFrame.Welcome, ClientFrame> question,
                 BiFunction<NodeFrame.Welcome, Outcome.Applied, T> decode,
                 CompletableFuture<T> result,
                 EventThread thread,
@@ -166,7 +177,7 @@ public final class NodeProbe {
             if (frame instanceof NodeFrame.Welcome first) {
                 welcome = first;
                 if (link.requireCertifiedId(first)) {
-                    link.send(question);
+                    link.send(question.apply(first));
                 }
             } else if (frame instanceof NodeFrame.Answer answer) {
                 try {

@@ -63,8 +63,17 @@ public sealed interface ClientFrame {
     /** Ends a {@link Watch}. */
     record CancelWatch(long correlation) implements ClientFrame {}
 
-    /** Asks how the node sees itself and its peers. */
-    record AskStatus(long correlation) implements ClientFrame {}
+    /**
+     * Asks how the node sees itself and its peers.
+     *
+     * @param withSqs also for their SQS addresses; only of a node that knows level 3
+     */
+    record AskStatus(long correlation, boolean withSqs) implements ClientFrame {
+        /** Creates the question that every release answers. */
+        public AskStatus(long correlation) {
+            this(correlation, false);
+        }
+    }
 
     /** Asks who belongs to the cluster. */
     record AskMembers(long correlation) implements ClientFrame {}

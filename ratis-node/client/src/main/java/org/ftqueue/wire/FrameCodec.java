@@ -50,6 +50,7 @@ public final class FrameCodec {
     private static final int ASK_COPY = 0x10;
     private static final int READ_COPY = 0x11;
     private static final int RELAY = 0x12;
+    private static final int ASK_STATUS_SQS = 0x14;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -93,7 +94,7 @@ public final class FrameCodec {
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             header(out, CANCEL_AWAIT).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.AskStatus ask) {
-            header(out, ASK_STATUS).u64(ask.correlation());
+            header(out, ask.withSqs() ? ASK_STATUS_SQS : ASK_STATUS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskMembers ask) {
             header(out, ASK_MEMBERS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.Change change) {
@@ -133,6 +134,7 @@ public final class FrameCodec {
             case AWAIT -> await(in);
             case CANCEL_AWAIT -> new ClientFrame.CancelAwait(in.i64("correlation"));
             case ASK_STATUS -> new ClientFrame.AskStatus(in.i64("correlation"));
+            case ASK_STATUS_SQS -> new ClientFrame.AskStatus(in.i64("correlation"), true);
             case ASK_MEMBERS -> new ClientFrame.AskMembers(in.i64("correlation"));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
             case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));

@@ -25,6 +25,11 @@ public final class StatusCodec {
 
     /** @param version of the protocol: clients of the first one do not expect levels */
     public static byte[] encode(NodeStatus status, int version) {
+        return encode(status, version, false);
+    }
+
+    /** Encodes the reply to {@link ClientFrame.AskStatus}; {@code withSqs} adds an address to each peer. */
+    public static byte[] encode(NodeStatus status, int version, boolean withSqs) {
         WireWriter out = new WireWriter(512);
         clusterId(out.text8(status.cluster()), status.clusterId());
         out.text8(status.id().value()).u64(status.pid()).text8(status.version());
@@ -36,6 +41,9 @@ public final class StatusCodec {
         out.u16(status.peers().size());
         for (NodeStatus.Peer peer : status.peers()) {
             endpoints(out.text8(peer.id().value()), peer.endpoints()).u64(peer.lastHeardMillis());
+            if (withSqs) {
+                out.text8(peer.sqs().orElse(""));
+            }
         }
         if (version > FrameCodec.FIRST_VERSION) {
             LevelCodec.write(out, status.levels());
@@ -52,10 +60,15 @@ public final class StatusCodec {
     }
 
     public static NodeStatus decodeStatus(byte[] reply) {
-        return new WireReader(reply).whole("status", StatusCodec::status);
+        return decodeStatus(reply, false);
     }
 
-    private static NodeStatus status(WireReader in) {
+    /** Decodes the reply to an {@link ClientFrame.AskStatus} with this value of {@code withSqs}. */
+    public static NodeStatus decodeStatus(byte[] reply, boolean withSqs) {
+        return new WireReader(reply).whole("status", in -> status(in, withSqs));
+    }
+
+    private static NodeStatus status(WireReader in, boolean withSqs) {
         return new NodeStatus(
                 in.text8("cluster"),
                 clusterId(in),
@@ -74,13 +87,17 @@ public final class StatusCodec {
                 in.i64("items"),
                 in.i64("pending"),
                 in.i64("uptime"),
-                in.list(peerCount(in), StatusCodec::peer),
+                in.list(peerCount(in), each -> peer(each, withSqs)),
                 // A node of the first release, or one that was asked in its words, ends here.
                 in.remaining() == 0 ? NodeLevels.FIRST : LevelCodec.readNodeLevels(in));
     }
 
-    private static NodeStatus.Peer peer(WireReader in) {
-        return new NodeStatus.Peer(node(in.text8("peer id")), endpoints(in), in.i64("last heard"));
+    private static NodeStatus.Peer peer(WireReader in, boolean withSqs) {
+        return new NodeStatus.Peer(
+                node(in.text8("peer id")),
+                endpoints(in),
+                in.i64("last heard"),
+                ifAny(withSqs ? in.text8("sqs address") : ""));
     }
 
     static WireWriter clusterId(WireWriter out, Optional<UUID> id) {

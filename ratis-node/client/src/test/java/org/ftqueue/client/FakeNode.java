@@ -254,7 +254,7 @@ final class FakeNode implements AutoCloseable {
                 send(new NodeFrame.Leader(1, Optional.of(new NodeId("n1")), leaderAddress));
                 greeted.incrementAndGet();
             } else if (frame instanceof ClientFrame.AskStatus ask) {
-                reply(ask.correlation(), StatusCodec.encode(status(), FrameCodec.VERSION));
+                reply(ask.correlation(), StatusCodec.encode(status(), FrameCodec.VERSION, ask.withSqs()));
             } else if (frame instanceof ClientFrame.AskMembers ask && !members.isEmpty()) {
                 reply(
                         ask.correlation(),

@@ -11,8 +11,9 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.wire.ClientFrame;
 
 /** The waits of one connection for items of queues. Confined to the connection's thread. */
-final class ItemAwaits {
-    private static final int MAX_AWAITS = 4_096;
+public final class ItemAwaits {
+    /** Most waits at once. */
+    public static final int MAX_AWAITS = 4_096;
 
     private final LocalView local;
 
@@ -20,7 +21,7 @@ final class ItemAwaits {
     private final Map<Long, LocalView.Waiter> waiters = new TreeMap<>();
 
     /** @param local what the client may see of this node's state */
-    ItemAwaits(LocalView local) {
+    public ItemAwaits(LocalView local) {
         this.local = local;
     }
 
@@ -30,7 +31,7 @@ final class ItemAwaits {
      * @param ready gets the ticket of the wait when there may be an item, on any thread
      * @return why it does not wait, if it does not
      */
-    Optional<Outcome> start(ClientFrame.Await await, LongConsumer ready) {
+    public Optional<Outcome> start(ClientFrame.Await await, LongConsumer ready) {
         if (waiters.size() >= MAX_AWAITS) {
             return Optional.of(Outcome.rejected(Reason.BUSY, MAX_AWAITS + " waits on one connection"));
         }
@@ -48,14 +49,16 @@ final class ItemAwaits {
         return Optional.empty();
     }
 
-    void cancel(long correlation) {
+    /** Ends one wait, if it exists. */
+    public void cancel(long correlation) {
         LocalView.Waiter waiter = waiters.remove(correlation);
         if (waiter != null) {
             waiter.cancel();
         }
     }
 
-    void cancelAll() {
+    /** Ends all waits. */
+    public void cancelAll() {
         waiters.values().forEach(LocalView.Waiter::cancel);
         waiters.clear();
     }

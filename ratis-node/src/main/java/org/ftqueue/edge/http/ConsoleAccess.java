@@ -1,8 +1,6 @@
 package org.ftqueue.edge.http;
 
-import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.edge.KeyCheck;
@@ -22,10 +20,6 @@ public final class ConsoleAccess {
     static final String FIELD = "ftqueue-console";
 
     private static final String BEARER = "bearer ";
-    private static final Pattern PORT = Pattern.compile(":[0-9]*$");
-
-    /** Hosts that no DNS server can point elsewhere. Without a host, the client is not a browser. */
-    private static final Pattern FIXED_HOST = Pattern.compile("|localhost|[0-9.]+|\\[[0-9a-f:.]+]");
 
     private final NodeDirectory node;
     private final KeyCheck keys;
@@ -47,16 +41,11 @@ public final class ConsoleAccess {
         if (!caller.equals(Caller.PLAIN) || token.matches(secret(request))) {
             return false;
         }
-        String host = withoutPort(request.host());
-        return !FIXED_HOST.matcher(host).matches()
+        return !request.hasFixedHost()
                 && node.status().peers().stream()
                         .filter(peer -> peer.id().equals(node.self()))
                         .flatMap(peer -> peer.endpoints().http().stream())
-                        .noneMatch(own -> withoutPort(own).equals(host));
-    }
-
-    private static String withoutPort(String host) {
-        return PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
+                        .noneMatch(request::hasHost);
     }
 
     /** Empty if the request has none. */

@@ -7,13 +7,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequestDecoder;
-import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -21,10 +19,9 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.AsciiString;
-import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpCodec {
     private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
+    private static final int FIELD_HEAP_BYTES = 128;
 
     /** The characters of a host and its port (RFC 3986, 3.2.2). */
     private static final Pattern HOST = Pattern.compile("[\\w.~%!$&'()*+,;=:\\[\\]-]*");
@@ -63,22 +61,23 @@ final class HttpCodec {
     record Refused(int status, String why) implements Step {}
 
     private final int maxBodyBytes;
-    private final OneRequestDecoder decoder = new OneRequestDecoder();
-    private final EmbeddedChannel channel = new EmbeddedChannel(decoder, new HttpResponseEncoder());
+
+    /** Null between requests, so that an idle or waiting connection keeps no buffers. */
+    private @Nullable OneRequestDecoder decoder;
 
     /** The request whose body is being read; null between requests. */
     private @Nullable HttpRequest head;
 
-    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private int announcedBytes;
 
     /** Creates a codec that refuses a body of more than {@code maxBodyBytes}. */
     HttpCodec(int maxBodyBytes) {
         this.maxBodyBytes = maxBodyBytes;
-        channel.config().setAllocator(HEAP);
     }
 
     /** Stops after each request, so that pipelined ones stay bytes until their turn. */
     private static final class OneRequestDecoder extends HttpRequestDecoder {
+        private final EmbeddedChannel channel = new EmbeddedChannel();
         private boolean stopped;
         private long consumedBytes;
         private int fields;
@@ -89,6 +88,8 @@ final class HttpCodec {
                     .setMaxHeaderSize(HttpLimits.HEAD_BYTES)
                     // People who type into nc end their lines with LF alone. Lines of chunks still need CRLF.
                     .setStrictLineParsing(false));
+            channel.config().setAllocator(HEAP);
+            channel.pipeline().addLast(this);
         }
 
         @Override
@@ -101,7 +102,7 @@ final class HttpCodec {
                 int before = in.readableBytes();
                 super.decode(context, in, out);
                 consumedBytes += before - in.readableBytes();
-                stopped = out.stream().anyMatch(LastHttpContent.class::isInstance);
+                stopped = !out.isEmpty() && out.get(out.size() - 1) instanceof LastHttpContent;
             }
         }
 
@@ -119,23 +120,55 @@ final class HttpCodec {
 
         /** Decoded bytes count up to the size of the longest head: beyond it they are body, or were dropped. */
         int heldBytes() {
-            return (int) Math.min(consumedBytes, 2L * HttpLimits.HEAD_BYTES) + actualReadableBytes();
+            return (int) Math.min(consumedBytes, 2L * HttpLimits.HEAD_BYTES)
+                    + fields * FIELD_HEAP_BYTES
+                    + actualReadableBytes();
         }
     }
 
     /** Takes over bytes that have arrived. */
     void add(byte[] bytes) {
-        channel.writeInbound(Unpooled.wrappedBuffer(bytes));
+        if (decoder == null) {
+            decoder = new OneRequestDecoder();
+        }
+        decoder.channel.writeInbound(Unpooled.wrappedBuffer(bytes));
     }
 
     /** Returns about how many bytes are kept for requests that {@link #next} has not returned; 0 exactly if none are. */
     int heldBytes() {
-        return decoder.heldBytes() + body.size();
+        return decoder == null ? 0 : decoder.heldBytes() + bodyBytes();
+    }
+
+    /** Returns how many bytes of an unfinished body have arrived. */
+    int bodyBytes() {
+        return head == null ? 0 : head.body().size();
+    }
+
+    /** Returns the Content-Length of the unfinished request; 0 if it has none. */
+    int announcedBytes() {
+        return head == null ? 0 : announcedBytes;
+    }
+
+    /** Returns the header fields of the unfinished request; empty until all have arrived. */
+    Map<String, String> fields() {
+        return head == null ? Map.of() : head.fields();
+    }
+
+    /** Drops all input. */
+    void clear() {
+        decoder = null;
+        head = null;
     }
 
     /** Decodes as far as the next step. Must not be called again after {@link Refused}. */
     Step next() {
-        channel.writeInbound(Unpooled.EMPTY_BUFFER);
+        if (decoder == null) {
+            return new Incomplete();
+        }
+        EmbeddedChannel channel = decoder.channel;
+        if (channel.inboundMessages().isEmpty()) {
+            channel.writeInbound(Unpooled.EMPTY_BUFFER);
+        }
         for (HttpObject part = channel.readInbound(); part != null; part = channel.readInbound()) {
             Step step = read(part);
             if (!(step instanceof Incomplete)) {
@@ -181,37 +214,39 @@ final class HttpCodec {
         if (!fields.getOrDefault("transfer-encoding", "chunked").equalsIgnoreCase("chunked")) {
             return new Refused(Page.BAD_REQUEST, "the only supported Transfer-Encoding is chunked");
         }
-        if (HttpUtil.getContentLength(message, 0L) > maxBodyBytes) {
-            return bodyTooLarge();
-        }
         try {
             boolean last = old || !HttpUtil.isKeepAlive(message);
-            head = new HttpRequest(
-                    message.method().name(), new URI(message.uri()), last, fields, ByteBuffer.allocate(0));
+            head = new HttpRequest(message.method().name(), new URI(message.uri()), last, fields, new HttpBody());
         } catch (URISyntaxException e) {
             return new Refused(Page.BAD_REQUEST, "the target is not a valid URI; percent-encode special characters");
         }
+        long length = HttpUtil.getContentLength(message, 0L);
+        if (length > maxBodyBytes) {
+            return bodyTooLarge();
+        }
+        announcedBytes = (int) length;
         return HttpUtil.is100ContinueExpected(message) ? new AwaitsContinue() : new Incomplete();
     }
 
     private Step readContent(HttpContent content) {
         byte[] bytes = ByteBufUtil.getBytes(content.content());
         content.release();
-        if (bytes.length > maxBodyBytes - body.size()) {
+        HttpRequest request = Objects.requireNonNull(head);
+        if (bytes.length > maxBodyBytes - request.body().size()) {
             return bodyTooLarge();
         }
-        body.writeBytes(bytes);
+        request.body().write(bytes);
         if (!(content instanceof LastHttpContent)) {
             return new Incomplete();
         }
-        HttpRequest begun = Objects.requireNonNull(head);
-        ByteBuffer whole = ByteBuffer.wrap(body.toByteArray()).asReadOnlyBuffer();
         head = null;
-        body = new ByteArrayOutputStream(0);
-        decoder.stopped = false;
+        Objects.requireNonNull(decoder).stopped = false;
         decoder.consumedBytes = 0;
         decoder.fields = 0;
-        return new Complete(new HttpRequest(begun.method(), begun.target(), begun.last(), begun.fields(), whole));
+        if (decoder.heldBytes() == 0) {
+            clear();
+        }
+        return new Complete(request);
     }
 
     private Refused bodyTooLarge() {
@@ -219,16 +254,10 @@ final class HttpCodec {
     }
 
     /** Returns the status line and the header fields of a response, with the empty line after them. */
-    byte[] encodeHead(int status, Map<String, String> fields) {
-        DefaultHttpResponse response =
-                new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
-        fields.forEach(response.headers()::set);
-        channel.writeOutbound(response, LastHttpContent.EMPTY_LAST_CONTENT);
-        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
-        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
-            encoded.writeBytes(ByteBufUtil.getBytes(part));
-            part.release();
-        }
-        return encoded.toByteArray();
+    static byte[] encodeHead(int status, Map<String, String> fields) {
+        StringBuilder text = new StringBuilder(256).append("HTTP/1.1 ").append(HttpResponseStatus.valueOf(status));
+        fields.forEach(
+                (name, value) -> text.append("\r\n").append(name).append(": ").append(value));
+        return text.append("\r\n\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -1,43 +1,38 @@
 package org.ftqueue.edge.http;
 
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 
 /** One client, whose requests are answered one after the other. Confined to the connection's thread. */
 final class HttpConnection implements Connection.Handler {
-    /** A client that is slow takes a page in parts. */
-    private static final int PART_BYTES = 16_384;
-
     private static final long LOOK_MILLIS = 100;
-
-    /** A browser runs and loads nothing but the files of this port, and takes each for what it is said to be. */
-    private static final Map<String, String> BROWSER_RULES = Map.of(
-            "Content-Security-Policy",
-            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
-                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
-            "X-Content-Type-Options",
-            "nosniff",
-            "Referrer-Policy",
-            "no-referrer",
-            "Cache-Control",
-            "no-store");
 
     private final HttpConnections all;
     private final HttpLimits limits;
     private final HttpConnections.Responder responder;
+    private final BodyTurns turns;
     private final HttpCodec codec;
     private Connection connection;
     private EventThread.Timer timeout = () -> {};
+    private EventThread.Timer look = () -> {};
+    private Optional<BodyTurns.Turn> turn = Optional.empty();
     private boolean answering;
     private boolean inputEnded;
     private boolean closing;
 
-    HttpConnection(HttpConnections all, HttpLimits limits, HttpConnections.Responder responder) {
+    /** The next answer is the last. */
+    private boolean finishing;
+
+    /** Input has arrived since a refused connection was last checked. */
+    private boolean discarded;
+
+    HttpConnection(HttpConnections all, HttpLimits limits, BodyTurns turns, HttpConnections.Responder responder) {
         this.all = all;
         this.limits = limits;
+        this.turns = turns;
         this.responder = responder;
         this.codec = new HttpCodec(limits.bodyBytes());
     }
@@ -46,7 +41,13 @@ final class HttpConnection implements Connection.Handler {
     public void opened(Connection opened) {
         connection = opened;
         all.heard(this);
-        restartTimeout();
+        awaitRequest();
+    }
+
+    /** The responder checks callers without a certificate. */
+    @Override
+    public boolean takesKeys() {
+        return true;
     }
 
     @Override
@@ -58,6 +59,7 @@ final class HttpConnection implements Connection.Handler {
     @Override
     public void received(Connection.Received more) {
         if (closing) {
+            discarded = true;
             return;
         }
         all.heard(this);
@@ -66,7 +68,7 @@ final class HttpConnection implements Connection.Handler {
         more.copyTo(bytes, 0);
         codec.add(bytes);
         if (idle && codec.heldBytes() > 0) {
-            restartTimeout();
+            awaitRequest();
         }
         work();
     }
@@ -84,13 +86,23 @@ final class HttpConnection implements Connection.Handler {
 
     @Override
     public void cutOff(String why) {
-        refuse(Page.REQUEST_TIMEOUT, why);
+        if (answering) {
+            // Only pipelined requests are lost.
+            codec.clear();
+            finishing = true;
+            inputEnded = true;
+        } else {
+            refuse(Page.REQUEST_TIMEOUT, why);
+        }
     }
 
     @Override
     public void closed() {
         closing = true;
         timeout.cancel();
+        look.cancel();
+        endTurn();
+        responder.closed();
         all.closed(this);
     }
 
@@ -99,8 +111,9 @@ final class HttpConnection implements Connection.Handler {
         return answering;
     }
 
+    /** An unread answer holds back the next, since only large ones count in the output budget. */
     private boolean takesRequest() {
-        return !answering && !closing && !connection.congested();
+        return !answering && !closing && connection.unsentBytes() == 0;
     }
 
     private void work() {
@@ -111,67 +124,127 @@ final class HttpConnection implements Connection.Handler {
             } else if (step instanceof HttpCodec.Refused refusal) {
                 refuse(refusal.status(), refusal.why());
             } else if (step instanceof HttpCodec.AwaitsContinue) {
-                send(codec.encodeHead(Page.CONTINUE, Map.of()));
+                new HttpBody().sendAfter(HttpCodec.encodeHead(Page.CONTINUE, Map.of()), connection);
             } else if (inputEnded) {
                 hangUp();
             } else {
+                paceLargeBody();
                 break;
             }
         }
-        connection.unfinished(answering || closing ? 0 : codec.heldBytes());
-        connection.read(takesRequest());
+        if (closing) {
+            return;
+        }
+        if (!answering && !takesRequest()) {
+            lookAgain(LOOK_MILLIS, this::work);
+        }
+        connection.unfinished(codec.heldBytes());
+        // Reading during an answer is how a closed connection is noticed.
+        connection.read(
+                takesRequest()
+                        ? turn.filter(BodyTurns.Turn::isWaiting).isEmpty()
+                        : codec.heldBytes() == 0 && !inputEnded);
+    }
+
+    private void paceLargeBody() {
+        if (turn.isEmpty() && Math.max(codec.announcedBytes(), codec.bodyBytes()) >= BodyTurns.LARGE_BYTES) {
+            turn = Optional.of(turns.request(codec.announcedBytes(), connection.thread(), this::work));
+        }
+    }
+
+    private void endTurn() {
+        turn.ifPresent(BodyTurns.Turn::end);
+        turn = Optional.empty();
     }
 
     private void answer(HttpRequest request) {
         answering = true;
+        finishing |= request.last();
         timeout.cancel();
-        responder.respond(request, connection, page -> connection.thread().execute(() -> answered(request, page)));
+        // The callback must not keep the request in memory.
+        boolean withoutBody = request.method().equals("HEAD");
+        responder.respond(request, connection, response -> {
+            if (connection.thread().isCurrent()) {
+                answered(response, withoutBody);
+            } else {
+                connection.thread().execute(() -> answered(response, withoutBody));
+            }
+        });
     }
 
-    private void answered(HttpRequest request, Page page) {
-        if (!closing) {
-            restartTimeout();
-            // Sending can report congestion, which must not start the next request before this answer is whole.
-            send(page, request.last(), request.method().equals("HEAD"));
-            answering = false;
-            work();
+    /** Sends at once, so that the output budget counts this answer before another is made. */
+    private void answered(HttpResponse response, boolean withoutBody) {
+        if (closing) {
+            return;
         }
+        endTurn();
+        restartTimeout(limits.idleMillis(), this::timedOut);
+        finishing |= response.last();
+        send(response, withoutBody);
+        // As a task, or pipelined requests that are answered at once would recurse.
+        connection.thread().execute(() -> {
+            answering = false;
+            if (finishing) {
+                hangUp();
+            } else if (!closing) {
+                if (codec.heldBytes() > 0 && takesRequest()) {
+                    awaitRequest();
+                }
+                work();
+            }
+        });
     }
 
     private void refuse(int status, String why) {
-        if (!closing) {
-            send(Page.plain(status, why + "\n"), true, false);
+        if (closing) {
+            return;
+        }
+        HttpResponse refusal = responder.refusal(status, why, codec.fields());
+        finishing = true;
+        dropInput();
+        send(refusal, false);
+        discarded = limits.lingerMillis() > 0;
+        connection.read(discarded);
+        linger();
+    }
+
+    /** Ends with the request's timeout at the latest. */
+    private void linger() {
+        if (discarded) {
+            discarded = false;
+            lookAgain(limits.lingerMillis(), this::linger);
+        } else {
+            closeOnceSent();
         }
     }
 
-    private void send(Page page, boolean last, boolean withoutBody) {
-        byte[] body = page.text().getBytes(StandardCharsets.UTF_8);
-        Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("Content-Type", page.contentType());
-        fields.put("Content-Length", Integer.toString(body.length));
-        fields.putAll(BROWSER_RULES);
-        fields.putAll(page.fields());
-        if (last) {
-            closing = true;
+    private void send(HttpResponse response, boolean withoutBody) {
+        Map<String, String> fields = new LinkedHashMap<>(response.fields());
+        fields.put("Content-Length", Integer.toString(response.body().size()));
+        if (finishing) {
             fields.put("Connection", "close");
         }
-        send(codec.encodeHead(page.status(), fields));
-        if (!withoutBody) {
-            send(body);
-        }
-        if (last) {
+        (withoutBody ? new HttpBody() : response.body())
+                .sendAfter(HttpCodec.encodeHead(response.status(), fields), connection);
+    }
+
+    /** Closes after the current request, or now if there is none. */
+    void finish() {
+        finishing = true;
+        if (!answering && codec.heldBytes() == 0) {
             hangUp();
         }
     }
 
-    private void send(byte[] bytes) {
-        for (int at = 0; at < bytes.length; at += PART_BYTES) {
-            connection.send(bytes, at, Math.min(PART_BYTES, bytes.length - at));
-        }
+    private void dropInput() {
+        closing = true;
+        codec.clear();
+        connection.unfinished(0);
+        endTurn();
     }
 
     private void hangUp() {
-        closing = true;
+        dropInput();
         closeOnceSent();
     }
 
@@ -180,17 +253,35 @@ final class HttpConnection implements Connection.Handler {
         if (connection.unsentBytes() == 0) {
             connection.close();
         } else {
-            connection.thread().schedule(LOOK_MILLIS, this::closeOnceSent);
+            lookAgain(LOOK_MILLIS, this::closeOnceSent);
         }
     }
 
-    private void restartTimeout() {
+    private void lookAgain(long millis, Runnable task) {
+        look.cancel();
+        look = connection.thread().schedule(millis, task);
+    }
+
+    private void restartTimeout(long millis, Runnable task) {
         timeout.cancel();
-        timeout = connection.thread().schedule(limits.idleMillis(), this::timedOut);
+        timeout = connection.thread().schedule(millis, task);
+    }
+
+    private void awaitRequest() {
+        restartTimeout(limits.requestMillis(), () -> extendForBody(0));
+    }
+
+    private void extendForBody(long grantedMillis) {
+        long earnedMillis = codec.bodyBytes() / HttpLimits.BODY_BYTES_PER_MILLI;
+        if (earnedMillis > grantedMillis) {
+            restartTimeout(earnedMillis - grantedMillis, () -> extendForBody(earnedMillis));
+        } else {
+            timedOut();
+        }
     }
 
     private void timedOut() {
-        drop(Page.REQUEST_TIMEOUT, "a request must be complete within " + limits.idleMillis() / 1_000 + " s");
+        drop(Page.REQUEST_TIMEOUT, "a request must be complete within " + limits.requestMillis() / 1_000 + " s");
     }
 
     /** There are too many connections, and this one was silent for longest. */

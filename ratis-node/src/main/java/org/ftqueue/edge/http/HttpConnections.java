@@ -1,41 +1,61 @@
 package org.ftqueue.edge.http;
 
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.ftqueue.env.Connection;
 
 /** The open connections of one HTTP port, bounded in number. They all live on one event thread; only {@link #count} is for others. */
-final class HttpConnections {
+public final class HttpConnections {
 
-    /** Answers the requests of a port. */
+    /** Answers the requests of one connection, one at a time. All calls come on the connection's thread. */
     @FunctionalInterface
-    interface Responder {
+    public interface Responder {
         /**
          * Starts to answer a request. Called on the connection's thread, and must not block.
          *
          * @param answer to be called once, on any thread
          */
-        void respond(HttpRequest request, Connection connection, Consumer<Page> answer);
+        void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> answer);
+
+        /**
+         * Returns the answer to input that is no acceptable request.
+         *
+         * @param fields the request's header fields; empty if they have not arrived
+         */
+        default HttpResponse refusal(int status, String why, Map<String, String> fields) {
+            return Page.plain(status, why + "\n").response();
+        }
+
+        /** Notes that the connection has closed; an outstanding answer will not be sent. */
+        default void closed() {}
     }
 
     private final HttpLimits limits;
-    private final Responder responder;
+    private final Supplier<Responder> responders;
+    private final BodyTurns turns;
 
     /** Ordered by when they last sent something, oldest first. */
     private final Set<HttpConnection> open = new LinkedHashSet<>();
 
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private boolean draining;
     private volatile int count;
 
-    /** Creates the set for a port with these limits. */
-    HttpConnections(HttpLimits limits, Responder responder) {
+    /** Creates the set for a port with these limits; {@code responders} is asked once for each connection. */
+    public HttpConnections(HttpLimits limits, Supplier<Responder> responders) {
         this.limits = limits;
-        this.responder = responder;
+        this.responders = responders;
+        this.turns = new BodyTurns(limits.pacedBytes());
     }
 
     /** Returns the handler for a connection that was just accepted. */
-    Connection.Handler accept() {
-        return new HttpConnection(this, limits, responder);
+    public Connection.Handler accept() {
+        return new HttpConnection(this, limits, turns, responders.get());
     }
 
     /** Notes that a connection is new or has sent something. Beyond the limit, evicts the one that has been silent for longest. */
@@ -57,10 +77,25 @@ final class HttpConnections {
     void closed(HttpConnection connection) {
         open.remove(connection);
         count = open.size();
+        checkDrained();
+    }
+
+    /** Closes each connection once its current request is answered. The result completes when none is left. */
+    public CompletableFuture<Void> drain() {
+        draining = true;
+        List.copyOf(open).forEach(HttpConnection::finish);
+        checkDrained();
+        return drained;
+    }
+
+    private void checkDrained() {
+        if (draining && open.isEmpty()) {
+            drained.complete(null);
+        }
     }
 
     /** Returns the number of open connections. Any thread. */
-    int count() {
+    public int count() {
         return count;
     }
 }

@@ -2,33 +2,52 @@ package org.ftqueue.edge.http;
 
 import java.net.URI;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A complete request that {@link HttpCodec} has checked.
  *
  * @param last   whether the client wants the connection to end after the answer
  * @param fields header fields by their lower-case names; repeated ones are joined with commas
- * @param body   read-only; empty if there is none
+ * @param body   empty if there is none
  */
-record HttpRequest(String method, URI target, boolean last, Map<String, String> fields, ByteBuffer body) {
+public record HttpRequest(String method, URI target, boolean last, Map<String, String> fields, HttpBody body) {
+    private static final Pattern PORT = Pattern.compile(":[0-9]*$");
+
+    /** Hosts that no DNS server can point elsewhere. Without a host, the client is not a browser. */
+    private static final Pattern FIXED_HOST = Pattern.compile("|localhost|[0-9.]+|\\[[0-9a-f:.]+]");
 
     /** Returns the decoded path of the target; empty if it has none. */
-    String path() {
+    public String path() {
         return target.getPath() == null ? "" : target.getPath();
     }
 
     /** Returns the host and port that the client asked for (RFC 9112, 3.2.2); empty if it named none. */
-    String host() {
+    public String host() {
         return target.isAbsolute() && target.getRawAuthority() != null ? target.getRawAuthority() : field("host");
     }
 
+    /** Returns whether the host is an IP address or {@code localhost}, which DNS rebinding cannot use. */
+    public boolean hasFixedHost() {
+        return FIXED_HOST.matcher(withoutPort(host())).matches();
+    }
+
+    /** Returns whether the client asked for this host; ports do not count. */
+    public boolean hasHost(String other) {
+        return withoutPort(other).equals(withoutPort(host()));
+    }
+
+    private static String withoutPort(String host) {
+        return PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
+    }
+
     /** Returns the value of the header field with this lower-case name; empty if there is none. */
-    String field(String name) {
+    public String field(String name) {
         return fields.getOrDefault(name, "");
     }
 

@@ -30,7 +30,7 @@ public final class HttpServer implements Listener {
     private final Pages pages;
     private final ConsoleAccess items;
     private final AtomicInteger threads = new AtomicInteger();
-    private final HttpConnections connections = new HttpConnections(LIMITS, this::respond);
+    private final HttpConnections connections = new HttpConnections(LIMITS, () -> this::respond);
 
     private ExecutorService makers;
     private ServerSockets sockets;
@@ -79,7 +79,8 @@ public final class HttpServer implements Listener {
         return DaemonThreads.unstarted("http-" + threads.incrementAndGet(), task);
     }
 
-    private void respond(HttpRequest request, Connection connection, Consumer<Page> answer) {
+    private void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> response) {
+        Consumer<Page> answer = page -> response.accept(page.response());
         if (ItemPages.has(request.path())) {
             items.answer(request, connection, answer);
         } else {

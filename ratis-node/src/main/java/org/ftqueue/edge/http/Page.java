@@ -1,5 +1,6 @@
 package org.ftqueue.edge.http;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -25,8 +26,29 @@ record Page(int status, String contentType, String text, Map<String, String> fie
 
     private static final String PLAIN = "text/plain; charset=utf-8";
 
+    /** A browser runs and loads nothing but the files of this port, and takes each for what it is said to be. */
+    private static final Map<String, String> BROWSER_RULES = Map.of(
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+            "X-Content-Type-Options",
+            "nosniff",
+            "Referrer-Policy",
+            "no-referrer",
+            "Cache-Control",
+            "no-store");
+
     Page(int status, String contentType, String text) {
         this(status, contentType, text, Map.of());
+    }
+
+    /** Returns this page with the header fields that restrict a browser. */
+    HttpResponse response() {
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put("Content-Type", contentType);
+        all.putAll(BROWSER_RULES);
+        all.putAll(fields);
+        return new HttpResponse(status, all, HttpBody.of(text), false);
     }
 
     static Page plain(int status, String text) {

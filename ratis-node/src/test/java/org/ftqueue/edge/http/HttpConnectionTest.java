@@ -2,6 +2,8 @@ package org.ftqueue.edge.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,14 +31,23 @@ class HttpConnectionTest {
     private final VirtualThread thread = new VirtualThread(new VirtualClock());
     private final List<Consumer<Page>> unanswered = new ArrayList<>();
     private final HttpConnections port =
-            new HttpConnections(new HttpLimits(2, BODY_BYTES, IDLE.toMillis()), this::respond);
+            new HttpConnections(new HttpLimits(2, BODY_BYTES, IDLE.toMillis()), () -> this::respond);
     private final Client client = new Client();
 
-    private void respond(HttpRequest request, Connection connection, Consumer<Page> answer) {
+    private void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> response) {
+        Consumer<Page> answer = page -> response.accept(page.response());
         if (request.path().equals("/wait")) {
             unanswered.add(answer);
         } else {
-            answer.accept(Page.plain(200, request.path() + "=" + StandardCharsets.UTF_8.decode(request.body())));
+            answer.accept(Page.plain(200, request.path() + "=" + text(request.body())));
+        }
+    }
+
+    private static String text(HttpBody body) {
+        try {
+            return new String(body.open().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

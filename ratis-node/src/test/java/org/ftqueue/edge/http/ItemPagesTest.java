@@ -3,7 +3,6 @@ package org.ftqueue.edge.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +77,7 @@ class ItemPagesTest {
         URI uri = URI.create(target);
         Map<String, String> fields = Map.of(
                 ConsoleAccess.FIELD, "yes", "authorization", TOKEN.fragment().replace("#token=", "Bearer "));
-        return new HttpRequest(ItemPages.methodOf(uri.getPath()), uri, false, fields, ByteBuffer.allocate(0));
+        return new HttpRequest(ItemPages.methodOf(uri.getPath()), uri, false, fields, new HttpBody());
     }
 
     private Page ask(String target) {

@@ -35,6 +35,7 @@ import org.ftqueue.shell.command.queue.QueueCommands;
 import org.ftqueue.shell.command.schedule.ScheduleCommands;
 import org.ftqueue.shell.command.sequencer.SequencerCommands;
 import org.ftqueue.shell.command.session.SessionCommands;
+import org.ftqueue.shell.command.sqs.SqsCommands;
 import org.ftqueue.shell.command.support.SupportDumpCommand;
 import org.ftqueue.shell.command.top.TopCommand;
 import org.ftqueue.shell.command.work.WorkCommand;
@@ -74,6 +75,7 @@ final class CommandTree {
             new TopLevel("access", AccessCommands.class),
             new TopLevel("session", SessionCommands.class),
             new TopLevel("schedule", ScheduleCommands.class),
+            new TopLevel("sqs", SqsCommands.class),
             new TopLevel("backup", BackupCommands.class),
             new TopLevel("recover", RecoverCommand.class),
             new TopLevel("local", LocalCommands.class),

@@ -44,7 +44,8 @@ public final class Clients implements AutoCloseable {
                         options(alone, deadline).withAttemptTimeout(deadline).withOnlyThese()));
     }
 
-    private static ClientOptions options(List<NodeAddress> nodes, Duration deadline) {
+    /** Returns the options of a client with this deadline. */
+    public static ClientOptions options(List<NodeAddress> nodes, Duration deadline) {
         return ClientOptions.of(nodes).withDeadline(deadline).withAttemptTimeout(attemptTimeout(deadline));
     }
 

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -154,6 +155,17 @@ public record ClusterView(List<Member> members) {
             members.addAll(nameless);
         }
         return members;
+    }
+
+    /** Returns the SQS address of a node: by its own configuration if it answers, otherwise by that of another node. */
+    public Optional<String> sqsAddress(NodeId id) {
+        return status(id)
+                .map(Stream::of)
+                .orElseGet(() -> members.stream().flatMap(member -> member.status().stream()))
+                .flatMap(status -> status.peers().stream())
+                .filter(peer -> peer.id().equals(id))
+                .flatMap(peer -> peer.sqs().stream())
+                .findFirst();
     }
 
     /** The same nodes, none of which answers. */

@@ -120,7 +120,9 @@ public final class LocalCluster extends LocalProcesses<NodeId> {
             number++;
         }
         List<NodeConfig> nodes = new ArrayList<>(config.nodes());
-        nodes.add(NewCluster.node(NodeId.parse(Integer.toString(number)), NewCluster.ports(1)));
+        // FTQueue 0.2.0 refuses a file with an SQS port, and must still read a file that it wrote.
+        boolean withSqs = nodes.stream().anyMatch(node -> node.sqsPort().isPresent());
+        nodes.add(NewCluster.node(NodeId.parse(Integer.toString(number)), NewCluster.ports(1), withSqs));
         return rewritten(nodes, config.tls());
     }
 

@@ -24,8 +24,8 @@ import org.ftqueue.node.backup.Restore;
  */
 public record NewCluster(String name, int nodes) {
     private static final String HOST = "127.0.0.1";
-    /** Raft, binary, gRPC, line, http. */
-    private static final int PORTS_A_NODE = 5;
+    /** Raft, binary, gRPC, line, http, SQS. */
+    private static final int PORTS_A_NODE = 6;
     /** From here on several JVMs are too many for a small machine to be punctual. */
     private static final int MANY_NODES = 5;
 
@@ -53,7 +53,7 @@ public record NewCluster(String name, int nodes) {
         List<NodeConfig> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             NodeId id = NodeId.parse(Integer.toString(i + 1));
-            members.add(node(id, ports.subList(PORTS_A_NODE * i, PORTS_A_NODE * (i + 1))));
+            members.add(node(id, ports.subList(PORTS_A_NODE * i, PORTS_A_NODE * (i + 1)), true));
         }
         RaftConfig raft = nodes < MANY_NODES ? RaftConfig.DEFAULT : RaftConfig.PATIENT;
         return new ClusterConfig(name, directory.relativeData(), members, raft, QueueLimits.OF_NEW_CLUSTER);
@@ -64,10 +64,11 @@ public record NewCluster(String name, int nodes) {
         return FreePorts.find(PORTS_A_NODE * nodes, RandomGenerator.getDefault());
     }
 
-    static NodeConfig node(NodeId id, List<Integer> ports) {
-        return new NodeConfig(id, HOST, ports.get(0), ports.get(1))
+    static NodeConfig node(NodeId id, List<Integer> ports, boolean withSqs) {
+        NodeConfig node = new NodeConfig(id, HOST, ports.get(0), ports.get(1))
                 .withGrpc(ports.get(2))
                 .withLine(ports.get(3))
                 .withHttp(ports.get(4));
+        return withSqs ? node.withSqs(ports.get(5)) : node;
     }
 }

@@ -12,7 +12,9 @@ import java.io.Writer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** One object on one line. Bytes that are not UTF-8 become {@code {"base64": "…"}}. */
 final class JsonRenderer {
@@ -73,28 +75,32 @@ final class JsonRenderer {
         json.writeEndArray();
     }
 
-    /** Columns of one object ({@code endpoints.raft}, {@code endpoints.binary}) stand next to each other. */
+    /** Columns of one object ({@code endpoints.raft}, {@code endpoints.sqs}) are written where the first of them stands. */
     static void fields(List<Column> columns, List<Cell> row, JsonGenerator json) throws IOException {
-        String open = "";
+        Set<String> written = new HashSet<>();
         for (int i = 0; i < columns.size(); i++) {
             String path = columns.get(i).path();
             int dot = path.indexOf('.');
-            String group = dot < 0 ? "" : path.substring(0, dot);
-            if (!group.equals(open)) {
-                if (!open.isEmpty()) {
-                    json.writeEndObject();
-                }
-                if (!group.isEmpty()) {
-                    json.writeObjectFieldStart(group);
-                }
-                open = group;
+            if (dot < 0) {
+                json.writeFieldName(path);
+                value(row.get(i), json);
+            } else if (written.add(path.substring(0, dot))) {
+                group(path.substring(0, dot), columns, row, json);
             }
-            json.writeFieldName(path.substring(dot + 1));
-            value(row.get(i), json);
         }
-        if (!open.isEmpty()) {
-            json.writeEndObject();
+    }
+
+    private static void group(String name, List<Column> columns, List<Cell> row, JsonGenerator json)
+            throws IOException {
+        String prefix = name + ".";
+        json.writeObjectFieldStart(name);
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).path().startsWith(prefix)) {
+                json.writeFieldName(columns.get(i).path().substring(prefix.length()));
+                value(row.get(i), json);
+            }
         }
+        json.writeEndObject();
     }
 
     private static void value(Cell cell, JsonGenerator json) throws IOException {

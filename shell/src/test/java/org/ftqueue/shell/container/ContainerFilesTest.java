@@ -128,7 +128,7 @@ class ContainerFilesTest {
                             "certificate-" + node + ":/etc/ftqueue/certs:ro",
                             "data-" + node + ":/var/lib/ftqueue"));
             assertThat(service.get("ports"))
-                    .hasToString("[127.0.0.1:720N:7201, 127.0.0.1:730N:7301, 127.0.0.1:740N:7401]"
+                    .hasToString("[127.0.0.1:720N:7201, 127.0.0.1:730N:7301, 127.0.0.1:740N:7401, 127.0.0.1:760N:7601]"
                             .replace("N", node.substring(1)));
         }
     }
@@ -199,7 +199,7 @@ class ContainerFilesTest {
         Object clients = resources("Service").get(1);
 
         assertThat(values(clients, "publishNotReadyAddresses")).isEmpty();
-        assertThat(values(clients, "port")).containsExactly(7201, 7401);
+        assertThat(values(clients, "port")).containsExactly(7201, 7401, 7601);
     }
 
     @Test

@@ -17,6 +17,9 @@ public enum SqsError {
     INVALID_MESSAGE_CONTENTS("InvalidMessageContents", "InvalidMessageContents", 400),
     INVALID_RECEIPT_HANDLE("ReceiptHandleIsInvalid", "ReceiptHandleIsInvalid", 400),
     INVALID_ACTION("InvalidAction", "InvalidAction", 400),
+    MISSING_ACTION("MissingAction", "MissingAction", 400),
+    /** SDKs retry this code. */
+    REQUEST_TIMEOUT("RequestTimeout", "RequestTimeout", 408),
     RESOURCE_NOT_FOUND("ResourceNotFoundException", "ResourceNotFoundException", 404),
     OVER_LIMIT("OverLimit", "OverLimit", 403),
     ACCESS_DENIED("AccessDenied", "AccessDenied", 403),

@@ -37,7 +37,8 @@ final class ClusterMembers extends ShellCommand {
             Column.onlyData("endpoints.raft"),
             Column.onlyData("endpoints.grpc"),
             Column.onlyData("endpoints.line"),
-            Column.onlyData("endpoints.http"));
+            Column.onlyData("endpoints.http"),
+            Column.onlyData("endpoints.sqs"));
 
     @Override
     protected ExitCode run(Invocation shell) throws InterruptedException {
@@ -62,7 +63,8 @@ final class ClusterMembers extends ShellCommand {
                     member.endpoints().raft(),
                     member.endpoints().grpc(),
                     member.endpoints().line(),
-                    member.endpoints().http()));
+                    member.endpoints().http(),
+                    view.sqsAddress(member.id())));
         }
         shell.print(Result.rows(
                 "members",

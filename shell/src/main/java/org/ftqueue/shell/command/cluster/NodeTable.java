@@ -118,15 +118,19 @@ public final class NodeTable {
 
     private static Result result(Table<Member> table, ClusterView view) {
         Optional<NodeStatus> leader = view.leader();
-        return table.of(
-                "nodes",
-                view.members(),
-                Field.onlyData("cluster", view.name()),
-                Field.onlyData("clusterId", view.clusterId()),
-                Field.onlyData("leader", leader.map(NodeStatus::id)),
-                Field.onlyData("term", leader.map(NodeStatus::term)),
-                Field.onlyData("majorityAnswers", view.majorityAnswers()),
-                Field.onlyData(
-                        "level", leader.map(status -> status.levels().cluster().number())));
+        // After all released columns.
+        return table.column(
+                        Column.onlyData("endpoints.sqs"), member -> member.id().flatMap(view::sqsAddress))
+                .of(
+                        "nodes",
+                        view.members(),
+                        Field.onlyData("cluster", view.name()),
+                        Field.onlyData("clusterId", view.clusterId()),
+                        Field.onlyData("leader", leader.map(NodeStatus::id)),
+                        Field.onlyData("term", leader.map(NodeStatus::term)),
+                        Field.onlyData("majorityAnswers", view.majorityAnswers()),
+                        Field.onlyData(
+                                "level",
+                                leader.map(status -> status.levels().cluster().number())));
     }
 }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "Returns when a leader serves and the nodes that were started follow it. The cluster becomes the",
             "current one: commands go to it from then on, but for those of shells that are open elsewhere.",
             "Without --dir it is always the same one, kept in your state directory.",
-            "Prints the address of the web console on standard error."
+            "Prints the addresses of the web console and of the SQS endpoint on standard error."
         },
         footer = {
             "",
@@ -79,6 +79,10 @@ final class LocalStart extends ShellCommand {
         new ClusterSwitch(shell).started(cluster.root());
         if (!shell.output().format().isData()) {
             console(cluster, view).ifPresent(shell.output()::remark);
+            view.leader()
+                    .flatMap(leader -> view.sqsAddress(leader.id()))
+                    .map((cluster.hasTls() ? "sqs: https://" : "sqs: http://")::concat)
+                    .ifPresent(shell.output()::remark);
         }
         return ExitCode.APPLIED;
     }
