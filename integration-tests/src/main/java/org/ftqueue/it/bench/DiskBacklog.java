@@ -3,14 +3,12 @@ package org.ftqueue.it.bench;
 import static org.ftqueue.it.bench.BacklogTable.number;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.ftqueue.it.bench.BacklogLoad.Rates;
-import org.ftqueue.it.bench.BacklogLoad.Shape;
 import org.ftqueue.it.bench.peer.NatsBacklog;
 import org.ftqueue.it.bench.peer.Peer;
 import org.ftqueue.it.bench.peer.RabbitBacklog;
@@ -22,7 +20,6 @@ import org.ftqueue.it.process.Distribution;
  */
 public final class DiskBacklog {
     private static final String NO_PEERS = "--no-peers";
-    private static final int PAIRS = 7;
 
     /** What the files of three nodes, a fourth one and their logs take, for one byte of items. */
     private static final double DISK_FOR_A_BYTE = 5;
@@ -39,43 +36,57 @@ public final class DiskBacklog {
     /** Runs it with the megabytes in one queue, in a thousand, and of the drain that keeps items, and the seconds for a rate. */
     public static void main(String[] args) throws Exception {
         List<Double> numbers = Stream.of(args)
-                .filter(argument -> !argument.equals(NO_PEERS))
+                .filter(argument -> !argument.startsWith("--"))
                 .map(Double::valueOf)
                 .toList();
         double one = numbers.isEmpty() ? 10_000 : numbers.get(0);
         double many = numbers.size() > 1 ? numbers.get(1) : 0.3 * one;
         double kept = numbers.size() > 2 ? numbers.get(2) : 0.1 * one;
         double seconds = numbers.size() > 3 ? numbers.get(3) : 8;
-        requireDisk(Math.max(one, Math.max(many, kept)));
+        Predicate<String> runs = Parts.chosen(args, "--backlogs", "--pairs", "--short");
+        requireDisk(
+                Math.max(BacklogPairs.MEGABYTES, runs.test("--backlogs") ? Math.max(one, Math.max(many, kept)) : 0));
 
         Distribution distribution = Distribution.ofSystemProperty();
         DiskBacklog bench = new DiskBacklog();
-        systems(distribution, !List.of(args).contains(NO_PEERS)).forEach((name, start) -> {
-            bench.run(
-                    name,
-                    "one queue",
-                    start,
-                    (system, column) -> new BacklogRun(system, column, one).oneQueue(seconds));
-            if (many > 0) {
+        if (runs.test("--backlogs")) {
+            systems(distribution, !List.of(args).contains(NO_PEERS)).forEach((name, start) -> {
                 bench.run(
                         name,
-                        "1,000 queues",
+                        "one queue",
                         start,
-                        (system, column) -> new BacklogRun(system, column, many).manyQueues());
-            }
-            if (kept > 0) {
-                bench.run(
-                        name,
-                        "1 in 100 kept",
-                        start,
-                        (system, column) -> new BacklogRun(system, column, kept).someKept());
-            }
-        });
-        bench.run(
-                FtqSystem.NAME,
-                "short queue against the baseline",
-                () -> new FtqBacklog(distribution, FtqBacklog.SPEC),
-                (system, column) -> compareShort(system, distribution, column, seconds));
+                        (system, column) -> new BacklogRun(system, column, one).oneQueue(seconds));
+                if (many > 0) {
+                    bench.run(
+                            name,
+                            "1,000 queues",
+                            start,
+                            (system, column) -> new BacklogRun(system, column, many).manyQueues());
+                }
+                if (kept > 0) {
+                    bench.run(
+                            name,
+                            "1 in 100 kept",
+                            start,
+                            (system, column) -> new BacklogRun(system, column, kept).someKept());
+                }
+            });
+        }
+        Callable<BacklogSystem> ours = () -> new FtqBacklog(distribution, FtqBacklog.SPEC);
+        if (runs.test("--pairs")) {
+            bench.run(FtqSystem.NAME, "backlog against a short queue", ours, (system, column) -> {
+                try (BacklogSystem other = ours.call()) {
+                    new BacklogPairs(system, other, column).backlog();
+                }
+            });
+        }
+        if (runs.test("--short")) {
+            bench.run(FtqSystem.NAME, "short queue against the baseline", ours, (system, column) -> {
+                try (BacklogSystem other = baseline(distribution)) {
+                    new BacklogPairs(system, other, column).shortQueues();
+                }
+            });
+        }
         System.out.print("\n" + bench.table);
         System.exit(bench.failed ? 1 : 0);
     }
@@ -110,47 +121,10 @@ public final class DiskBacklog {
     }
 
     /** The baseline is the distribution in {@code ftq.baseline}, or else this one with all items in the heap. */
-    private static void compareShort(
-            BacklogSystem ours, Distribution distribution, BacklogTable.Column column, double seconds)
-            throws Exception {
+    private static BacklogSystem baseline(Distribution distribution) {
         String other = System.getProperty("ftq.baseline");
-        try (BacklogSystem baseline = other == null
+        return other == null
                 ? new FtqBacklog(distribution, FtqBacklog.SPEC.withItemMemory(0))
-                : new FtqBacklog(new Distribution(Path.of(other)), FtqBacklog.SPEC)) {
-            ours.create(1);
-            baseline.create(1);
-            for (Shape shape : List.of(Shape.BATCHES, Shape.SINGLE)) {
-                try (BacklogLoad mine = new BacklogLoad(ours, shape, 1);
-                        BacklogLoad theirs = new BacklogLoad(baseline, shape, 1)) {
-                    mine.whileShort(seconds);
-                    theirs.whileShort(seconds);
-                    List<Double> ratios = new ArrayList<>();
-                    List<Double> written = new ArrayList<>();
-                    List<Double> writtenByBaseline = new ArrayList<>();
-                    for (int pair = 0; pair < PAIRS; pair++) {
-                        ratios.add(cycles(mine, seconds / 4, written) / cycles(theirs, seconds / 4, writtenByBaseline));
-                    }
-                    column.put("short queue, " + shape + ", rate of the baseline's (lowest, highest)", summary(ratios));
-                    column.put(
-                            "short queue, " + shape + ", bytes written for one of an item (baseline)",
-                            number(Spread.of(written).median(), 2) + " ("
-                                    + number(Spread.of(writtenByBaseline).median(), 2) + ")");
-                }
-            }
-        }
-    }
-
-    /** Returns the items that are pushed and consumed a second, and notes what was written for them. */
-    private static double cycles(BacklogLoad load, double seconds, List<Double> written) throws Exception {
-        long before = ServerProcesses.writtenBytes();
-        Rates rates = load.whileShort(seconds);
-        written.add(BacklogRun.writtenSince(before, rates.items()));
-        return 1 / (1 / rates.push() + 1 / rates.work());
-    }
-
-    private static String summary(List<Double> ratios) {
-        List<Double> sorted = ratios.stream().sorted().toList();
-        return number(Spread.of(ratios).median(), 2) + " (" + number(sorted.get(0), 2) + ", "
-                + number(sorted.get(sorted.size() - 1), 2) + ")";
+                : new FtqBacklog(new Distribution(Path.of(other)), FtqBacklog.SPEC);
     }
 }

@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -33,14 +35,16 @@ import org.ftqueue.it.process.TestCluster;
  */
 public final class GroupSpeed {
     private static final int ACCOUNTS = 1_000;
-    private static final int MOST_ITEMS_OF_A_MEASUREMENT = 20_000;
+    private static final int MOST_ITEMS_OF_A_MEASUREMENT = 5_000;
+    private static final int WARM_UP_PAIRS = 4;
+    private static final int MOST_PAIRS_WITH_KILLS = 3;
     private static final long WINDOW_MILLIS = 10_000;
     private static final List<Rate> RATES = List.of(Rate.perSecond(100), Rate.perSecond(2_000));
 
     private final int pairs;
     private final int items;
     private final Table costs =
-            new Table("64 workers | items a second with | without | ratio, median | lowest | highest");
+            new Table("64 workers | items a second with | without | ratio | median of pairs | lowest | highest");
     private final Table rates = new Table(
             "rate, through a leader's death | window, s | limit and burst | most in a window | fewest | longest gap, ms | log entries a second");
     private final List<String> notes = new ArrayList<>();
@@ -48,22 +52,34 @@ public final class GroupSpeed {
 
     private GroupSpeed(int pairs, int keys) {
         this.pairs = pairs;
-        this.items = Math.max(1, Math.min(MOST_ITEMS_OF_A_MEASUREMENT, keys / (pairs + 1)));
+        this.items = Math.max(1, Math.min(MOST_ITEMS_OF_A_MEASUREMENT, keys / (pairs + WARM_UP_PAIRS)));
     }
 
     /** Runs it with the pairs, the items behind a blocked key, the keys, the events of an account and the seconds for a rate. */
     public static void main(String[] args) {
-        int keys = Math.max(argument(args, 2, 1_000_000), argument(args, 0, 5) + 1);
-        GroupSpeed speed = new GroupSpeed(argument(args, 0, 5), keys);
+        Predicate<String> runs = Parts.chosen(args, "--blocked", "--keys", "--accounts", "--rates");
+        int pairs = argument(args, 0, 30);
+        int keys = Math.max(argument(args, 2, 1_000_000), pairs + WARM_UP_PAIRS);
+        GroupSpeed speed = new GroupSpeed(pairs, keys);
         Distribution distribution = Distribution.ofSystemProperty();
         try (GroupWorkers without = new GroupWorkers(distribution)) {
-            try (GroupWorkers with = new GroupWorkers(distribution)) {
-                speed.behindBlockedKey(with, without, argument(args, 1, 5_000_000));
-                speed.withManyKeys(with, without, keys);
-                speed.failed |= !with.cluster().incidents().isEmpty();
+            if (runs.test("--blocked") || runs.test("--keys")) {
+                try (GroupWorkers with = new GroupWorkers(distribution)) {
+                    if (runs.test("--blocked")) {
+                        speed.behindBlockedKey(with, without, argument(args, 1, 5_000_000));
+                    }
+                    if (runs.test("--keys")) {
+                        speed.withManyKeys(with, without, keys);
+                    }
+                    speed.failed |= !with.cluster().incidents().isEmpty();
+                }
             }
-            speed.whileNodesDie(without, argument(args, 3, 100));
-            RATES.forEach(rate -> speed.atRate(without, rate, argument(args, 4, 24)));
+            if (runs.test("--accounts")) {
+                speed.whileNodesDie(without, argument(args, 3, 100));
+            }
+            if (runs.test("--rates")) {
+                RATES.forEach(rate -> speed.atRate(without, rate, argument(args, 4, 24)));
+            }
             speed.failed |= !without.cluster().incidents().isEmpty();
         } finally {
             System.out.print("\n" + speed.costs + "\n" + speed.rates + "\n");
@@ -73,7 +89,12 @@ public final class GroupSpeed {
     }
 
     private static int argument(String[] args, int index, int otherwise) {
-        return args.length > index ? Integer.parseInt(args[index]) : otherwise;
+        return Stream.of(args)
+                .filter(argument -> !argument.startsWith("--"))
+                .skip(index)
+                .findFirst()
+                .map(Integer::valueOf)
+                .orElse(otherwise);
     }
 
     private static QueueCommand push(QueueRef queue, int value, boolean grouped, int key) {
@@ -106,18 +127,22 @@ public final class GroupSpeed {
         Spread ratios = Spread.of(IntStream.range(0, count)
                 .mapToObj(i -> ofWith.get(i) / ofWithout.get(i))
                 .toList());
+        double rateWith = Spread.overall(ofWith);
+        double rateWithout = Spread.overall(ofWithout);
         costs.row(
-                "%s | %s | %s | %.2f | %.2f | %.2f",
-                what, Spread.of(ofWith), Spread.of(ofWithout), ratios.median(), ratios.min(), ratios.max());
+                "%s | %,.0f | %,.0f | %.2f | %.2f | %.2f | %.2f",
+                what, rateWith, rateWithout, rateWith / rateWithout, ratios.median(), ratios.min(), ratios.max());
     }
 
     private void compareWhenWarm(String what, DoubleSupplier with, DoubleSupplier without) {
-        System.out.printf(
-                Locale.ROOT,
-                "warm-up | %s | %.0f/s with | %.0f/s without%n",
-                what,
-                with.getAsDouble(),
-                without.getAsDouble());
+        for (int pair = 0; pair < WARM_UP_PAIRS; pair++) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "warm-up | %s | %.0f/s with | %.0f/s without%n",
+                    what,
+                    with.getAsDouble(),
+                    without.getAsDouble());
+        }
         compare(what, pairs, with, without);
     }
 
@@ -177,7 +202,7 @@ public final class GroupSpeed {
     private void whileNodesDie(GroupWorkers workers, int events) {
         compare(
                 "groups for 1,000 accounts, nodes killed",
-                (pairs + 1) / 2,
+                Math.min(pairs, MOST_PAIRS_WITH_KILLS),
                 () -> onAccounts(workers, events, true),
                 () -> onAccounts(workers, events, false));
     }

@@ -27,6 +27,9 @@ public final class RabbitBacklog implements BacklogSystem {
     private static final String DEAD = "dead";
     private static final long CONFIRM_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
+    /** A queue of RabbitMQ 3.10 whose nodes are all killed right after its creation may never elect a leader again. */
+    private static final long SETTLE_SECONDS = 12;
+
     private final RabbitSystem system = new RabbitSystem();
 
     /** Starts the nodes; returns when they are a cluster. */
@@ -37,7 +40,7 @@ public final class RabbitBacklog implements BacklogSystem {
     }
 
     @Override
-    public void create(int queues) throws IOException, TimeoutException {
+    public void create(int queues) throws IOException, InterruptedException, TimeoutException {
         try (Connection connection = system.open(0);
                 Channel channel = connection.createChannel()) {
             channel.queueDeclare(DEAD, true, false, false, Map.of("x-queue-type", "quorum"));
@@ -47,6 +50,7 @@ public final class RabbitBacklog implements BacklogSystem {
                 channel.queueDeclare(name(queue), true, false, false, arguments);
             }
         }
+        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
     }
 
     @Override
