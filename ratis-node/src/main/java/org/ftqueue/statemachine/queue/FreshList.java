@@ -34,6 +34,9 @@ final class FreshList {
     private TreePMap<Long, ColdPart> cold = TreePMap.empty();
     private TreePMap<Long, FreshItems> loaded = TreePMap.empty();
 
+    /** The first of {@link #cold}, which each delivery asks for several times. */
+    private @Nullable ColdPart firstCold;
+
     /** The one loaded part that no copy shares, so that it may be changed in place. */
     private @Nullable FreshItems owned;
 
@@ -52,6 +55,7 @@ final class FreshList {
     FreshList copy() {
         FreshList copy = new FreshList(tail.copy());
         copy.cold = cold;
+        copy.firstCold = firstCold;
         copy.loaded = loaded;
         copy.partItems = partItems;
         copy.partBytes = partBytes;
@@ -119,7 +123,7 @@ final class FreshList {
     /** Returns the first part on disk, or null. */
     @Nullable
     ColdPart firstCold() {
-        return cold.isEmpty() ? null : cold.firstEntry().getValue();
+        return firstCold;
     }
 
     /** Returns the first items that are in the heap; there may be parts on disk before them. */
@@ -130,7 +134,7 @@ final class FreshList {
     /** Returns the first part if it is on disk, otherwise null. */
     @Nullable
     ColdPart coldHead() {
-        return !cold.isEmpty() && (loaded.isEmpty() || cold.firstKey() < loaded.firstKey()) ? firstCold() : null;
+        return firstCold != null && (loaded.isEmpty() || firstCold.last() < loaded.firstKey()) ? firstCold : null;
     }
 
     /** Returns the number of the first item, if there is one. */
@@ -241,13 +245,18 @@ final class FreshList {
     }
 
     void addCold(ColdPart part) {
-        cold = cold.plus(part.last(), part);
+        setCold(cold.plus(part.last(), part));
         count(part, 1);
     }
 
     void removeCold(ColdPart part) {
-        cold = cold.minus(part.last());
+        setCold(cold.minus(part.last()));
         count(part, -1);
+    }
+
+    private void setCold(TreePMap<Long, ColdPart> parts) {
+        cold = parts;
+        firstCold = parts.isEmpty() ? null : parts.firstEntry().getValue();
     }
 
     private void count(FreshItems part, int sign) {

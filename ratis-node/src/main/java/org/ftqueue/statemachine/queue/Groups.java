@@ -31,6 +31,9 @@ final class Groups {
     /** The keys of those parts with which a group begins. */
     private TreePSet<Long> firstParts = TreePSet.empty();
 
+    /** A name that {@link #byName} lacks: each operation asks several times for that of the next item. Any thread may set it. */
+    private @Nullable Label absent;
+
     private int groupsWithParts;
     private long partItems;
     private long partBytes;
@@ -40,6 +43,7 @@ final class Groups {
     Groups copy() {
         Groups copy = new Groups();
         copy.byName = byName;
+        copy.absent = absent;
         copy.parts = parts;
         copy.firstParts = firstParts;
         copy.groupsWithParts = groupsWithParts;
@@ -56,7 +60,7 @@ final class Groups {
 
     /** Returns the group with this name, which may have no item. */
     Group get(Label name) {
-        Group group = byName.get(name);
+        Group group = Objects.equals(name, absent) ? null : byName.get(name);
         return group == null ? Group.named(name) : group;
     }
 
@@ -66,7 +70,12 @@ final class Groups {
 
     /** Returns whether an item of this group, if it has one, must wait for one with a lower number. */
     boolean holdBack(@Nullable Label name, long number) {
-        return name != null && get(name).first() < number;
+        if (name == null || isEmpty() || Objects.equals(name, absent)) {
+            return false;
+        }
+        Group group = byName.get(name);
+        absent = group == null ? name : null;
+        return group != null && group.first() < number;
     }
 
     /** Returns the parts on disk by their first numbers. */
@@ -117,6 +126,7 @@ final class Groups {
     /** @param before as {@link #get} returned it */
     void replace(Group before, Group after) {
         byName = after.first() == FreshList.NONE ? byName.minus(after.name()) : byName.plus(after.name(), after);
+        absent = isEmpty() || Objects.equals(after.name(), absent) ? null : absent;
         firstParts = before.beginsOnDisk() ? firstParts.minus(before.first()) : firstParts;
         firstParts = after.beginsOnDisk() ? firstParts.plus(after.first()) : firstParts;
         count(before, -1);

@@ -88,11 +88,14 @@ final class Heads {
 
     /** Sets items aside until the next one is known, as far as the limits allow. For a queue that may be changed. */
     void advance(Queue queue) {
-        while (stepsLeft > 0 && NextItem.isBehindHead(queue) && canGoOn(queue)) {
+        while (NextItem.isBehindHead(queue)) {
+            if (stepsLeft <= 0 || !canGoOn(queue)) {
+                return;
+            }
             stepsLeft--;
             queue.setHeadAside();
         }
-        if (queue.fresh().coldHead() == null && !NextItem.isBehindHead(queue)) {
+        if (queue.fresh().coldHead() == null) {
             queue.endSearch();
         }
     }

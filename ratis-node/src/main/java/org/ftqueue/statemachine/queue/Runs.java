@@ -20,10 +20,15 @@ import org.pcollections.TreePMap;
  *
  * @param byNumber  by the number of the last item
  * @param byId      that number by the id of the last item, for runs that came from elsewhere
+ * @param head      the first of {@code byNumber}, which each delivery asks for several times; null if there is none
  * @param heldBytes of heap
  */
-record Runs(TreePMap<Long, Run> byNumber, TreePMap<ItemId, Long> byId, long heldBytes) {
-    static final Runs NONE = new Runs(TreePMap.empty(), TreePMap.empty(), 0);
+record Runs(
+        TreePMap<Long, Run> byNumber,
+        TreePMap<ItemId, Long> byId,
+        @Nullable Run head,
+        long heldBytes) {
+    static final Runs NONE = new Runs(TreePMap.empty(), TreePMap.empty(), null, 0);
 
     /** What {@link #numberOf} returns for an id that no run has. */
     static final long ABSENT = -1;
@@ -52,7 +57,12 @@ record Runs(TreePMap<Long, Run> byNumber, TreePMap<ItemId, Long> byId, long held
     /** Returns the run of an item that is in the list; null if it has no extras. */
     @Nullable
     Run of(long number) {
-        Map.Entry<Long, Run> entry = heldBytes == 0 ? null : byNumber.ceilingEntry(number);
+        if (head == null || number < head.first()) {
+            return null;
+        } else if (number <= head.last()) {
+            return head;
+        }
+        Map.Entry<Long, Run> entry = byNumber.ceilingEntry(number);
         return entry != null && entry.getValue().first() <= number ? entry.getValue() : null;
     }
 
@@ -81,8 +91,7 @@ record Runs(TreePMap<Long, Run> byNumber, TreePMap<ItemId, Long> byId, long held
 
     /** Returns these without the item that was the head of the list. */
     Runs withoutHead(long number) {
-        Run ended = heldBytes == 0 ? null : byNumber.get(number);
-        return ended == null ? this : without(ended);
+        return head != null && head.last() == number ? without(head) : this;
     }
 
     /** Returns these without an item that is not the head of the list. */
@@ -103,14 +112,21 @@ record Runs(TreePMap<Long, Run> byNumber, TreePMap<ItemId, Long> byId, long held
     private Runs with(Run run) {
         ItemId id = run.extras().id();
         Long last = run.last();
-        return new Runs(byNumber.plus(last, run), id == null ? byId : byId.plus(id, last), heldBytes + run.heldBytes());
+        return new Runs(
+                byNumber.plus(last, run),
+                id == null ? byId : byId.plus(id, last),
+                head == null || run.last() < head.last() ? run : head,
+                heldBytes + run.heldBytes());
     }
 
     private Runs without(Run run) {
+        if (byNumber.size() == 1) {
+            return NONE;
+        }
         ItemId id = run.extras().id();
-        return byNumber.size() == 1
-                ? NONE
-                : new Runs(byNumber.minus(run.last()), id == null ? byId : byId.minus(id), heldBytes - run.heldBytes());
+        TreePMap<Long, Run> rest = byNumber.minus(run.last());
+        return new Runs(
+                rest, id == null ? byId : byId.minus(id), rest.firstEntry().getValue(), heldBytes - run.heldBytes());
     }
 
     // ---- snapshots
