@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.Backlog;
@@ -52,7 +53,10 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         long inHeap = ReadyOnDisk.bytesBefore(queue, 2L * ItemPack.MAX_ITEMS, aheadBytes);
         // The count ends at a group that begins on disk, and says nothing about the list then.
         boolean counted = !queue.groups().firstParts().contains(ReadyOnDisk.firstNumber(queue));
-        long ahead = counted && inHeap <= aheadBytes / 2 && itemBytes <= aheadBytes ? aheadBytes - inHeap : 0;
+        // One chunk at a time: its entry is written while consumers are answered, whereas several in a row hold them
+        // up.
+        boolean due = inHeap <= Math.max(aheadBytes / 2, aheadBytes - Item.MAX_BYTES);
+        long ahead = counted && due && itemBytes <= aheadBytes ? aheadBytes - inHeap : 0;
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ReadyOnDisk.lacking(queue, want.count());
         Loads loads = new Loads(queue, store, chunks);
@@ -103,9 +107,13 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
                 long left = Math.max(
                         (bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(),
                         leftItems * (part.packedBytes() / part.size() + 1));
+                // A rest costs another read of the whole chunk.
+                boolean whole = 2 * left >= part.packedBytes();
+                if (!whole && leftItems <= 0 && 2 * loads.bytes() >= bytes) {
+                    break;
+                }
                 leftItems -= part.size();
-                // A small rest would cost another read of the whole chunk.
-                loads.addFront(part, 2 * left >= part.packedBytes() ? part.packedBytes() : left);
+                loads.addFront(part, whole ? part.packedBytes() : left);
                 part = parts.hasNext() ? parts.next() : null;
             } else {
                 break;

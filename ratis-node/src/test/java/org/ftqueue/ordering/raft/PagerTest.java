@@ -206,6 +206,23 @@ class PagerTest {
     }
 
     @Test
+    void aSteadyDrainLoadsOneWholeChunkAtATime() {
+        pager = pager(16 << 20, 1L << 30);
+        fill(JOBS, 30_000, PushOptions.NONE);
+        assertThat(pop(JOBS, 100)).isEqualTo(range(0, 100));
+
+        for (int first = 100; first < 20_000; first += 100) {
+            long bytesBefore = replica.backlog().view().figures().bytes();
+            long chunksBefore = chunkBytes();
+
+            assertThat(pop(JOBS, 100)).isEqualTo(range(first, 100));
+
+            long loaded = bytesBefore - replica.backlog().view().figures().bytes();
+            assertThat(loaded).isLessThan(Item.MAX_BYTES * 3 / 2).isLessThanOrEqualTo(chunksBefore - chunkBytes());
+        }
+    }
+
+    @Test
     void aRequestGetsAllItsItemsThoughTheyExceedTheMemory() {
         fill(JOBS, 2_000, PushOptions.NONE);
         assertThat(pop(JOBS, 1_000)).isEqualTo(range(0, 1_000));
