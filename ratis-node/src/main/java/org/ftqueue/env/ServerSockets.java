@@ -4,6 +4,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
@@ -21,12 +22,14 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.tls.Tls;
@@ -47,6 +50,9 @@ public final class ServerSockets extends Sockets {
 
     /** Before the connections of the same thread have their turn again. */
     private static final int ACCEPTED_AT_ONCE = 256;
+
+    /** Bounds the wait for a closed port to be free, in case its event thread ends meanwhile. */
+    private static final int RELEASE_SECONDS = 5;
 
     private final boolean epoll;
     private final ChannelGroup accepted = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
@@ -95,7 +101,7 @@ public final class ServerSockets extends Sockets {
         /** Which one it is, also where 0 asked for any that is free. */
         int port();
 
-        /** Accepts nobody any more; connections stay. */
+        /** Accepts nobody any more, and frees the port; connections stay. */
         @Override
         void close();
     }
@@ -228,6 +234,16 @@ public final class ServerSockets extends Sockets {
         public void close() {
             try {
                 channel.close().syncUninterruptibly();
+                EventLoop loop = channel.eventLoop();
+                if (!loop.inEventLoop()) {
+                    // NIO keeps the port until the selector runs again. A task that the
+                    // event thread itself schedules runs only after that.
+                    Promise<Boolean> free = loop.newPromise();
+                    loop.execute(() -> {
+                        var unused = loop.schedule(() -> free.trySuccess(true), 0, TimeUnit.SECONDS);
+                    });
+                    free.awaitUninterruptibly(RELEASE_SECONDS, TimeUnit.SECONDS);
+                }
             } catch (RejectedExecutionException ended) {
                 // So has its event thread, which closed it before.
             }

@@ -1,18 +1,31 @@
 package org.ftqueue.env;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
+import org.ftqueue.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An event thread of Netty that is shut down while it runs a task ends without closing its channels. */
 @Timeout(60)
 class ClosedSocketsTest {
+    @Test
+    void aPortIsFreeWhenItsCloseReturns() throws IOException {
+        int port = FreePorts.take();
+        try (ServerSockets sockets = ServerSockets.portable(1, "closing")) {
+            for (int i = 0; i < 1_000; i++) {
+                sockets.listen("127.0.0.1", port, () -> null).close();
+                assertThatCode(() -> ServerSockets.requireFree("127.0.0.1", port))
+                        .doesNotThrowAnyException();
+            }
+        }
+    }
 
     @Test
     void aClientLearnsThatTheServerHasClosedAlsoIfItsThreadWasBusy() throws IOException, InterruptedException {

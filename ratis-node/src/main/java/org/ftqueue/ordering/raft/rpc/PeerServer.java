@@ -43,6 +43,8 @@ final class PeerServer {
 
     private static final long RECOVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final long RELEASE_MILLIS = 5_000;
+
     private final RaftServer server;
     private final InetSocketAddress address;
     private final LeaderFailureDetector failureDetector;
@@ -60,6 +62,7 @@ final class PeerServer {
     private final Set<Socket> newcomers = new LinkedHashSet<>();
 
     private volatile ServerSocket listening;
+    private volatile Thread acceptor;
 
     PeerServer(
             RaftServer server,
@@ -87,16 +90,28 @@ final class PeerServer {
             socket.close();
             throw new IOException("cannot listen on " + address.getHostString() + ":" + address.getPort(), e);
         }
+        acceptor = DaemonThreads.unstarted("raft-server", this::accept);
         listening = socket;
-        DaemonThreads.start("raft-server", this::accept);
+        acceptor.start();
     }
 
     void close() throws IOException {
         if (listening != null) {
             listening.close();
+            awaitAcceptor();
         }
         for (Socket connection : connections) {
             connection.close();
+        }
+    }
+
+    /** The system keeps the port until the thread that waits on it has woken up. */
+    private void awaitAcceptor() {
+        try {
+            LockSupport.unpark(acceptor);
+            acceptor.join(RELEASE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
