@@ -1,12 +1,14 @@
 package org.ftqueue.it;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ClusterChange;
@@ -37,6 +39,7 @@ import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.api.UserKey;
@@ -100,6 +103,31 @@ final class BinaryMessages {
                                 "s", Timetable.cron("0 9 1 1 *", "UTC"), Label.of("no such queue"), new byte[1]),
                         false),
                 new QueueCommand.RemoveSchedule("s"),
+                new SqsCommands.SqsSetQueue(
+                        Label.of("no such queue"),
+                        "t",
+                        false,
+                        Map.of("DelaySeconds", "5"),
+                        Optional.of(new QueueOptions(3, Optional.of(Label.of("dead")))),
+                        Map.of("k", "v"),
+                        List.of("old")),
+                new SqsCommands.SqsClear(Label.of("no such queue"), "t", false),
+                new SqsCommands.SqsSend(
+                        Label.of("no such queue"),
+                        "t",
+                        List.of(new SqsCommands.Message(
+                                Item.of(42),
+                                Attributes.NONE.with("k", "v"),
+                                10,
+                                -1,
+                                Optional.of(Label.of("g")),
+                                "d",
+                                false))),
+                new SqsCommands.SqsReceive(Label.of("no such queue"), "t", 10, 30, "w"),
+                new SqsCommands.SqsSettle(
+                        Label.of("no such queue"), "t", List.of(new SqsCommands.Change(7, new Lease(3, 1042, 1), -1))),
+                new SqsCommands.SqsStartMove(Label.of("no such queue"), "t", Optional.of(Label.of("next")), 50),
+                new SqsCommands.SqsCancelMove(Label.of("no such queue"), 7),
                 new QueueCommand.Configure(
                         NO_QUEUE, Optional.empty(), Optional.of(true), OptionalLong.of(7), OptionalLong.empty()),
                 new QueueCommand.SetLimits(new QueueLimits(10, 100, 1_000)));
@@ -117,6 +145,8 @@ final class BinaryMessages {
                 new QueueCommand.Query.Describe(NO_QUEUE),
                 new QueueCommand.Query.Items(NO_QUEUE, ItemFilter.ALL.matching("x"), Optional.empty(), 7, 100),
                 new QueueCommand.Query.ListSchedules("s"),
+                new SqsCommands.SqsDescribe(Label.of("no such queue")),
+                new SqsCommands.SqsList("j", Optional.empty(), 7, Optional.empty(), false),
                 new QueueCommand.Query.Limits());
     }
 

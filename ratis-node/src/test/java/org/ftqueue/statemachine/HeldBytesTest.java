@@ -18,6 +18,7 @@ import org.assertj.core.data.Percentage;
 import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
@@ -39,6 +40,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.StoredPassword;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.api.UserName;
@@ -127,6 +129,29 @@ class HeldBytesTest {
         all.put(
                 "rights to chat",
                 test -> times(ChatRules.MAX_CLIENTS, i -> test.apply(new AccessCommand.GrantChat(name(i, 20)))));
+        all.put(
+                "tokens and deduplication ids of SQS",
+                test -> times(MANY, i -> {
+                    Label jobs = Label.of("jobs");
+                    test.apply(new SqsCommands.SqsSend(
+                            jobs,
+                            "t" + i,
+                            List.of(new SqsCommands.Message(
+                                    new byte[1], Attributes.NONE, 1, -1, Optional.of(jobs), "d" + i, false))));
+                    test.apply(new Pop(JOBS, 1, false));
+                }));
+        all.put(
+                "queues with attributes and tags of SQS",
+                test -> times(
+                        200,
+                        i -> test.apply(new SqsCommands.SqsSetQueue(
+                                Label.of(name(i, 8)),
+                                "",
+                                true,
+                                Map.of("MessageRetentionPeriod", "60", "Policy", "€".repeat(500)),
+                                Optional.empty(),
+                                Map.of("team", "billing", "stage", "test"),
+                                List.of()))));
         all.put("dead letters", test -> {
             test.push(JOBS, MANY, 100);
             test.apply(new Take(List.of(JOBS), MANY, HOUR));

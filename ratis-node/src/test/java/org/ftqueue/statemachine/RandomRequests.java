@@ -15,6 +15,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.statemachine.chat.RandomChat;
 import org.ftqueue.statemachine.queue.RandomCommands;
+import org.ftqueue.statemachine.queue.RandomSqs;
 
 /**
  * Seeded commands of every state machine. Each seed makes some kinds of command frequent and the others rare, so that two rare
@@ -30,6 +31,7 @@ public final class RandomRequests {
     private final boolean atLimits;
     private final RandomCommands queues;
     private final CommandsAtLimits limits;
+    private final RandomSqs sqs;
     private final RandomChat chat;
     private final RandomAccessCommands access;
     private final Map<Class<?>, Double> frequencies = new HashMap<>();
@@ -41,6 +43,7 @@ public final class RandomRequests {
         this.atLimits = atLimits;
         this.queues = new RandomCommands(random);
         this.limits = new CommandsAtLimits(random);
+        this.sqs = new RandomSqs(random);
         this.chat = new RandomChat(random);
         this.access = new RandomAccessCommands(random);
     }
@@ -69,6 +72,8 @@ public final class RandomRequests {
         int dice = random.nextInt(100);
         if (dice < 30) {
             return chat.command();
+        } else if (dice >= 85 && level.isAtLeast(Level.THIRD)) {
+            return sqs.command();
         }
         return dice < 35 && level.isAbove(Level.FIRST) ? access.command(level) : queues.command(level);
     }
@@ -90,7 +95,13 @@ public final class RandomRequests {
         if (outcome instanceof Outcome.Applied applied) {
             if (command instanceof QueueCommand queue) {
                 queues.answered(queue, applied.reply());
+                sqs.answered(queue, applied.reply());
                 limits.answered(queue, applied.reply());
+                // Schedules are rare, so a random removal would seldom find one.
+                if (queue instanceof QueueCommand.AddSchedule add && random.nextBoolean()) {
+                    planned.add(
+                            () -> new QueueCommand.RemoveSchedule(add.schedule().name()));
+                }
             } else if (command instanceof ChatCommand.LogIn logIn) {
                 chat.loggedIn(logIn, applied.position());
             }

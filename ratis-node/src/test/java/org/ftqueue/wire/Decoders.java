@@ -13,6 +13,7 @@ import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.ftqueue.wire.queue.ScheduleCodec;
+import org.ftqueue.wire.queue.SqsCodec;
 
 /** Everything that makes sense of bytes of strangers, with valid bytes to damage. */
 enum Decoders {
@@ -32,6 +33,11 @@ enum Decoders {
     STREAM("FrameAssembler.drain", Decoders::drain, Decoders.clientFrames(), UnaryOperator.identity()),
     COMMAND("QueueOps.decodeCommand", QueueOps::decodeCommand, GoldenQueueTest.commandNames()),
     QUERY("QueueOps.decodeQuery", QueueOps::decodeQuery, GoldenQueueTest.queryNames()),
+    SQS_STORED("SqsCodec.decodeStored", SqsCodec::decodeStored, Stream.of("reply-sqs-stored")),
+    SQS_RECEIVED("SqsCodec.decodeReceived", SqsCodec::decodeReceived, Stream.of("reply-sqs-received")),
+    SQS_STATUSES("SqsCodec.decodeStatuses", SqsCodec::decodeStatuses, Stream.of("reply-sqs-statuses")),
+    SQS_LABELS("SqsCodec.decodeLabels", SqsCodec::decodeLabels, Stream.of("reply-sqs-labels")),
+    SQS_DESCRIPTION("SqsCodec.decodeDescription", SqsCodec::decodeDescription, Stream.of("reply-sqs-queue")),
     NUMBER("QueueReplies.decodeNumber", QueueReplies::decodeNumber, Stream.of("reply-number")),
     ITEMS("QueueReplies.decodeItems", QueueReplies::decodeItems, Stream.of("reply-items")),
     PAGE("QueueReplies.decodePage", QueueReplies::decodePage, Stream.of("reply-page")),

@@ -49,7 +49,9 @@ class EveryDecoderTest {
             "QueueFields.limits",
             "QueueFields.optionalLabel",
             "QueueFields.options",
-            "QueueFields.ref");
+            "QueueFields.ref",
+            "SqsCodec.definition",
+            "SqsCodec.tasks");
 
     /** They only call a listed one. */
     private static final Set<String> FORMER_NAMES = Set.of(

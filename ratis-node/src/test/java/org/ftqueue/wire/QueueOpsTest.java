@@ -78,7 +78,7 @@ class QueueOpsTest {
 
     /** A full cluster rejects these and no others, so that it can be drained. */
     @Test
-    void onlyCreatePushAndAddScheduleAdd() {
+    void onlyCommandsThatStoreQueuesItemsOrSchedulesAdd() {
         assertThat(GoldenQueueTest.commands().values().stream()
                         .filter(command -> QueueOps.steps(command).stream()
                                 .anyMatch(step -> QueueOps.growth(step).kind() == Growth.Kind.ADDS))
@@ -90,6 +90,8 @@ class QueueOpsTest {
                         "'push' with a delay or a key",
                         "'push' with attributes, a time of day or a time to live",
                         "'push' that answers ids",
+                        "'sqs-set-queue'",
+                        "'sqs-send'",
                         "'transaction'");
     }
 }

@@ -48,6 +48,7 @@ import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -117,7 +118,43 @@ class GoldenQueueTest {
         commands.put("command-add-schedule", new QueueCommand.AddSchedule(REPORT, false));
         commands.put("command-replace-schedule", new QueueCommand.AddSchedule(TICK, true));
         commands.put("command-remove-schedule", new QueueCommand.RemoveSchedule("report"));
+        commands.putAll(commandsOfSqs());
         return commands;
+    }
+
+    private static Map<String, QueueCommand> commandsOfSqs() {
+        return Map.of(
+                "command-sqs-set-queue",
+                new SqsCommands.SqsSetQueue(
+                        JOBS,
+                        "t",
+                        true,
+                        Map.of("DelaySeconds", "5"),
+                        Optional.of(new QueueOptions(3, Optional.of(Label.of("dead")))),
+                        Map.of("k", "v"),
+                        List.of("old")),
+                "command-sqs-clear",
+                new SqsCommands.SqsClear(JOBS, "t", false),
+                "command-sqs-send",
+                new SqsCommands.SqsSend(
+                        JOBS,
+                        "t",
+                        List.of(new SqsCommands.Message(
+                                Item.of(42),
+                                Attributes.NONE.with("k", "v"),
+                                10,
+                                -1,
+                                Optional.of(Label.of("g")),
+                                "d",
+                                false))),
+                "command-sqs-receive",
+                new SqsCommands.SqsReceive(JOBS, "t", 10, 30, "w"),
+                "command-sqs-settle",
+                new SqsCommands.SqsSettle(JOBS, "t", List.of(new SqsCommands.Change(7, new Lease(3, 1042, 1), -1))),
+                "command-sqs-start-move",
+                new SqsCommands.SqsStartMove(JOBS, "t", Optional.of(Label.of("next")), 50),
+                "command-sqs-cancel-move",
+                new SqsCommands.SqsCancelMove(JOBS, 7));
     }
 
     private static Map<String, QueueCommand> commandsOfLevelThree() {
@@ -161,6 +198,8 @@ class GoldenQueueTest {
         queries.put("query-describe-all", new Query.DescribeAll(new Query.ListQueues("j*", 0, 100)));
         queries.put("query-describe", new Query.Describe(BY_LABEL));
         queries.put("query-schedules", new Query.ListSchedules("report"));
+        queries.put("query-sqs-show", new SqsCommands.SqsDescribe(JOBS));
+        queries.put("query-sqs-list", new SqsCommands.SqsList("j", Optional.of(JOBS), 100, Optional.empty(), false));
         ItemFilter filter = ItemFilter.ALL.in(ItemState.DEAD).matching("boom").withId(ID);
         queries.put("query-items", new Query.Items(BY_LABEL, filter, Optional.of(CURSOR), 100, 200));
         return queries;

@@ -23,7 +23,6 @@ final class SqsMemory {
     private final RecentKeys deduplicationIds = new RecentKeys(1 << 21, TimeUnit.MINUTES.toNanos(5));
     private final List<RecentKeys> tables = List.of(requests, receives, deduplicationIds);
     private final QueueTable queues;
-    private @Nullable MessageDigest digest;
 
     /** 0 until the first message was sent or received. */
     private long salt;
@@ -54,12 +53,12 @@ final class SqsMemory {
             out.text16(part);
         }
         try {
-            digest = digest == null ? MessageDigest.getInstance("SHA-256") : digest;
+            ByteBuffer hash =
+                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(out.toByteArray()));
+            return new RecentKeys.Key(hash.getLong(), hash.getLong());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
-        ByteBuffer hash = ByteBuffer.wrap(digest.digest(out.toByteArray()));
-        return new RecentKeys.Key(hash.getLong(), hash.getLong());
     }
 
     /** Returns the key of a command in {@link #requests}; null if it has no token. */

@@ -135,7 +135,7 @@ class QueueModelTest {
         }
     }
 
-    /** A command without a rule compiles, and stops every replica that applies it. */
+    /** A command without a rule compiles, and stops every replica that applies it. {@link SqsPropertyTest} has those of SQS. */
     @Test
     void randomCommandsAreOfEveryKind() {
         RandomCommands commands = new RandomCommands(new Random(1));
@@ -143,7 +143,9 @@ class QueueModelTest {
                 .mapToObj(i -> commands.command(Level.NEWEST).getClass())
                 .collect(Collectors.toSet());
         assertThat(drawn)
-                .containsExactlyInAnyOrderElementsOf(kinds(QueueCommand.class).toList());
+                .containsExactlyInAnyOrderElementsOf(kinds(QueueCommand.class)
+                        .filter(kind -> !QueueCommand.Sqs.class.isAssignableFrom(kind))
+                        .toList());
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {

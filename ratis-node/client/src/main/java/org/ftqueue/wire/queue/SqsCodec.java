@@ -63,7 +63,8 @@ public final class SqsCodec {
         return out.toByteArray();
     }
 
-    static Stored decodeStored(byte[] reply) {
+    /** Decodes the reply of {@link SqsOps#SEND}. */
+    public static Stored decodeStored(byte[] reply) {
         return new WireReader(reply)
                 .whole("receipts", in -> new Stored(in.i64("salt"), in.list(in.u8("count"), SqsCodec::receipt)));
     }
@@ -89,7 +90,8 @@ public final class SqsCodec {
                 .flag(dead);
     }
 
-    static Received decodeReceived(byte[] reply) {
+    /** Decodes the reply of {@link SqsOps#RECEIVE}. */
+    public static Received decodeReceived(byte[] reply) {
         return new WireReader(reply)
                 .whole(
                         "messages",
@@ -108,7 +110,8 @@ public final class SqsCodec {
         return out.toByteArray();
     }
 
-    static List<Status> decodeStatuses(byte[] reply) {
+    /** Decodes the reply of {@link SqsOps#SETTLE}. */
+    public static List<Status> decodeStatuses(byte[] reply) {
         return new WireReader(reply).whole("statuses", in -> in.list(in.u8("count"), SqsCodec::status));
     }
 
@@ -162,7 +165,8 @@ public final class SqsCodec {
                 .toByteArray();
     }
 
-    static Description decodeDescription(byte[] reply) {
+    /** Decodes the reply of {@link SqsOps#DESCRIBE}. */
+    public static Description decodeDescription(byte[] reply) {
         return new WireReader(reply)
                 .whole(
                         "queue",
@@ -182,7 +186,8 @@ public final class SqsCodec {
         return out.toByteArray();
     }
 
-    static List<Label> decodeLabels(byte[] reply) {
+    /** Decodes the reply of {@link SqsOps#LIST}. */
+    public static List<Label> decodeLabels(byte[] reply) {
         return new WireReader(reply).whole("labels", in -> in.list(in.u16("count"), QueueFields::label));
     }
 }

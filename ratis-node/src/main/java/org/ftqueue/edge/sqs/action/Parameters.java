@@ -15,11 +15,15 @@ record Parameters(Map<?, ?> values) {
 
     /** Returns the beginning of a caller's text in quotes, for an error message. */
     static String quote(String text) {
-        StringBuilder quoted = new StringBuilder("'");
+        return "'" + (text.length() > MOST_QUOTED ? text.substring(0, MOST_QUOTED) + "..." : text) + "'";
+    }
+
+    /** Returns a text as one line that both encodings can carry. */
+    static String oneLine(String text) {
+        StringBuilder line = new StringBuilder();
         text.codePoints()
-                .limit(MOST_QUOTED)
-                .forEach(each -> quoted.appendCodePoint(isAllowed(each) && !Character.isISOControl(each) ? each : '?'));
-        return quoted.append(quoted.length() <= text.length() ? "...'" : "'").toString();
+                .forEach(each -> line.appendCodePoint(isAllowed(each) && !Character.isISOControl(each) ? each : '?'));
+        return line.toString();
     }
 
     /** Returns whether a text has only characters that SQS allows, which are those of XML 1.0. */

@@ -7,7 +7,7 @@ public final class SqsException extends RuntimeException {
     private final SqsError error;
 
     SqsException(SqsError error, String message) {
-        super(message, null, false, false);
+        super(Parameters.oneLine(message), null, false, false);
         this.error = error;
     }
 

@@ -1,0 +1,244 @@
+package org.ftqueue.edge.sqs.action;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.Ignored;
+import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The actions on one state machine. Real SDKs test their meaning; this tests what an SDK would not send. */
+class SqsActionsTest implements SqsBackend {
+    private static final String ARN = "arn:aws:sqs:r:0:";
+
+    private final QueueStateMachine machine = new QueueStateMachine(Ignored.CHANGES);
+    private CompletableFuture<Void> abandoned = new CompletableFuture<>();
+    private Optional<String> invocationId = Optional.empty();
+
+    @BeforeEach
+    void create() {
+        machine.setLevel(Level.NEWEST);
+        Stream.of("q", "dead").forEach(name -> ask("CreateQueue", Map.of("QueueName", name)));
+        ask("CreateQueue", Map.of("QueueName", "q.fifo", "Attributes", Map.of("FifoQueue", "True")));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> submit(QueueCommand command) {
+        return CompletableFuture.completedFuture(machine.apply(Position.NONE, 0, QueueOps.encode(command)));
+    }
+
+    @Override
+    public CompletableFuture<Outcome> query(QueueCommand.Query query) {
+        StateMachine.Reading reading = machine.read(Position.NONE, QueueOps.encode(query));
+        return CompletableFuture.completedFuture(
+                reading instanceof StateMachine.Reading.Later later
+                        ? later.evaluation().get()
+                        : ((StateMachine.Reading.Now) reading).outcome());
+    }
+
+    @Override
+    public CompletableFuture<Outcome> submitWaiting(
+            QueueCommand command, QueueRef queue, long waitMillis, CompletableFuture<Void> cancelled) {
+        return submit(command);
+    }
+
+    private Parameters ask(String action, Map<String, Object> parameters) {
+        abandoned = new CompletableFuture<>();
+        return new Parameters(SqsActions.answer(
+                        new SqsRequest(action, parameters, invocationId, "http://h", "r", "peer", abandoned), this)
+                .join());
+    }
+
+    private List<Parameters> receive() {
+        return ask(
+                        "ReceiveMessage",
+                        Map.of(
+                                "QueueUrl",
+                                "q",
+                                "MaxNumberOfMessages",
+                                "10",
+                                "AttributeNames",
+                                List.of("All"),
+                                "MessageAttributeNames",
+                                List.of("All")))
+                .objects("Messages");
+    }
+
+    @Test
+    void oneInvocationIdForDifferentMessagesLosesNone() {
+        invocationId = Optional.of("same");
+        ask("SendMessage", Map.of("QueueUrl", "http://n1/0/q", "MessageBody", "a"));
+        ask("SendMessage", Map.of("QueueUrl", "http://n2/0/q", "MessageBody", "a"));
+        ask("SendMessage", Map.of("QueueUrl", "http://n1/0/q", "MessageBody", "b"));
+        assertThat(receive()).extracting(message -> message.text("Body")).containsExactly("a", "b");
+    }
+
+    @Test
+    void anAnswerThatWasNotWrittenCostsNoDelivery() {
+        ask("SendMessage", Map.of("QueueUrl", "q", "MessageBody", "a"));
+        receive();
+        abandoned.complete(null);
+        assertThat(receive().get(0).object("Attributes").text("ApproximateReceiveCount"))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void anItemThatIsNotTextIsDeliveredAsBase64() {
+        PushOptions options = PushOptions.NONE
+                .withAttribute("bell", "\7")
+                .withAttribute("empty", "")
+                .withAttribute("k", "?")
+                .withAttribute(MessageAttribute.TYPES, "k=Binary");
+        submit(new QueueCommand.Push(QueueRef.of(1), List.of(new byte[] {-1}), options))
+                .join();
+        Parameters message = receive().get(0);
+        assertThat(message.text("Body")).isEqualTo("/w==");
+        assertThat(message.object("MessageAttributes").names()).containsExactly("FTQueue.Encoding", "bell", "k");
+        assertThat(message.object("MessageAttributes").object("bell").text("BinaryValue"))
+                .isEqualTo("Bw==");
+    }
+
+    @Test
+    void everyLabelHasAUrlThatLeadsBackToIt() {
+        Label label = Label.of("größe/a b+%41:\"");
+        submit(new QueueCommand.Create(label)).join();
+        assertThat(QueueNames.ofUrl(ask("GetQueueUrl", Map.of("QueueName", label.toString()))
+                        .text("QueueUrl")))
+                .isEqualTo(label);
+    }
+
+    @Test
+    void wrongParametersGetOneShortLineAndNeverAnInternalError() {
+        Map<String, Object> valid = new TreeMap<>(Map.of(
+                "Id",
+                "a",
+                "MessageBody",
+                "a",
+                "MessageGroupId",
+                "g",
+                "ReceiptHandle",
+                "0".repeat(16) + "-1-0-1",
+                "VisibilityTimeout",
+                "1",
+                "MessageAttributes",
+                Map.of("k", new TreeMap<>(Map.of("DataType", "Binary", "BinaryValue", "AA==")))));
+        valid.put("Entries", List.of(new TreeMap<>(valid)));
+        valid.putAll(Map.of(
+                "QueueUrl",
+                "q",
+                "QueueName",
+                "q",
+                "SourceArn",
+                ARN + "dead",
+                "DestinationArn",
+                "",
+                "TaskHandle",
+                "0".repeat(16) + "-q",
+                "Tags",
+                Map.of("k", "v"),
+                "TagKeys",
+                List.of("k"),
+                "NextToken",
+                "",
+                "QueueNamePrefix",
+                "",
+                "AttributeNames",
+                List.of("All")));
+        valid.put(
+                "Attributes",
+                new TreeMap<>(Map.of(
+                        "Policy",
+                        "{}",
+                        "DelaySeconds",
+                        "0",
+                        "KmsMasterKeyId",
+                        "k",
+                        "RedriveAllowPolicy",
+                        "",
+                        "RedrivePolicy",
+                        "{\"deadLetterTargetArn\":\"" + ARN + "dead\"}")));
+        List<String> actions = List.of(
+                "SendMessage",
+                "SendMessageBatch",
+                "ReceiveMessage",
+                "DeleteMessageBatch",
+                "ChangeMessageVisibility",
+                "CreateQueue",
+                "GetQueueUrl",
+                "ListQueues",
+                "GetQueueAttributes",
+                "SetQueueAttributes",
+                "TagQueue",
+                "UntagQueue",
+                "StartMessageMoveTask",
+                "CancelMessageMoveTask",
+                "ListMessageMoveTasks");
+        Random random = new Random(1);
+        Set<SqsError> seen = new TreeSet<>();
+        for (int i = 0; i < 6_000; i++) {
+            try {
+                ask(actions.get(i % actions.size()), damaged(valid, random));
+            } catch (CompletionException e) {
+                assertThat(e.getCause())
+                        .isInstanceOf(SqsException.class)
+                        .message()
+                        .hasSizeLessThan(400)
+                        .doesNotContain("\n");
+                seen.add(((SqsException) e.getCause()).error());
+            }
+        }
+        assertThat(seen).hasSizeGreaterThan(8).allMatch(SqsError::isSenderFault);
+    }
+
+    private static final List<String> ODD = List.of(
+            "",
+            "/",
+            "%",
+            "-1",
+            "9".repeat(30),
+            "\uD800",
+            "\0\n",
+            "€".repeat(20_000),
+            "a.".repeat(40_000),
+            "{\"a\":[",
+            "{\"a\":" + "[".repeat(5_000),
+            "q.fifo",
+            ARN);
+
+    private static Map<String, Object> damaged(Map<?, ?> values, Random random) {
+        Map<String, Object> damaged = new TreeMap<>();
+        values.forEach((name, value) -> damaged.put(
+                random.nextInt(30) == 0 ? ODD.get(random.nextInt(ODD.size())) : name.toString(),
+                damagedValue(value, random)));
+        return damaged;
+    }
+
+    private static Object damagedValue(Object value, Random random) {
+        int dice = random.nextInt(40);
+        if (dice < 6) {
+            return dice == 0 ? List.of(value) : dice == 1 ? Map.of("k", value) : ODD.get(random.nextInt(ODD.size()));
+        } else if (value instanceof List<?> list) {
+            return List.of(damagedValue(list.get(0), random));
+        }
+        return value instanceof Map<?, ?> map ? damaged(map, random) : value;
+    }
+}

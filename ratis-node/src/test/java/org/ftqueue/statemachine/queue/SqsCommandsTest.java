@@ -1,0 +1,331 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ftqueue.api.AccessCommand;
+import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.Rights;
+import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.SqsCancelMove;
+import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsDescribe;
+import org.ftqueue.api.SqsCommands.SqsList;
+import org.ftqueue.api.SqsCommands.SqsReceive;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsCommands.SqsSetQueue;
+import org.ftqueue.api.SqsCommands.SqsSettle;
+import org.ftqueue.api.SqsCommands.SqsStartMove;
+import org.ftqueue.api.SqsReplies.Description;
+import org.ftqueue.api.SqsReplies.MoveState;
+import org.ftqueue.api.SqsReplies.MoveTask;
+import org.ftqueue.api.SqsReplies.Received;
+import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.statemachine.access.AccessStateMachine;
+import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.wire.AccessCodec;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SqsOps;
+import org.junit.jupiter.api.Test;
+
+class SqsCommandsTest {
+    private static final Label JOBS = Label.of("jobs");
+    private static final Label DEAD = Label.of("dead");
+    private static final Identity ROOT = Identity.client("root");
+    private static final Identity ANN = Identity.client("ann");
+
+    private final PagedQueue queue = new PagedQueue();
+
+    private <C extends QueueCommand, R> R call(Op<C, R> op, C command) {
+        return op.decodeReply(queue.apply(command));
+    }
+
+    private static Message plain(int bytes) {
+        return new Message(new byte[bytes], Attributes.NONE, bytes, -1, Optional.empty(), "", false);
+    }
+
+    private static Message fifo(String id) {
+        return new Message(Item.of(id), Attributes.NONE, id.length(), -1, Optional.of(Label.of("g")), id, false);
+    }
+
+    /** Returns the numbers of the items; -1 for a message that failed. */
+    private List<Long> send(String token, Message... messages) {
+        return call(SqsOps.SEND, new SqsSend(JOBS, token, List.of(messages))).receipts().stream()
+                .map(each -> each.id().map(ItemId::number).orElse(-1L))
+                .toList();
+    }
+
+    private List<Change> receive(String token, int count) {
+        if (!(queue.ask(new SqsReceive(JOBS, token, count, 30, "w")) instanceof Outcome.Applied applied)) {
+            return List.of();
+        }
+        Received received = SqsOps.RECEIVE.decodeReply(applied.reply());
+        return received.deliveries().stream()
+                .map(each -> new Change(received.epoch(), each.lease(), Change.UNDO))
+                .toList();
+    }
+
+    private Status settle(Change held, int seconds) {
+        return call(SqsOps.SETTLE, new SqsSettle(JOBS, "", List.of(new Change(held.epoch(), held.lease(), seconds))))
+                .get(0);
+    }
+
+    private void set(String name, String value) {
+        queue.apply(new SqsSetQueue(JOBS, "", false, Map.of(name, value), Optional.empty(), Map.of(), List.of()));
+    }
+
+    private static SqsSetQueue redrive(Label source, boolean create) {
+        return new SqsSetQueue(
+                source,
+                "",
+                create,
+                Map.of(),
+                Optional.of(new QueueOptions(1, Optional.of(DEAD))),
+                Map.of("k", "v"),
+                List.of());
+    }
+
+    private Description describe(Label label) {
+        var reading =
+                (StateMachine.Reading.Now) queue.machine.read(Position.NONE, QueueOps.encode(new SqsDescribe(label)));
+        return SqsOps.DESCRIBE.decodeReply(((Outcome.Applied) reading.outcome()).reply());
+    }
+
+    /** An idle leader: it adds an entry only when the machine says that something is due. */
+    private void pass(int seconds) {
+        for (int i = 0; i < 10 * seconds; i++) {
+            queue.nowNanos += 100_000_000;
+            queue.runUntilQuiet();
+        }
+    }
+
+    @Test
+    void aRetryStoresOnlyTheMessagesThatFailedBefore() {
+        set("MaximumMessageSize", "1024");
+        Message[] batch = {plain(1), plain(2_000), plain(3)};
+        assertThat(send("t", batch)).containsExactly(0L, -1L, 1L);
+        set("MaximumMessageSize", "");
+        assertThat(send("t", batch)).containsExactly(0L, 2L, 1L);
+        queue.restart();
+        assertThat(send("t", batch)).containsExactly(0L, 2L, 1L);
+        assertThat(queue.machine.itemCount()).isEqualTo(3);
+    }
+
+    @Test
+    void aPurgeThatArrivesAfterItsRetryDeletesNothing() {
+        queue.apply(new SqsClear(JOBS, "t", false));
+        send("", plain(1));
+        queue.apply(new SqsClear(JOBS, "t", false));
+        assertThat(queue.machine.itemCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aDeduplicationIdCountsForFiveMinutesOrUntilAPurge() {
+        assertThat(send("", fifo("a"), fifo("a"))).containsExactly(0L, 0L);
+        settle(receive("", 1).get(0), Change.DELETE);
+        pass(299);
+        assertThat(queue.machine.needsTime()).isTrue();
+        assertThat(send("", fifo("a"))).containsExactly(0L);
+        pass(1);
+        assertThat(send("", fifo("a"))).containsExactly(1L);
+        queue.apply(new SqsClear(JOBS, "", false));
+        assertThat(send("", fifo("a"))).containsExactly(2L);
+    }
+
+    @Test
+    void aRepeatedReceiveGetsTheSameLeasesAlsoFromDiskAndIsNotUndone() {
+        send("", plain(5_000), plain(5_000), plain(5_000));
+        List<Change> first = receive("t", 2);
+        queue.spill(Long.MAX_VALUE, 0);
+        queue.restart();
+        assertThat(receive("t", 2)).hasSize(2).isEqualTo(first);
+        assertThat(queue.loadedBytes).isPositive();
+        queue.apply(new SqsSettle(JOBS, "t", first));
+        queue.apply(new SqsSettle(JOBS, "u", receive("u", 2)));
+        assertThat(describe(JOBS))
+                .extracting(Description::leased, Description::ready)
+                .containsExactly(2L, 1L);
+    }
+
+    @Test
+    void aGroupIsBlockedUntilNoneOfItsBatchIsLeased() {
+        send("", fifo("a"), fifo("b"), fifo("c"));
+        List<Change> batch = receive("", 2);
+        settle(batch.get(0), 0);
+        assertThat(receive("", 10)).isEmpty();
+        queue.restart();
+        assertThat(queue.take(1)).isEmpty();
+        settle(batch.get(1), 0);
+        assertThat(receive("", 1)).extracting(Change::lease).containsExactly(new Lease(1, 0, 2));
+        assertThat(settle(batch.get(1), 30)).isEqualTo(Status.LEASE_LOST);
+    }
+
+    @Test
+    void aRestoredClusterRejectsOldReceiptHandles() {
+        send("", plain(1));
+        Change held = receive("", 1).get(0);
+        queue.machine.entryBegins(1, 77, 0);
+        assertThat(settle(held, Change.DELETE)).isEqualTo(Status.FOREIGN_LEASE);
+    }
+
+    @Test
+    void retentionDeletesOldItemsInEveryStateAndOnDiskButNoneEarly() {
+        set("MessageRetentionPeriod", "60");
+        queue.push("g", 0, 100);
+        queue.take(1);
+        queue.push("", 0, 5_000);
+        queue.spill(Long.MAX_VALUE, 0);
+        pass(30);
+        send("", plain(1));
+        queue.restart();
+        pass(29);
+        assertThat(queue.machine.itemCount()).isEqualTo(5_101);
+        pass(6);
+        assertThat(queue.machine.itemCount()).isEqualTo(1);
+        set("MessageRetentionPeriod", "");
+        pass(600);
+        assertThat(queue.machine.itemCount()).isEqualTo(1);
+    }
+
+    private void deadLetters(int count) {
+        queue.apply(redrive(JOBS, false));
+        queue.push("", 0, count);
+        queue.take(count).forEach(item -> queue.apply(new QueueCommand.Reject(item.lease())));
+    }
+
+    @Test
+    void aMoveTaskKeepsItsRateThroughARestartAndLoadsFromDisk() {
+        deadLetters(500);
+        queue.spill(Long.MAX_VALUE, 0);
+        SqsStartMove start = new SqsStartMove(DEAD, "t", Optional.empty(), 100);
+        assertThat(call(SqsOps.START_MOVE, start)).isEqualTo(call(SqsOps.START_MOVE, start));
+        pass(2);
+        assertThat(describe(JOBS).ready()).isBetween(180L, 201L);
+        queue.restart();
+        pass(4);
+        assertThat(describe(DEAD).tasks())
+                .singleElement()
+                .extracting(MoveTask::state, MoveTask::moved)
+                .containsExactly(MoveState.COMPLETED, 500L);
+        assertThat(queue.take(500))
+                .extracting(LeasedItem::item)
+                .containsExactlyElementsOf(
+                        IntStream.range(0, 500).mapToObj(Item::of).toList());
+    }
+
+    @Test
+    void aMoveTaskFailsWithoutLossWhenItsCreatorMayNotPush() {
+        deadLetters(3);
+        queue.apply(new SqsStartMove(DEAD, "", Optional.empty(), 0));
+        queue.machine.runTasks(creator -> having(List.of("TAKE dead")));
+        assertThat(describe(DEAD).tasks().get(0).failure()).contains("'push'", "jobs");
+        assertThat(describe(DEAD).ready()).isEqualTo(3);
+    }
+
+    private static Permissions having(List<String> grants) {
+        AccessStateMachine access = new AccessStateMachine();
+        List<AccessCommand> commands = new ArrayList<>(List.of(
+                new AccessCommand.Grant(new AccessGrant("root", Rights.of(Right.ADMIN), "*")),
+                new AccessCommand.Enable()));
+        grants.stream()
+                .map(grant -> grant.split(" "))
+                .forEach(words -> commands.add(
+                        new AccessCommand.Grant(new AccessGrant("ann", Rights.of(Right.valueOf(words[0])), words[1]))));
+        commands.forEach(
+                command -> access.apply(new Position(1, 0), 0, Optional.of(ROOT), AccessCodec.encode(command)));
+        return access.permissions(Optional.of(ANN));
+    }
+
+    @Test
+    void eachCommandNeedsExactlyItsRights() {
+        Map.<QueueCommand, List<String>>of(
+                        redrive(JOBS, false),
+                        List.of("MANAGE jobs", "TAKE jobs", "PUSH dead"),
+                        redrive(Label.of("new"), true),
+                        List.of("MANAGE new", "TAKE new", "PUSH dead"),
+                        new SqsClear(JOBS, "", false),
+                        List.of("MANAGE jobs"),
+                        new SqsSend(JOBS, "", List.of(plain(1))),
+                        List.of("PUSH jobs"),
+                        new SqsReceive(JOBS, "", 1, 1, ""),
+                        List.of("TAKE jobs"),
+                        new SqsSettle(JOBS, "", List.of(new Change(0, new Lease(1, 0, 1), 0))),
+                        List.of("TAKE jobs"),
+                        new SqsStartMove(DEAD, "", Optional.of(JOBS), 0),
+                        List.of("TAKE dead", "PUSH jobs"),
+                        new SqsCancelMove(DEAD, 1),
+                        List.of("TAKE dead"))
+                .forEach((command, needed) -> {
+                    byte[] bytes = QueueOps.encode(command);
+                    assertThat(queue.machine.refusal(Position.NONE, bytes, having(needed)))
+                            .isNull();
+                    for (String lacking : needed) {
+                        List<String> others = Stream.of("READ ", "PUSH ", "TAKE ", "MANAGE ")
+                                .flatMap(right ->
+                                        Stream.of("jobs", "new", "dead").map(right::concat))
+                                .filter(grant -> !grant.equals(lacking))
+                                .toList();
+                        assertThat(queue.machine.refusal(Position.NONE, bytes, having(others)))
+                                .as("%s without %s", command, lacking)
+                                .isNotNull();
+                    }
+                });
+    }
+
+    @Test
+    void aListHasOnlyTheQueuesOnWhichTheCallerHasARight() {
+        deadLetters(1);
+        byte[] list = QueueOps.encode(new SqsList("", Optional.empty(), 10, Optional.empty(), false));
+        var reading =
+                (StateMachine.Reading.Later) queue.machine.read(Position.NONE, list, having(List.of("PUSH jobs")));
+        assertThat(SqsOps.LIST.decodeReply(
+                        ((Outcome.Applied) reading.evaluation().get()).reply()))
+                .containsExactly(JOBS);
+    }
+
+    /** The file was written by this test with {@code -Dftq.write=true}. It must not change once level 3 is released. */
+    @Test
+    void aStoredSnapshotWithEveryPartOpensAndGoesOn() throws IOException {
+        queue.machine.entryBegins(0, 1, RandomCommands.FIRST_DAY_MILLIS);
+        set("MessageRetentionPeriod", "60");
+        deadLetters(2);
+        send("send", fifo("a"), fifo("b"));
+        List<Change> held = receive("receive", 2);
+        pass(2);
+        queue.apply(new SqsStartMove(DEAD, "", Optional.empty(), 1));
+        byte[] written = QueueModelTest.write(queue.machine.freeze());
+        Path file = Path.of("src/test/resources/sqs-snapshot-level-3.bin");
+        if (Boolean.getBoolean("ftq.write")) {
+            Files.write(file, written);
+        }
+        assertThat(file).hasBinaryContent(written);
+        queue.restart();
+        assertThat(send("send", fifo("a"), fifo("b"))).containsExactly(2L, 3L);
+        assertThat(receive("receive", 2)).isEqualTo(held);
+        pass(2);
+        assertThat(describe(JOBS).ready()).isEqualTo(2);
+    }
+}

@@ -1,0 +1,207 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsReceive;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsCommands.SqsSettle;
+import org.ftqueue.api.SqsReplies.Delivery;
+import org.ftqueue.api.SqsReplies.Receipt;
+import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SqsOps;
+import org.junit.jupiter.api.Test;
+
+/** Random commands of SQS programs, while items go to disk and the replica restarts. Listings show what each command did. */
+class SqsPropertyTest {
+    @Test
+    void nothingIsLostStoredTwiceOrDeliveredOutOfOrder() throws IOException {
+        Set<String> seen = new TreeSet<>();
+        for (long seed = 1; seed <= Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 80); seed++) {
+            try {
+                new Run(seed, seen).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed, e);
+            }
+        }
+        assertThat(seen)
+                .contains("SqsReceive waits for a load", "several of a group", "repeated receive", "expired")
+                .containsAll(Stream.of(QueueCommand.Sqs.class.getPermittedSubclasses())
+                        .map(Class::getSimpleName)
+                        .toList());
+    }
+
+    private static final class Run {
+        private final Random random;
+        private final RandomSqs commands;
+        private final RandomPaging paging;
+        private final Set<String> seen;
+        private final Map<ItemId, Long> sentNanos = new HashMap<>();
+        private final Set<String> sentWithToken = new HashSet<>();
+        private final Map<Lease, ItemId> leases = new HashMap<>();
+        private QueueStateMachine machine;
+        private Map<ItemId, QueuedItem> items = Map.of();
+        private long nowNanos;
+
+        Run(long seed, Set<String> seen) {
+            this.random = new Random(new Random(seed).nextLong());
+            this.commands = new RandomSqs(random);
+            this.paging = new RandomPaging(random, seen);
+            this.seen = seen;
+            this.machine = newMachine();
+        }
+
+        private QueueStateMachine newMachine() {
+            QueueStateMachine fresh = new QueueStateMachine(Ignored.CHANGES, Traffic.UNSEEN, paging.chunks);
+            fresh.setLevel(Level.NEWEST);
+            return fresh;
+        }
+
+        void run() throws IOException {
+            for (int i = 1; i <= 600; i++) {
+                nextEntry(i);
+                QueueCommand command = commands.command();
+                Outcome outcome = paging.answer(
+                        machine, command, () -> machine.apply(Position.NONE, nowNanos, QueueOps.encode(command)));
+                Map<ItemId, QueuedItem> before = list();
+                if (outcome instanceof Outcome.Applied applied) {
+                    seen.add(command.getClass().getSimpleName());
+                    commands.answered(command, applied.reply());
+                    check(command, applied.reply(), before);
+                } else {
+                    assertThat(items.keySet()).isEqualTo(before.keySet());
+                }
+            }
+        }
+
+        private void nextEntry(int index) throws IOException {
+            paging.step(machine);
+            if (random.nextInt(30) == 0) {
+                byte[] snapshot = QueueModelTest.write(machine.freeze());
+                machine = newMachine();
+                machine.restore(new DataInputStream(new ByteArrayInputStream(snapshot)));
+                assertThat(QueueModelTest.write(machine.freeze())).isEqualTo(snapshot);
+            }
+            nowNanos += random.nextLong(random.nextInt(60) == 0 ? 90_000_000_000L : 600_000_000);
+            machine.entryBegins(0, index, RandomCommands.FIRST_DAY_MILLIS + nowNanos / 1_000_000);
+            machine.timePasses(nowNanos);
+            for (QueuedItem gone : without(list(), items)) {
+                assertThat(nowNanos - sentNanos.get(gone.id())).isGreaterThanOrEqualTo(60_000_000_000L);
+                seen.add("expired");
+            }
+        }
+
+        /** Lists all items in their order, and returns the previous list. */
+        private Map<ItemId, QueuedItem> list() {
+            Map<ItemId, QueuedItem> before = items;
+            items = new LinkedHashMap<>();
+            for (int queue = 0; queue < 3; queue++) {
+                Optional<ItemPage.Cursor> from = Optional.empty();
+                do {
+                    byte[] query = QueueOps.encode(new QueueCommand.Query.Items(
+                            QueueRef.of(Label.of(queue)), ItemFilter.ALL, from, 1_000, 10));
+                    if (machine.read(Position.NONE, query) instanceof StateMachine.Reading.Later later) {
+                        ItemPage page = ItemCodec.decodePage(
+                                ((Outcome.Applied) later.evaluation().get()).reply());
+                        page.items().stream()
+                                .filter(item -> item.state() != ItemState.DEAD)
+                                .forEach(item -> items.put(item.id(), item));
+                        from = page.next();
+                    }
+                } while (from.isPresent());
+            }
+            assertThat(machine.itemCount()).isEqualTo(items.size());
+            return before;
+        }
+
+        private static List<QueuedItem> without(Map<ItemId, QueuedItem> all, Map<ItemId, QueuedItem> others) {
+            return all.values().stream()
+                    .filter(item -> !others.containsKey(item.id()))
+                    .toList();
+        }
+
+        private void check(QueueCommand command, byte[] reply, Map<ItemId, QueuedItem> before) {
+            List<QueuedItem> gone = without(before, items);
+            if (command instanceof SqsClear clear) {
+                assertThat(gone).allMatch(item -> item.queue().equals(clear.queue()));
+            } else if (command instanceof SqsSettle settle) {
+                List<Status> statuses = SqsOps.SETTLE.decodeReply(reply);
+                assertThat(gone)
+                        .extracting(QueuedItem::id)
+                        .containsExactlyInAnyOrderElementsOf(IntStream.range(0, statuses.size())
+                                .filter(i -> statuses.get(i) == Status.DONE)
+                                .mapToObj(settle.changes()::get)
+                                .filter(change -> change.seconds() == Change.DELETE)
+                                .map(change -> leases.get(change.lease()))
+                                .toList());
+            } else {
+                assertThat(gone).isEmpty();
+            }
+            for (QueuedItem added : without(items, before)) {
+                sentNanos.put(added.id(), nowNanos);
+                assertThat(SqsOps.SEND.decodeReply(reply).receipts())
+                        .contains(new Receipt(Status.DONE, Optional.of(added.id())));
+                assertThat(((SqsSend) command).token().isEmpty() || sentWithToken.add(Arrays.toString(added.body())))
+                        .isTrue();
+            }
+            if (command instanceof SqsReceive) {
+                checkOrder(SqsOps.RECEIVE.decodeReply(reply).deliveries(), before);
+            }
+        }
+
+        private void checkOrder(List<Delivery> deliveries, Map<ItemId, QueuedItem> before) {
+            if (deliveries.stream().allMatch(each -> leases.containsKey(each.lease()))) {
+                seen.add("repeated receive");
+                return;
+            }
+            Map<ItemId, QueuedItem> left = new LinkedHashMap<>(before);
+            Set<Label> groups = new HashSet<>();
+            for (Delivery delivery : deliveries) {
+                QueuedItem item = delivery.item();
+                assertThat(leases.put(delivery.lease(), item.id())).isNull();
+                List<QueuedItem> line = left.values().stream()
+                        .filter(other -> other.queue().equals(item.queue())
+                                && other.group().equals(item.group()))
+                        .filter(other -> other.group().isPresent() || other.state() == ItemState.READY)
+                        .toList();
+                assertThat(line.get(0).id()).isEqualTo(item.id());
+                assertThat(line).noneMatch(other -> other.state() == ItemState.LEASED);
+                assertThat(left.remove(item.id()).state()).isEqualTo(ItemState.READY);
+                if (item.group().isPresent() && !groups.add(item.group().get())) {
+                    seen.add("several of a group");
+                }
+            }
+        }
+    }
+}
