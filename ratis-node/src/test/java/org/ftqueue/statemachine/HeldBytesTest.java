@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -48,6 +49,7 @@ import org.ftqueue.schedule.Planner;
 import org.ftqueue.statemachine.queue.RandomCommands;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,11 +62,6 @@ class HeldBytesTest {
     private static final int MANY = 2_000;
     private static final long HOUR = 3_600_000;
     private static final QueueRef JOBS = QueueRef.of(1);
-
-    static {
-        // Lets JOL look into records and lambdas.
-        System.setProperty("jol.magicFieldOffset", "true");
-    }
 
     private final Rig rig = new Rig();
     private SessionId session;
@@ -291,6 +288,14 @@ class HeldBytesTest {
         Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
     }
 
+    @Test
+    void theMeasureIsThatOfJol() {
+        Object mixed =
+                List.of(new TreeMap<>(Map.of("€", new byte[13], "k", 7L)), new Push(JOBS, items(3, 5), keyed("k")));
+        assertThat(ReachableBytes.of(mixed))
+                .isEqualTo(GraphStats.parseInstance(mixed).totalSize());
+    }
+
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Tier.sized(1, 3));
     }
@@ -328,8 +333,7 @@ class HeldBytesTest {
 
     private record Size(long counted, long real) {
         static Size of(Rig rig) {
-            return new Size(
-                    rig.host.heldBytes(), GraphStats.parseInstance(rig.host).totalSize());
+            return new Size(rig.host.heldBytes(), ReachableBytes.of(rig.host));
         }
 
         void assertCountedSince(Size before) {

@@ -23,18 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.openjdk.jol.info.GraphLayout;
 
 /** What sessions and access control say that they hold is within 20 % of the objects that they keep, also after a restore. */
 @Slow
 class SessionAndAccessHeapTest {
     private static final Identity N1 = Identity.node("n1");
     private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
-
-    static {
-        // Lets JOL look into records and lambdas.
-        System.setProperty("jol.magicFieldOffset", "true");
-    }
 
     private final Rig rig = new Rig();
     private long saidBefore;
@@ -178,6 +172,6 @@ class SessionAndAccessHeapTest {
     }
 
     private static long real(Rig rig) {
-        return GraphLayout.parseInstance(rig.host).totalSize();
+        return ReachableBytes.of(rig.host);
     }
 }
