@@ -130,7 +130,8 @@ final class SqsExchange {
     }
 
     private void succeed(String action, Map<String, Object> result) {
-        HttpResponse response = port.success(encoding, action, result);
+        // A closed connection needs no encoding of a large result.
+        HttpResponse response = port.success(encoding, action, abandoned.isDone() ? Map.of() : result);
         if (response.body().size() >= OutputBudget.LARGE_BYTES && port.answers().room() <= 0) {
             abandon();
             throw noMemoryForAnswers();
