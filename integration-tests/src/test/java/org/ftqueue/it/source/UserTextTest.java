@@ -56,6 +56,7 @@ class UserTextTest {
             "shell/environment/Credentials",
             // files and pipes that only programs write
             "edge/http/ConsoleToken",
+            "edge/sqs/JsonEncoding",
             "env/LinkFaultsFile",
             "lab/causal/log/PeerLogs",
             "lab/causal/record/RunRecord",

@@ -13,6 +13,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.binary.ItemAwaits;
@@ -21,8 +22,8 @@ import org.ftqueue.env.EventThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of one port. All connections of a caller share one, and so one pipelined session; a further one is opened only when
- * the first has as many requests as a client may have waits. Thread-safe: its state is confined to the port's thread.
+ * The clients of one port. All connections of a caller share two, each with a pipelined session; a further one is opened only when
+ * one has as many requests as a client may have waits. Thread-safe: its state is confined to the port's thread.
  */
 final class ClientPool {
     static final int MAX_CLIENTS = 1_000;
@@ -31,7 +32,7 @@ final class ClientPool {
     static final long IDLE_MILLIS = 30_000;
 
     private static final Outcome TOO_MANY = Outcome.rejected(
-            Reason.BUSY, "this port serves " + MAX_CLIENTS + " callers already; try again, or use another node");
+            Reason.BUSY, "this port has " + MAX_CLIENTS + " sessions already; try again, or use another node");
 
     private final SqsCallers callers;
     private final EventThread thread;
@@ -42,7 +43,10 @@ final class ClientPool {
 
     private boolean stopping;
 
-    private record Slot(Identity caller, int number) {}
+    /** A session executes in order. Receives have their own, since they can wait for the disk or for space for their answers. */
+    private record Lane(Identity caller, boolean receives) {}
+
+    private record Slot(Lane lane, int number) {}
 
     private static final class Shared {
         private final FtqClient client;
@@ -69,12 +73,12 @@ final class ClientPool {
         return new SqsBackend() {
             @Override
             public CompletableFuture<Outcome> submit(QueueCommand command) {
-                return call(caller, client -> client.submit(command));
+                return call(new Lane(caller, command instanceof SqsReceive), client -> client.submit(command));
             }
 
             @Override
             public CompletableFuture<Outcome> query(QueueCommand.Query query) {
-                return call(caller, client -> client.read(query));
+                return call(new Lane(caller, false), client -> client.read(query));
             }
 
             @Override
@@ -82,7 +86,7 @@ final class ClientPool {
                     QueueCommand command, QueueRef queue, long waitMillis, CompletableFuture<Void> cancelled) {
                 CompletableFuture<Void> ended = cancelled.copy();
                 Runnable end = () -> ended.complete(null);
-                return call(caller, client -> {
+                return call(new Lane(caller, true), client -> {
                             waits.add(end);
                             return client.submitWaiting(
                                     command, List.of(queue), Duration.ofMillis(stopping ? 0 : waitMillis), ended);
@@ -92,11 +96,11 @@ final class ClientPool {
         };
     }
 
-    private CompletableFuture<Outcome> call(Identity caller, Function<FtqClient, CompletableFuture<Answer>> request) {
+    private CompletableFuture<Outcome> call(Lane lane, Function<FtqClient, CompletableFuture<Answer>> request) {
         if (!thread.isCurrent()) {
-            return CompletableFuture.completedFuture(request).thenComposeAsync(same -> call(caller, same), thread);
+            return CompletableFuture.completedFuture(request).thenComposeAsync(same -> call(lane, same), thread);
         }
-        Shared shared = clientOf(caller);
+        Shared shared = clientOf(lane);
         if (shared == null) {
             return CompletableFuture.completedFuture(TOO_MANY);
         }
@@ -120,12 +124,12 @@ final class ClientPool {
     }
 
     /** Null if there are too many. */
-    private @Nullable Shared clientOf(Identity caller) {
+    private @Nullable Shared clientOf(Lane lane) {
         for (int number = 0; ; number++) {
-            Slot slot = new Slot(caller, number);
+            Slot slot = new Slot(lane, number);
             Shared shared = clients.get(slot);
             if (shared == null && clients.size() < MAX_CLIENTS) {
-                shared = new Shared(callers.connect(caller, thread));
+                shared = new Shared(callers.connect(lane.caller(), thread));
                 clients.put(slot, shared);
                 closeWhenIdle(slot, shared);
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
@@ -20,6 +22,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.edge.KeyCheck;
@@ -28,6 +31,7 @@ import org.ftqueue.edge.binary.ItemAwaits;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +119,17 @@ class ClientPoolTest {
         assertThat(soon(pushed)).isInstanceOf(Outcome.Applied.class);
         Outcome size = soon(pool.backend(ADMIN).query(new QueueCommand.Query.Size(EMPTY)));
         assertThat(QueueOps.SIZE.decodeReply(((Outcome.Applied) size).reply())).isEqualTo(1);
+    }
+
+    @Test
+    void aReceiveThatWaitsForTheDiskDelaysNoSend() {
+        SqsReceive receive = new SqsReceive(Label.of("jobs"), "", 1, 30, "worker");
+        node.beforeTheLog = envelope -> Arrays.equals(envelope.command(), QueueOps.encode(receive))
+                ? Optional.of(Backlog.NOT_LOADED)
+                : Optional.empty();
+
+        assertThat(soon(pool.backend(ADMIN).submit(receive))).isNull();
+        assertThat(soon(pool.backend(ADMIN).submit(PUSH))).isInstanceOf(Outcome.Applied.class);
     }
 
     @Test
