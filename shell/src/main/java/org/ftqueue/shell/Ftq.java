@@ -24,7 +24,7 @@ public final class Ftq {
             return ExitCode.CONFIGURATION.code();
         } catch (LinkageError | StackOverflowError broken) {
             // Left alone, the JVM would end with 1, which means that the cluster said no.
-            System.err.println("ftq: this is a mistake in ftq or its installation, please report it: " + broken);
+            System.err.println("ftq: this is a bug in ftq or its installation, please report it: " + broken);
             return ExitCode.BUG.code();
         }
     }

@@ -50,17 +50,14 @@ class BadInputIT {
                 bad(1, "there is no queue with id -1 (NO_SUCH_QUEUE)", "qTop -1"),
                 bad(1, "an item of queue 'text' is not an int; it stays in the queue (NOT_AN_INT)", "qTop {text}"),
                 bad(1, "an item of queue 'text' is not an int; it stays in the queue (NOT_AN_INT)", "qPop {text}"),
-                bad(
-                        1,
-                        "queue 'text' holds 1 item (QUEUE_NOT_EMPTY); --force destroys it all the same",
-                        "queue destroy text"),
+                bad(1, "queue 'text' holds 1 item (QUEUE_NOT_EMPTY); --force destroys it anyway", "queue destroy text"),
                 bad(3, "queue 'empty' is empty (QUEUE_EMPTY)", "queue pop empty"),
                 bad(3, "queue 'empty' is empty (QUEUE_EMPTY)", "queue top empty"),
                 bad(3, "queue 'empty' is empty (QUEUE_EMPTY)", "queue pop empty --wait 100ms"),
                 bad(
                         2,
-                        "this would throw away all items of the queue 'text'; add --yes to do it where nobody can be"
-                                + " asked",
+                        "this would throw away all items of the queue 'text'; add --yes to confirm without a"
+                                + " prompt",
                         "queue purge text"),
                 bad(
                         2,
@@ -71,7 +68,7 @@ class BadInputIT {
                 bad(
                         1,
                         "session 987654321-0 does not exist; it was closed, or not used for 24 hours (SESSION_EXPIRED);"
-                                + " whether the request was done cannot be told any more",
+                                + " the outcome of the request can no longer be determined",
                         "--request-id 987654321-0.1 qPush 1 2"),
                 bad(
                         2,
@@ -196,7 +193,7 @@ class BadInputIT {
                 .isEqualTo(new Ended(
                         7,
                         "",
-                        "ftq: " + current + " does not name a directory; 'ftq local start' writes it anew, or remove"
+                        "ftq: " + current + " does not name a directory; 'ftq local start' rewrites it, or remove"
                                 + " it\n"));
         Files.writeString(current, "/nowhere\n");
         assertThat(unconnected.run("queue", "list"))

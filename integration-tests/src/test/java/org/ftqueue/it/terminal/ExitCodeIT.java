@@ -228,7 +228,7 @@ class ExitCodeIT {
         Distribution incomplete = LinkedDistribution.in(home, jar -> !jar.startsWith("netty-common"));
         Ended ended = new FtqCommand(incomplete, DESK.environment(), "").run("qId", "7");
         assertThat(ended.code()).isEqualTo(70);
-        assertThat(ended.err()).startsWith("ftq: this is a mistake in ftq").hasLineCount(1);
+        assertThat(ended.err()).startsWith("ftq: this is a bug in ftq").hasLineCount(1);
     }
 
     @Test

@@ -81,7 +81,8 @@ class PartitionIT {
         done("local link n1 n2 slow 50ms");
         done("queue push slow item");
 
-        assertThat(restarted.err()).isEqualTo("n3 is cut off and cannot catch up; 'ftq local heal' mends that\n");
+        assertThat(restarted.err())
+                .isEqualTo("n3 is cut off and cannot catch up; 'ftq local heal' restores its links\n");
         assertThat(run("queue size slow --only n3").code()).isEqualTo(4);
         assertThat(done("queue size slow --only n2")).isEqualTo("1\n");
 

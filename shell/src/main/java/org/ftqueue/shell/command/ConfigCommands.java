@@ -33,17 +33,19 @@ import picocli.CommandLine.Parameters;
 /** {@code ftq config}: looking at the file of a cluster or group before anything is started with it. */
 @Command(
         name = "config",
-        description =
-                "Make, check and understand the configuration file of a cluster, a group or a run of data centres.")
+        description = "Create, check and show the configuration of a cluster, a sequencer group or a causal run.")
 @Subcommands({ConfigCommands.Show.class, ConfigCommands.Check.class, ConfigCommands.Example.class})
 final class ConfigCommands extends CommandGroup {
 
     /** The file, as an option or as a word. */
     private static final class FileArgument {
-        @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file; --config FILE is the same.")
+        @Parameters(paramLabel = "FILE", arity = "0..1", description = "The configuration file; same as --config FILE.")
         private Path word;
 
-        @Option(names = "--config", paramLabel = "FILE", description = "The file of a cluster, a group or a run.")
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description = "Configuration file of a cluster, a sequencer group or a causal run.")
         private Path option;
 
         Path file() {
@@ -57,8 +59,8 @@ final class ConfigCommands extends CommandGroup {
     @Command(
             name = "show",
             description = {
-                "Show the values in force, and who says each: a flag, a variable, a line of the file, or nobody.",
-                "--set wins over FTQ_… variables, they over the file.",
+                "Show each effective value and its origin: a flag, a variable, a line of the file, or the default.",
+                "--set overrides FTQ_… environment variables, which override the file.",
                 "Plain output has three columns, separated by tabs: key, value, origin."
             },
             footer = {
@@ -103,8 +105,9 @@ final class ConfigCommands extends CommandGroup {
     @Command(
             name = "check",
             description = {
-                "Say everything that is wrong with a file, a line each (exit code 7), or that it is good (0).",
-                "Warnings, on standard error, are about what is allowed and probably not meant."
+                "Validate a configuration file.",
+                "Prints one line for each error. Exit code 0 if the file is valid, 7 if it is not.",
+                "Settings that are allowed but probably unintended cause warnings on standard error."
             },
             footer = {"", "Examples:", "  ftq config check conf/raft-3.yaml"})
     static final class Check extends ShellCommand {
@@ -153,7 +156,7 @@ final class ConfigCommands extends CommandGroup {
 
     @Command(
             name = "example",
-            description = "Print a file with every key and what it means, ready to be used and changed.",
+            description = "Print a ready-to-use configuration file that explains every key.",
             footer = {
                 "",
                 "Examples:",
@@ -165,17 +168,21 @@ final class ConfigCommands extends CommandGroup {
     static final class Example extends ShellCommand {
         private static final int MAX_NODES = 9;
 
-        @Option(names = "--nodes", paramLabel = "N", defaultValue = "3", description = "How many nodes, 1 to 9; 3.")
+        @Option(
+                names = "--nodes",
+                paramLabel = "N",
+                defaultValue = "3",
+                description = "Number of nodes, 1 to 9 (default: 3).")
         private int nodes;
 
         @ArgGroup
         private Kind kind = new Kind();
 
         private static final class Kind {
-            @Option(names = "--sequencer", description = "The file of a sequencer group with so many members.")
+            @Option(names = "--sequencer", description = "Print the file of a sequencer group with --nodes members.")
             private boolean sequencer;
 
-            @Option(names = "--causal", description = "The file of a run of so many causal data centres.")
+            @Option(names = "--causal", description = "Print the file of a causal run with --nodes data centres.")
             private boolean causal;
 
             String example(int nodes) {

@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Show how a queue survives the death of its leader, and a partition.",
-            "Starts three nodes on this machine, kills one, cuts one off, and leaves you in the shell of that",
-            "cluster (on a terminal). The nodes stop when you leave."
+            "Show how a queue survives a leader crash and a network partition.",
+            "Starts three nodes on this machine, kills one and isolates one. On a terminal, it then opens a",
+            "shell for that cluster. The nodes stop when you exit."
         },
         footer = {
             "",
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 final class DemoCommand extends ShellCommand {
     private static final int NODES = 3;
 
-    @Option(names = "--exit", description = "End after the tour.")
+    @Option(names = "--exit", description = "Exit after the demo instead of opening a shell.")
     private boolean exit;
 
     @Override

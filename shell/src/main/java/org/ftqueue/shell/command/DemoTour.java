@@ -101,7 +101,7 @@ final class DemoTour {
         if (expected.stream().noneMatch(each -> each.code() == code)) {
             throw new Failure(
                     code == 0 ? ExitCode.REJECTED : ExitCode.ofNode(code),
-                    "the demo stops here, because that command ended with code " + code);
+                    "the demo stops here, because that command exited with code " + code);
         }
     }
 

@@ -48,25 +48,25 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "       ftq                            read commands from the terminal"
         },
         optionListHeading = "%nOptions, before or after the command:%n",
-        commandListHeading = "%nCommands ('ftq help COMMAND' tells more):%n",
+        commandListHeading = "%nCommands (see 'ftq help COMMAND' for details):%n",
         footer = {
             "",
             "Examples:",
-            "  ftq demo                                   see a cluster survive the death of its leader",
+            "  ftq demo                                   see a cluster survive a leader crash",
             "  ftq local start                            three nodes on this machine",
             "  ftq sequencer local start                  three members over UDP instead",
-            "  ftq causal demo                            see an answer wait for what it answers",
+            "  ftq causal demo                            see a reply wait for the message that it answers",
             "  ftq queue create jobs",
             "  ftq queue push jobs hello 'two words'",
             "  ftq queue pop jobs --wait 10s",
-            "  ftq work jobs --parallel 4 -- ./job.sh     a program for each item, until its work is done",
+            "  ftq work jobs --parallel 4 -- ./job.sh     run a program for each item, with retries",
             "  ftq -e 'qCreate 7; qPush 1 42; qPop 1'",
             "",
-            "In the shell: Tab completes, also labels and nodes; Ctrl-C cancels a command, a",
-            "  second one leaves it behind; an open quote or a backslash at the end goes on in",
-            "  the next line; quit, exit or Ctrl-D leave.",
-            "Which cluster: --connect, then --dir, then FTQ_CONNECT, then the current one: that which you started",
-            "  or chose last ('ftq use'). An open shell stays with its cluster until you change it there.",
+            "In the shell: Tab completes commands, labels and nodes. Ctrl-C cancels a command; a second Ctrl-C",
+            "  stops waiting for it. An open quote or a trailing backslash continues on the next line.",
+            "  To exit, type quit, exit or Ctrl-D.",
+            "Which cluster: --connect, then --dir, then FTQ_CONNECT, then the current cluster, which you started",
+            "  or chose last ('ftq use'). An open shell keeps its cluster until you change it in that shell.",
             "Exit codes: 0 applied, 1 rejected, 2 usage, 3 empty or timed out, 4 no quorum or unreachable,",
             "  5 authentication, 6 outcome unknown, 7 configuration, 70 bug, 74 node halted by its log,",
             "  130 interrupted."
@@ -84,7 +84,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
 
     @Option(
             names = {"-V", "--version"},
-            description = "Show which FTQueue this is.")
+            description = "Print the version.")
     private boolean version;
 
     @Option(names = "-e", paramLabel = "COMMANDS", description = "Run these commands, separated by ';'. Repeatable.")
@@ -93,10 +93,10 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     @Option(names = "-f", paramLabel = "FILE", description = "Run the commands in this file; - is standard input.")
     private Path file;
 
-    @Option(names = "--keep-going", description = "Go on after a command that failed.")
+    @Option(names = "--keep-going", description = "Continue after a command fails.")
     private boolean keepGoing;
 
-    @Option(names = "--echo", description = "Show each command with its answer.")
+    @Option(names = "--echo", description = "Print each command with its result.")
     private boolean echo;
 
     private final Environment environment;

@@ -23,7 +23,10 @@ final class HelpCommand extends ShellCommand {
     @Spec
     private CommandSpec own;
 
-    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "Its words; without any, all commands.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "COMMAND",
+            description = "The command to explain (default: list all commands).")
     private List<String> words = List.of();
 
     @Override

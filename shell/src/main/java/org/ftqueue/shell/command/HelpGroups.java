@@ -31,16 +31,16 @@ final class HelpGroups {
                             "qPop",
                             "qTop",
                             "qSize")),
-            new Group("Talk", List.of("chat")),
-            new Group("Look at causal consistency", List.of("causal")),
+            new Group("Chat", List.of("chat")),
+            new Group("Explore causal consistency", List.of("causal")),
             new Group(
-                    "Look at a cluster",
+                    "Monitor and manage a cluster",
                     List.of("use", "status", "top", "console", "watch", "cluster", "doctor", "support-dump")),
             new Group("Run nodes", List.of("local", "node", "log", "sequencer", "config")),
-            new Group("Say who may do what", List.of("cert", "access", "session")),
-            new Group("Keep and restore", List.of("backup", "recover")),
-            new Group("Try and measure", List.of("demo", "bench", "clocks")),
-            new Group("The rest", List.of("timing", "completion", "version", "help")));
+            new Group("Secure a cluster", List.of("cert", "access", "session")),
+            new Group("Back up and restore", List.of("backup", "recover")),
+            new Group("Demos and benchmarks", List.of("demo", "bench", "clocks")),
+            new Group("Other commands", List.of("timing", "completion", "version", "help")));
 
     private HelpGroups() {}
 

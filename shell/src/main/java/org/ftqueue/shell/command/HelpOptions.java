@@ -32,7 +32,6 @@ final class HelpOptions {
         boolean local = help.commandSpec().parent() != null
                 && LOCAL_COMMANDS.contains(help.commandSpec().parent().name());
         return String.format(
-                "%nOptions of every command, which 'ftq --help' explains:%n%s%n",
-                local ? OF_LOCAL_COMMANDS : OF_EVERY_COMMAND);
+                "%nGlobal options (see 'ftq --help'):%n%s%n", local ? OF_LOCAL_COMMANDS : OF_EVERY_COMMAND);
     }
 }

@@ -14,9 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "timing",
         description = {
-            "Print after each command that follows how long it took, on standard error.",
-            "For the shell and for scripts. Without a word it switches in the shell; in a script it tells",
-            "whether it is on."
+            "Print the elapsed time of each later command on standard error.",
+            "Works in the shell and in scripts. Without an argument, it toggles timing in the shell, and prints",
+            "the current setting in a script."
         },
         footer = {"", "Examples:", "  timing on", "  ftq -e 'timing on; queue size jobs'"})
 final class TimingCommand extends ShellCommand {
@@ -27,7 +27,7 @@ final class TimingCommand extends ShellCommand {
             arity = "0..1",
             paramLabel = "on|off",
             completionCandidates = States.class,
-            description = "Whether from now on.")
+            description = "Turn timing on or off.")
     private String state;
 
     /** What the word can be. */

@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "version",
         description = {
-            "Which FTQueue this is; in JSON and CSV also which Ratis, Java and system.",
+            "Print the version of FTQueue.",
+            "JSON and CSV also show the Ratis and Java versions and the operating system.",
             "'ftq --version' is the same."
         },
         footer = {"", "Examples:", "  ftq version", "  ftq version -o json"})

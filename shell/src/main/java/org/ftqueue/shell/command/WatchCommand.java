@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = {
-            "Run a command again and again until Ctrl-C, or so many times.",
-            "A failure is shown like an answer and ends nothing; with --count the exit code is that of the",
-            "last run.",
-            "Options of watch stand in front of the command, those of the command behind it."
+            "Run a command repeatedly, until Ctrl-C or for --count runs.",
+            "A failed run shows its error, and watch continues.",
+            "With --count, watch exits with the code of the last run.",
+            "Put the options of watch before the command, and the command's own options after it."
         },
         footer = {
             "",
@@ -35,13 +35,14 @@ final class WatchCommand extends ShellCommand {
     /** Cursor to the corner, then nothing below it. */
     private static final String CLEAR = "\u001b[H\u001b[2J";
 
-    @Option(names = "--count", paramLabel = "N", description = "How many times; needed where no terminal is.")
+    @Option(names = "--count", paramLabel = "N", description = "Number of runs; required without a terminal.")
     private Long count;
 
     @Parameters(
             arity = "1..*",
             paramLabel = "[SECONDS] COMMAND",
-            description = "Pause between runs (2; also 500ms), and the command.")
+            description =
+                    "Pause between runs, in seconds or as a duration such as 500ms (default: 2s), then the command.")
     private List<String> words;
 
     @Override
@@ -97,7 +98,7 @@ final class WatchCommand extends ShellCommand {
             throw Failure.usage("--count " + count + ": at least one time");
         }
         if (count == null && !environment.terminal().output()) {
-            throw Failure.usage("watch goes on until Ctrl-C, which needs a terminal; give --count N here");
+            throw Failure.usage("watch runs until Ctrl-C, which needs a terminal; give --count N here");
         }
     }
 }

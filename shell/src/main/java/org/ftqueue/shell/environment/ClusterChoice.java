@@ -217,14 +217,14 @@ public record ClusterChoice(
         if (key.isPresent()) {
             TlsFiles trusted = files.or(
                             () -> authority.map(ca -> TlsFiles.of(ca).withAuthority(ca)))
-                    .orElseThrow(() -> Failure.configuration("an access key is for nodes that prove who they are: name"
-                            + " the certificate of their authority with --authority FILE or --certificate FILE"));
+                    .orElseThrow(() -> Failure.configuration("an access key needs TLS to verify the nodes; name"
+                            + " their CA certificate with --authority FILE or --certificate FILE"));
             AccessKey shown = key.get();
             return as(() -> Tls.ofClient(trusted, shown), name.or(() -> config.map(ClusterConfig::name)));
         }
         if (files.isEmpty() && (privateKey.isPresent() || authority.isPresent())) {
             throw Failure.configuration(
-                    "a private key or an authority is named, but neither --certificate nor --access-key says who you are");
+                    "a private key or a CA is named, but neither --certificate nor --access-key says who you are");
         }
         boolean asBefore = files.equals(nodes.get(0).tls().map(Tls::files)) && name.isEmpty();
         return files.isEmpty() || asBefore ? this : as(() -> Tls.ofClient(files.get()), name);

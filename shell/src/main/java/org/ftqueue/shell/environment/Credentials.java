@@ -80,7 +80,7 @@ public record Credentials(
     /** @throws Failure if there is none in the file */
     static AccessKey read(Path file) {
         if (file.toString().startsWith(AccessKey.PREFIX)) {
-            throw Failure.usage("--access-key takes the file with a key: others can read what stands in a command line;"
+            throw Failure.usage("--access-key takes the file with a key: other users can read a command line;"
                     + " FTQ_ACCESS_KEY takes the key itself");
         }
         try (InputStream in = Files.newInputStream(file)) {

@@ -64,7 +64,7 @@ public final class Failures {
         if (thrown instanceof IOException file) {
             return new Failure(ExitCode.CONFIGURATION, fileLine(file), Optional.empty(), thrown);
         }
-        String line = "this is a mistake in ftq, please report it: " + thrown + " (--debug shows where)";
+        String line = "this is a bug in ftq, please report it: " + thrown + " (--debug shows where)";
         return new Failure(ExitCode.BUG, line, Optional.empty(), thrown);
     }
 

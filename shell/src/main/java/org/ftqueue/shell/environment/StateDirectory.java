@@ -136,6 +136,6 @@ public final class StateDirectory {
 
     private static Failure damaged(KeptLine line, String writer) {
         return Failure.configuration(
-                line.file() + " does not name a directory; " + writer + " writes it anew, or remove it");
+                line.file() + " does not name a directory; " + writer + " rewrites it, or remove it");
     }
 }

@@ -32,42 +32,42 @@ public final class GlobalOptions {
             names = "--connect",
             paramLabel = "HOST:PORT,…",
             scope = ScopeType.INHERIT,
-            description = "Binary ports of some nodes of the cluster; udp://HOST:PORT,… for a sequencer group.")
+            description = "Binary-protocol addresses of one or more nodes; udp://HOST:PORT,… for a sequencer group.")
     private String connect;
 
     @Option(
             names = "--certificate",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Your certificate, for a cluster with TLS; or FTQ_CERTIFICATE.")
+            description = "Your client certificate, for a cluster with TLS (environment: FTQ_CERTIFICATE).")
     private Path certificate;
 
     @Option(
             names = "--access-key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Your access key, if you have no certificate; or FTQ_ACCESS_KEY.")
+            description = "Your access key, if you have no certificate (environment: FTQ_ACCESS_KEY).")
     private Path key;
 
     @Option(
             names = "--private-key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The certificate's key, if it has a file of its own; or FTQ_PRIVATE_KEY.")
+            description = "The certificate's private key, if it is in a separate file (environment: FTQ_PRIVATE_KEY).")
     private Path privateKey;
 
     @Option(
             names = "--authority",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The CAs that you trust; or FTQ_AUTHORITY.")
+            description = "The CA certificates to trust (environment: FTQ_AUTHORITY).")
     private Path authority;
 
     @Option(
             names = "--cluster-name",
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "Over TLS, refuse nodes of other clusters; or FTQ_CLUSTER_NAME.")
+            description = "With TLS, reject nodes of other clusters (environment: FTQ_CLUSTER_NAME).")
     private String clusterName;
 
     @Option(
@@ -81,16 +81,16 @@ public final class GlobalOptions {
             names = "--only",
             paramLabel = "NODE",
             scope = ScopeType.INHERIT,
-            description = "For queues and chat: ask this node and no other, n1 or 1. It forwards to the leader.")
+            description = "For queues and chat: connect only to this node, such as n1 or 1. It forwards requests to the"
+                    + " leader.")
     private NodeId only;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
-            description =
-                    "table, plain, json or csv; table on a terminal, plain elsewhere. In csv, text that a spreadsheet"
-                            + " would run as a formula begins with an apostrophe.")
+            description = "Output format: table, plain, json or csv (default: table on a terminal, otherwise plain). In"
+                    + " csv, text that a spreadsheet would run as a formula begins with an apostrophe.")
     private Format format;
 
     @Option(
@@ -98,20 +98,21 @@ public final class GlobalOptions {
             paramLabel = "DURATION",
             converter = Positive.class,
             scope = ScopeType.INHERIT,
-            description = "How long to try: 500ms, 10s (default), 2m.")
+            description = "Timeout, including retries, such as 500ms or 2m (default: 10s, or 3s with --only).")
     private Duration deadline;
 
     @Option(
             names = {"-y", "--yes"},
             scope = ScopeType.INHERIT,
-            description = "Answer questions with yes.")
+            description = "Answer yes to all confirmation prompts.")
     private boolean yes;
 
     @Option(
             names = "--request-id",
             paramLabel = "SESSION.NUMBER",
             scope = ScopeType.INHERIT,
-            description = "Ask what became of this request, or do it now if it never came. Exit code 6 tells the id.")
+            description = "Retry a request idempotently: get its result, or run it now if it never arrived. A command "
+                    + "that exits with code 6 prints the id.")
     private RequestId requestId;
 
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show the stack trace of a failure.")

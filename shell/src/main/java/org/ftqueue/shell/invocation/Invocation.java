@@ -199,7 +199,7 @@ public record Invocation(
      */
     public void confirm(String deed) {
         if (!options.yes() && !canAsk()) {
-            throw Failure.usage("this would " + deed + "; add --yes to do it where nobody can be asked");
+            throw Failure.usage("this would " + deed + "; add --yes to confirm without a prompt");
         }
         if (!agrees(deed)) {
             throw new Failure(ExitCode.REJECTED, "nothing was done");

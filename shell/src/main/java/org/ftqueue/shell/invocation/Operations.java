@@ -91,7 +91,7 @@ public final class Operations {
             return awaitChange(asked);
         } catch (Failure failure) {
             throw failure.isRejected(Reason.SESSION_EXPIRED)
-                    ? failure.because(failure.getMessage() + "; whether the request was done cannot be told any more")
+                    ? failure.because(failure.getMessage() + "; the outcome of the request can no longer be determined")
                     : failure;
         }
     }

@@ -22,8 +22,8 @@ public final class SetOption {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "Instead of what the file says: raft.electionTimeoutMinMillis=500, nodes.n1.host=10.0.0.5. Repeatable.")
+            description = "Override a configuration key, such as raft.electionTimeoutMinMillis=500 or "
+                    + "nodes.n1.host=10.0.0.5. Repeatable.")
     private List<String> flags = new ArrayList<>();
 
     public boolean isGiven() {

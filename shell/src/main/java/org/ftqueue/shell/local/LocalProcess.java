@@ -118,7 +118,7 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
                 .findFirst()
                 .map(line -> line.replaceFirst("^ftq: ", ""))
                 .orElse("its log is empty");
-        return Failure.configuration(name + " ended with code " + process.exitValue() + ": " + last + "; see " + log);
+        return Failure.configuration(name + " exited with code " + process.exitValue() + ": " + last + "; see " + log);
     }
 
     /**

@@ -75,7 +75,7 @@ class BadInputTest {
             2 | such as daily-report | schedule remove a/b
             2 | use one of them | queue set q --drop-expired --keep-expired
             2 | which queue? | queue size --connect h:1
-            2 | one of them names the queue | queue size q --id 1 --connect h:1
+            2 | are given; use only one of them | queue size q --id 1 --connect h:1
             2 | one pop takes 1 to 10000 items, not 0 | queue pop q --count 0 --connect h:1
             2 | 'h' is not an address; one looks like 127.0.0.1:7201 | queue list --connect h
             2 | add --yes | queue purge q --connect h:1
@@ -88,10 +88,10 @@ class BadInputTest {
             2 | starts nor ends with a space | chat whoami --as 'alice '
             2 | NAME is missing; see | chat open
             2 | nothing to send: give a text | chat send bob
-            2 | one of them is to be sent | chat send bob hi --file x
+            2 | a text and --file are given; use only one of them | chat send bob hi --file x
             7 | no.txt: no such file or directory | chat send bob --file no.txt
             7 | is a directory, not a file | chat create bob --password-file ..
-            2 | nobody can be asked for a password here | chat create bob --ask-password
+            2 | there is no terminal to prompt for a password | chat create bob --ask-password
             2 | --count 0: at least one message | chat read --count 0
             2 | in a script, 'chat login', 'chat send' | -e 'chat open alice'
             5 | nobody is logged in | chat whoami --connect h:1
@@ -139,7 +139,7 @@ class BadInputTest {
             2 | --only needs a Raft cluster | queue size q --only 1 --connect udp://h:1
             2 | what is to be watched? For example: watch 2 status | watch 1
             2 | a pause of 1ms is too short; 100ms is the shortest | watch 1ms status
-            2 | watch goes on until Ctrl-C, which needs a terminal; give --count N here | watch status
+            2 | watch runs until Ctrl-C, which needs a terminal; give --count N here | watch status
             2 | --count 0: at least one time | watch --count 0 status
             2 | watch cannot watch itself | watch watch status
             2 | 'ftq' has no command 'nosuch' | watch --count 1 nosuch
@@ -154,7 +154,7 @@ class BadInputTest {
             7 | pom.xml: is not a backup of FTQueue | backup verify pom.xml
             7 | pom.xml: is not a backup of FTQueue | local start --from pom.xml
             7 | no node n7, only n1 | backup restore pom.xml --config ../conf/raft-3.yaml --id 7
-            7 | pom.xml is there already; add --force | backup create pom.xml --connect h:1
+            7 | pom.xml already exists; add --force | backup create pom.xml --connect h:1
             7 | /no to write to | backup create no/x.ftqb --connect h:1
             7 | no cluster is chosen: start one with 'ftq local start' | backup create x.ftqb
             2 | DIR is missing; see | recover
@@ -183,8 +183,8 @@ class BadInputTest {
             2 | which node? n1 for example, or all of --config FILE | cert node
             2 | 'x' is not a node id | cert node x
             2 | --host is for one node, and these are 2 | cert node 1 2 --host h
-            7 | there is no authority in certs; 'ftq cert init' makes one | cert node 1
-            2 | a client cannot be called 'n1', as a node or the authority is | cert client n1
+            7 | there is no CA in certs; 'ftq cert init' makes one | cert node 1
+            2 | a client cannot be called 'n1': that name is reserved for a node or the CA | cert client n1
             2 | a client's file has its name: 'a/b' must not | cert client a/b
             2 | a client's name has 1 to 64 characters, not none | cert client ''
             2 | NAME is missing; see | cert client
@@ -245,7 +245,7 @@ class BadInputTest {
             2 | '5-20' is not a range of milliseconds; one looks like 5..20 | sequencer start --config ../conf/sequencer-3.yaml --delay 5-20
             2 | the smaller number first, not 20 to 5 | sequencer start --config ../conf/sequencer-3.yaml --delay 20..5
             2 | 'up' is no direction; there are in, out, both | sequencer start --config ../conf/sequencer-3.yaml --direction up
-            2 | --seed says nothing by itself; add --loss | sequencer start --config ../conf/sequencer-3.yaml --id 0 --seed 7
+            2 | --seed has no effect by itself; add --loss | sequencer start --config ../conf/sequencer-3.yaml --id 0 --seed 7
             2 | a local group has 1 to 9 members, not 0 | sequencer local start --members 0
             7 | there is no sequencer group in /nowhere | sequencer local stop --dir /nowhere
             2 | and 127.0.0.1:1 is a Raft cluster | sequencer status --connect 127.0.0.1:1
@@ -274,7 +274,7 @@ class BadInputTest {
             7 | pom.xml: is a file, not a directory | clocks run --out pom.xml
             7 | no.yaml: no such file | clocks run --config no.yaml
             7 | /raft-3.yaml: unknown key 'cluster' | clocks run --config ../conf/raft-3.yaml
-            2 | so it draws them: --rate-range, not | clocks experiment --rates 1,2
+            2 | so they are random; use --rate-range, not | clocks experiment --rates 1,2
             2 | --small-die is a whole number from 4 | clocks experiment --small-die 3
             2 | --dice are at least 4, not 3 | clocks sweep --dice 3
             2 | '6-1' is no list of numbers such as 1,2,4 or 1..6 | clocks sweep --dice 6-1
@@ -304,8 +304,8 @@ class BadInputTest {
             2 | 'wait' takes 1 to 3600 seconds, not '0' | causal client bob wait 0
             2 | 'put' takes a key and a value | causal client bob lost put mood
             2 | commands and -f are given | causal client bob lost -f x
-            2 | in a script, its commands stand | -e 'causal client bob --config ../conf/causal-3.yaml'
-            2 | in a script, its commands stand | -e 'causal client bob -f - --config ../conf/causal-3.yaml'
+            2 | in a script, put its commands | -e 'causal client bob --config ../conf/causal-3.yaml'
+            2 | in a script, put its commands | -e 'causal client bob -f - --config ../conf/causal-3.yaml'
             2 | not from 1 to 1 | causal link 1 1 cut --config ../conf/causal-3.yaml
             2 | a link has two ends | causal link 1 --config ../conf/causal-3.yaml
             2 | 'slow' cannot be done to a link | causal link 1 2 slow 5s --config ../conf/causal-3.yaml

@@ -58,7 +58,7 @@ class HelpTest {
     @Test
     void theListOfCommandsNamesEachOnceUnderItsGroup() {
         String help = TREE.getUsageMessage();
-        assertThat(help).contains("\n Look at a cluster\n", "\n Use queues\n", "\n Run nodes\n");
+        assertThat(help).contains("\n Monitor and manage a cluster\n", "\n Use queues\n", "\n Run nodes\n");
         TREE.getSubcommands().forEach((name, command) -> {
             boolean hidden = command.getCommandSpec().usageMessage().hidden();
             assertThat(help.lines().filter(line -> line.startsWith("   " + name + " ")))
@@ -94,6 +94,6 @@ class HelpTest {
     @Test
     void theListOfAGroupHasWholeSentences() {
         String backup = TREE.getSubcommands().get("backup").getUsageMessage().replaceAll("\\s+", " ");
-        assertThat(backup).contains("everything that was answered before this command was given");
+        assertThat(backup).contains("every change that was acknowledged before this command started");
     }
 }

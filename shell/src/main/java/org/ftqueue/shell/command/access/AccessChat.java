@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Modes:",
             "  on     while access control is on, chat needs the right 'chat' (default)",
-            "  open   every client may chat, also while access control is on",
+            "  open   every client may chat, even while access control is on",
             "  off    nobody may chat; accounts and messages are kept",
             "",
             "Examples:",

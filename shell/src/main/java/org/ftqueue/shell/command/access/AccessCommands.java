@@ -19,20 +19,21 @@ import picocli.CommandLine.Command;
 @Command(
         name = "access",
         description = {
-            "Who may do what. Off in a new cluster: everybody who reaches it may do everything.",
-            "Clients are known by the names in their certificates, or for which their access keys were made.",
+            "Manage access control: rights, access keys and revoked certificates.",
+            "Access control is off in a new cluster: every client that can connect may do everything.",
+            "A client is identified by the name in its certificate, or the name of its access key.",
             "Needs a cluster at level 2 ('ftq cluster upgrade')."
         },
         footer = {
             "",
-            "Rights on queues, by patterns of their labels:",
-            "  read     see how many items there are, and the first of them",
+            "Rights on queues, granted by label pattern:",
+            "  read     count items and read them without removing them",
             "  push     add items",
-            "  take     remove items, or work at them, and count them",
+            "  take     pop, lease and count items",
             "  manage   create, set, purge and destroy queues",
             "For the whole cluster:",
-            "  chat     use chat, from level 3 on",
-            "  admin    all of that on every queue, its members, backups, limits and rights",
+            "  chat     use chat (needs level 3)",
+            "  admin    all rights on every queue; manage members, backups, limits and rights",
             "",
             "To begin:",
             "  ftq access grant ann admin",
@@ -57,8 +58,8 @@ public final class AccessCommands extends CommandGroup {
     @Command(
             name = "enable",
             description = {
-                "From now on, let clients do only what was granted to them.",
-                "Only somebody who is admin can do it. The certificates of members always are."
+                "Turn access control on, so that clients need granted rights.",
+                "Needs the right 'admin'. The certificates of cluster members always have that right."
             },
             footer = {"", "Examples:", "  ftq access grant ann admin", "  ftq access enable"})
     static final class Enable extends ShellCommand {
@@ -76,7 +77,7 @@ public final class AccessCommands extends CommandGroup {
 
     @Command(
             name = "disable",
-            description = "Let everybody who reaches the cluster do everything. What was granted is kept.",
+            description = "Turn access control off, so that every client may do everything. Grants are kept.",
             footer = {
                 "",
                 "Examples:",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "grant",
-        description = "Give a client rights on queues, beside those that it has.",
+        description = "Grant rights to a client, in addition to its current rights.",
         footer = {
             "",
             "Examples:",
@@ -26,14 +26,14 @@ import picocli.CommandLine.Parameters;
             "'ftq help access' says what each right is for."
         })
 final class AccessGrantCommand extends ShellCommand {
-    @Parameters(index = "0", paramLabel = "CLIENT", description = "The client, as in its certificate.")
+    @Parameters(index = "0", paramLabel = "CLIENT", description = "Client name, as in its certificate or access key.")
     private String name;
 
     @Parameters(
             index = "1",
             paramLabel = "RIGHTS",
             completionCandidates = RightWords.class,
-            description = "read, push, take, manage or admin, several with commas between them; or chat.")
+            description = "Comma-separated list of read, push, take, manage and admin; or chat.")
     private String words;
 
     @Parameters(
@@ -41,7 +41,8 @@ final class AccessGrantCommand extends ShellCommand {
             arity = "0..1",
             paramLabel = "GLOB",
             description = {
-                "Labels of the queues: * is any run of characters, ? any one, a backslash protects the next.",
+                "Pattern for queue labels: * matches any text, ? one character, and a backslash escapes the "
+                        + "next character.",
                 "Not for admin and chat."
             })
     private String pattern;

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "key",
         description = {
-            "Make an access key, by which a client is known that has no certificate. It is printed once, and kept",
-            "nowhere: the cluster has a hash of it. Its rights are those of the name."
+            "Create an access key, which authenticates a client that has no certificate.",
+            "The key is printed once; the cluster stores only its hash. It has the rights granted to CLIENT."
         },
         footer = {
             "",
@@ -28,19 +28,19 @@ import picocli.CommandLine.Parameters;
             "  (umask 077; ftq access key billing > billing.key)",
             "  ftq access key nightly --days 90",
             "",
-            "To use it, with the certificate of the authority, which is no secret:",
+            "To use it, with the CA certificate, which is not secret:",
             "  ftq use HOST:PORT --authority ca.crt --access-key billing.key"
         })
 final class AccessKeyCommand extends ShellCommand {
     private static final int MOST_DAYS = 36_500;
 
-    @Parameters(paramLabel = "CLIENT", description = "What the rights are given to, or the name in a certificate.")
+    @Parameters(paramLabel = "CLIENT", description = "Client name, as used in grants or in a certificate.")
     private String name;
 
     @Option(
             names = "--days",
             paramLabel = "N",
-            description = "For how many days it is good; without this until it is revoked.")
+            description = "Validity of the key in days (default: until it is revoked).")
     private Integer days;
 
     @Override
@@ -67,11 +67,11 @@ final class AccessKeyCommand extends ShellCommand {
                 Field.onlyData("name", name));
         if (shell.output().forPeople()) {
             shell.output()
-                    .remark("this is the only time that it is shown; 'ftq access revoke-key " + key.id()
-                            + "' makes it worthless");
+                    .remark("the key is shown only this once; 'ftq access revoke-key " + key.id() + "' revokes it");
             if (shell.cluster().nodes().get(0).tls().isEmpty()) {
                 shell.output()
-                        .remark("nodes take access keys over TLS only, and this command did without: see 'ftq cert'");
+                        .remark(
+                                "nodes accept access keys over TLS only, and this command did not use TLS; see 'ftq cert'");
             }
         }
         return code;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "keys",
         description = {
-            "List the access keys: whose they are, when they were made, and until when they are good.",
+            "List the access keys with their client names, creation times and expiry times.",
             "Plain output has four columns, separated by tabs: id, name, made, until."
         },
         footer = {"", "Examples:", "  ftq access keys", "  ftq access keys -o json"})

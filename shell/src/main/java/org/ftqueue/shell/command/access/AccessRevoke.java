@@ -13,18 +13,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revoke",
         description = {
-            "Take rights from a client: all, some, or some of one pattern.",
-            "Refused if it has none of them, and for the last admin while access control is on."
+            "Revoke a client's rights: all, some, or some for one pattern.",
+            "Fails if the client has none of these rights, or if it would remove the last admin while access",
+            "control is on."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq access revoke billing                       all that it has",
+            "  ftq access revoke billing                       all its rights",
             "  ftq access revoke billing take                  on every pattern",
-            "  ftq access revoke billing take 'invoice*'       as it was granted"
+            "  ftq access revoke billing take 'invoice*'       on this granted pattern"
         })
 final class AccessRevoke extends ShellCommand {
-    @Parameters(index = "0", paramLabel = "CLIENT", description = "The client, as in its certificate.")
+    @Parameters(index = "0", paramLabel = "CLIENT", description = "Client name, as in its certificate or access key.")
     private String name;
 
     @Parameters(
@@ -32,14 +33,14 @@ final class AccessRevoke extends ShellCommand {
             arity = "0..1",
             paramLabel = "RIGHTS",
             completionCandidates = RightWords.class,
-            description = "Which rights, with commas between them. All, chat included, if there are none here.")
+            description = "Comma-separated rights to revoke (default: all, including chat).")
     private String words = Rights.ALL.toString();
 
     @Parameters(
             index = "2",
             arity = "0..1",
             paramLabel = "GLOB",
-            description = "Only those that were granted for this pattern.")
+            description = "Revoke only the rights that were granted for this pattern.")
     private String pattern;
 
     @Override

@@ -10,12 +10,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "revoke-key",
-        description = "Make an access key worthless, at once, also for those who are connected with it.",
+        description = "Revoke an access key. This applies immediately, even to clients that are connected with it.",
         footer = {"", "Examples:", "  ftq access keys", "  ftq access revoke-key 1a2b3c4d"})
 final class AccessRevokeKey extends ShellCommand {
     @Parameters(
             paramLabel = "ID",
-            description = "That of the key, as 'ftq access keys' lists it; it stands in the key, too.")
+            description = "Id of the key, as 'ftq access keys' lists it. The key itself also contains the id.")
     private String id;
 
     @Override

@@ -22,7 +22,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "show",
         description = {
-            "Show who may do what, and whether that is asked. Without the right 'admin', only what you may.",
+            "Show the granted rights, and whether access control is on.",
+            "Without the right 'admin', you see only your own rights.",
             "Plain output has three columns, separated by tabs: name, rights, pattern."
         },
         footer = {"", "Examples:", "  ftq access show", "  ftq access show -o json"})

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands that change and list the revoked certificates. */
 final class CertificateRevocation {
-    private static final String WHICH = "Its file, or its serial number in hexadecimal.";
+    private static final String WHICH = "The certificate's file, or its serial number in hexadecimal.";
 
     /** A member that is only slow must not pass for one that is down. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
@@ -59,10 +59,13 @@ final class CertificateRevocation {
         @Parameters(paramLabel = "CERTIFICATE", description = WHICH)
         private String certificate = "";
 
-        @Option(names = "--note", paramLabel = "TEXT", description = "For the list (default: the name in the file).")
+        @Option(
+                names = "--note",
+                paramLabel = "TEXT",
+                description = "Note to show in the revocation list (default: the name in the file).")
         private @Nullable String note;
 
-        @Option(names = "--force", description = "Also if the members that are left have no quorum.")
+        @Option(names = "--force", description = "Revoke even if the remaining members have no quorum.")
         private boolean force;
 
         @Override
@@ -120,7 +123,7 @@ final class CertificateRevocation {
     /** {@code ftq access reinstate-certificate}. */
     @Command(
             name = "reinstate-certificate",
-            description = "Take a certificate off the list of revoked ones: after a mistake, or when it has expired.",
+            description = "Remove a certificate from the revocation list, after a mistake or when it has expired.",
             footer = {
                 "",
                 "Examples:",

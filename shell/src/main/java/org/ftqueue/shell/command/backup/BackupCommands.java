@@ -13,20 +13,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code ftq backup}: the state of a cluster as a file. */
-@Command(name = "backup", description = "Write the state of a cluster to a file, and make new clusters out of it.")
+@Command(name = "backup", description = "Back up a cluster to a file, and restore a backup into a new cluster.")
 @Subcommands({BackupCreate.class, BackupCommands.Verify.class, BackupRestore.class})
 public final class BackupCommands extends CommandGroup {
 
     @Command(
             name = "verify",
             description = {
-                "Read a backup as a restore would, all of it, and show what is in it.",
-                "Exit code 7 if it is damaged, with the place.",
-                "Plain output is the index of the last log entry in it."
+                "Verify a whole backup by reading it as a restore would, and show its contents.",
+                "If the backup is damaged, prints the position of the damage and exits with code 7.",
+                "Plain output is the index of the last log entry in the backup."
             },
             footer = {"", "Examples:", "  ftq backup verify monday.ftqb", "  ftq backup verify monday.ftqb -o json"})
     static final class Verify extends ShellCommand {
-        @Parameters(paramLabel = "FILE", description = "The backup.")
+        @Parameters(paramLabel = "FILE", description = "The backup file.")
         private Path file;
 
         @Override

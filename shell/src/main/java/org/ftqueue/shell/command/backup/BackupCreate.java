@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Write the whole state of a running cluster to a file: everything that was answered before this",
-            "command was given, as it was at one moment. The cluster works on meanwhile.",
-            "Whoever has the file has the data: queues, messages, and passwords as salted hashes.",
-            "Plain output is the index of the last log entry in it."
+            "Write a point-in-time backup of a running cluster to a file: the whole state, with every change",
+            "that was acknowledged before this command started. The cluster keeps serving requests.",
+            "Protect the file: it contains all queues, messages and salted password hashes.",
+            "Plain output is the index of the last log entry in the backup."
         },
         footer = {"", "Examples:", "  ftq backup create monday.ftqb", "  ftq backup create monday.ftqb --force"})
 final class BackupCreate extends ShellCommand {
@@ -36,7 +36,7 @@ final class BackupCreate extends ShellCommand {
     @Parameters(paramLabel = "FILE", description = "The file to write.")
     private Path file;
 
-    @Option(names = "--force", description = "Write over a file that is there.")
+    @Option(names = "--force", description = "Overwrite an existing file.")
     private boolean force;
 
     @Override
@@ -99,7 +99,7 @@ final class BackupCreate extends ShellCommand {
             throw Failure.configuration("there is no directory " + directory + " to write to");
         }
         if (Files.exists(file) && !force) {
-            throw Failure.configuration(file + " is there already; add --force to write over it");
+            throw Failure.configuration(file + " already exists; add --force to overwrite it");
         }
     }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Write the data directory of one node of a new cluster that begins with the state of a backup.",
+            "Restore a backup into the data directory of one node of a new cluster.",
             "Run it for every node of the configuration, with the same file, and then start the nodes without",
             "--bootstrap. On one machine, 'ftq local start --dir NEW --from FILE' does all of it.",
             "Plain output is the data directory."
@@ -37,13 +37,21 @@ import picocli.CommandLine.Parameters;
             "  ftq node start --config cluster.yaml --id n1"
         })
 final class BackupRestore extends ShellCommand {
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup file.")
     private Path file;
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The new cluster's file.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "Configuration file of the new cluster.")
     private Path configuration;
 
-    @Option(names = "--id", paramLabel = "NODE", required = true, description = "Which node of it: n1 or 1.")
+    @Option(
+            names = "--id",
+            paramLabel = "NODE",
+            required = true,
+            description = "Id of the node in that file, such as n1 or 1.")
     private String id;
 
     @Mixin

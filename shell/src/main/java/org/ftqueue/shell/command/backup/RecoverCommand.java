@@ -27,9 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = {
-            "When a majority of a cluster is lost for good: go on with one of the nodes that are left.",
-            "Give the data directories of all of them; they must be stopped. Without --apply nothing is changed:",
-            "it tells which one has the newest log, what may be lost, and what may become true.",
+            "Recover a cluster from one surviving node, after a majority is permanently lost.",
+            "Stop all surviving nodes and pass their data directories. Without --apply this is a dry run: it",
+            "shows which node has the newest log, which changes may be lost, and which unconfirmed changes may",
+            "take effect.",
             "Plain output has five columns, separated by tabs: id, term, index, committed, newest."
         },
         footer = {"", "Examples:", "  ftq recover /var/lib/ftq/data/n3", "  ftq recover /var/lib/ftq/data/n3 --apply"})
@@ -45,15 +46,15 @@ public final class RecoverCommand extends ShellCommand {
     @Parameters(
             paramLabel = "DIR",
             arity = "1..*",
-            description = "Data directories of stopped nodes, those with a node.json.")
+            description = "Data directories of stopped nodes; each contains a node.json.")
     private List<Path> directories;
 
-    @Option(names = "--apply", description = "Make a new cluster of the one with the newest log.")
+    @Option(names = "--apply", description = "Create a new cluster from the node with the newest log.")
     private boolean apply;
 
     @Option(
             names = "--allow-lost-chunks",
-            description = "With --apply: go on also if no directory has a good copy of some chunks of the backlog.")
+            description = "With --apply: continue even if some backlog chunks have no intact copy in any directory.")
     private boolean allowLostChunks;
 
     @Override
@@ -95,7 +96,7 @@ public final class RecoverCommand extends ShellCommand {
             throw new Failure(
                     ExitCode.REJECTED,
                     e.getMessage() + ", so nothing was changed; also give the directory of any other node, or add"
-                            + " --allow-lost-chunks to go on without these items");
+                            + " --allow-lost-chunks to continue without these items");
         }
     }
 
@@ -136,7 +137,7 @@ public final class RecoverCommand extends ShellCommand {
         story.add(newest.id() + " has the newest log, up to entry "
                 + newest.log().index() + ", and is the one to go on" + " with.");
         story.add("What may be lost: whatever " + names(recovery.lost()) + " acknowledged and " + newest.id()
-                + " did not get. That is what stood behind entry "
+                + " did not get. That is everything after entry "
                 + newest.log().index()
                 + ", usually the last moment, and all that happened while " + newest.id() + " was down or cut off.");
         long open = newest.log().index() - recovery.committedIndex();

@@ -16,15 +16,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code ftq bench}: how fast a cluster is. */
-@Command(name = "bench", description = "Measure a cluster.")
+@Command(name = "bench", description = "Run benchmarks.")
 @Subcommands({BenchCommands.Queue.class, BenchSequencer.class, BenchWire.class})
 public final class BenchCommands extends CommandGroup {
 
     @Command(
             name = "queue",
             description = {
-                "Put load on a queue of its own and measure throughput and latency.",
-                "Every client is a connection with a session and keeps so many operations on the way (closed loop)."
+                "Measure throughput and latency under load, on a separate benchmark queue.",
+                "Each client has one connection and one session, and keeps --outstanding operations in flight",
+                "(closed loop)."
             },
             footer = {
                 "",
@@ -58,33 +59,54 @@ public final class BenchCommands extends CommandGroup {
                 .column(Column.everywhere("errors"), BenchRun::errors)
                 .column(Column.onlyData("mainError"), BenchRun::mainError);
 
-        @Option(names = "--clients", paramLabel = "N", defaultValue = "64", description = "Connections; 64.")
+        @Option(
+                names = "--clients",
+                paramLabel = "N",
+                defaultValue = "64",
+                description = "Number of client connections (default: 64).")
         private int clients;
 
         @Option(
                 names = "--outstanding",
                 paramLabel = "N",
                 defaultValue = "1",
-                description = "Operations that each has on the way, 1 to 256; 1.")
+                description = "Operations in flight per client, 1 to 256 (default: 1).")
         private int outstanding;
 
-        @Option(names = "--seconds", paramLabel = "N", defaultValue = "10", description = "How long to measure; 10.")
+        @Option(
+                names = "--seconds",
+                paramLabel = "N",
+                defaultValue = "10",
+                description = "Measurement time in seconds (default: 10).")
         private int seconds;
 
-        @Option(names = "--warmup", paramLabel = "N", defaultValue = "3", description = "Seconds before that; 3.")
+        @Option(
+                names = "--warmup",
+                paramLabel = "N",
+                defaultValue = "3",
+                description = "Warm-up time in seconds (default: 3).")
         private int warmup;
 
         @Option(
                 names = "--operation",
                 paramLabel = "WHAT",
                 defaultValue = "push",
-                description = "push, pop, pairs (push and pop in turn), or all three; push.")
+                description =
+                        "Operation to measure: push, pop, pairs (alternating push and pop) or all (default: push).")
         private String operation;
 
-        @Option(names = "--size", paramLabel = "BYTES", defaultValue = "16", description = "Bytes of an item; 16.")
+        @Option(
+                names = "--size",
+                paramLabel = "BYTES",
+                defaultValue = "16",
+                description = "Item size in bytes (default: 16).")
         private int size;
 
-        @Option(names = "--prefill", paramLabel = "N", description = "Items in the queue before it is popped.")
+        @Option(
+                names = "--prefill",
+                paramLabel = "N",
+                description = "Number of items to push before pops are measured (default: 60000 for each second"
+                        + " of warm-up and measurement, at most 2000000).")
         private Long prefill;
 
         @Override

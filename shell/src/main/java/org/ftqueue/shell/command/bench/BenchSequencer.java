@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
         name = "sequencer",
         description = {
             "Measure how fast sequencer groups on this machine order messages, without queues.",
-            "Starts fresh members as processes for each share of loss. All send: first a few messages, from which",
-            "the latency is taken (sending to own delivery), then as many as they can. Every member must be",
-            "delivered the same messages in the same order, or there is no figure but an error.",
+            "Starts new member processes for each loss rate. All members send: first at a low rate to measure",
+            "latency (from sending to local delivery), then at full speed to measure throughput. The benchmark",
+            "fails unless all members deliver the same messages in the same order.",
             "For queue operations through clients: 'ftq --connect udp://… bench queue'."
         },
         footer = {
@@ -51,7 +51,11 @@ final class BenchSequencer extends ShellCommand {
             .column(Column.everywhere("p99Micros").titled("p99 µs"), run -> new Cell.Real(run.p99Micros(), 0))
             .column(Column.notPlain("drained"), MulticastRun::drained);
 
-    @Option(names = "--members", paramLabel = "N", defaultValue = "3", description = "Processes; 3.")
+    @Option(
+            names = "--members",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Number of member processes (default: 3).")
     private int members;
 
     @Option(
@@ -60,37 +64,49 @@ final class BenchSequencer extends ShellCommand {
             split = ",",
             defaultValue = "0",
             converter = FaultOptions.Share.class,
-            description = "Shares of datagrams that each member loses on receipt, one run each: 0,1%%,0.1; 0.")
+            description = "Loss rates for each member's incoming datagrams, with one run per rate, such as 0,1%%,0.1 "
+                    + "(default: 0).")
     private List<Double> losses;
 
     @Option(
             names = "--datagram",
             paramLabel = "BYTES",
             defaultValue = "60000",
-            description = "The most that one datagram carries, 512 to 60000; 60000.")
+            description = "Maximum datagram size in bytes, 512 to 60000 (default: 60000).")
     private int datagramBytes;
 
-    @Option(names = "--strict", description = "One message under each number, as in the textbook.")
+    @Option(
+            names = "--strict",
+            description = "Disable batching: one message per sequence number, as in the textbook protocol.")
     private boolean strict;
 
-    @Option(names = "--size", paramLabel = "BYTES", defaultValue = "32", description = "Bytes of a message; 32.")
+    @Option(
+            names = "--size",
+            paramLabel = "BYTES",
+            defaultValue = "32",
+            description = "Message size in bytes (default: 32).")
     private int size;
 
     @Option(
             names = "--warmup",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Seconds before the latency is measured, and again before the rate is; 3.")
+            description = "Warm-up time in seconds, before measuring latency and again before measuring throughput "
+                    + "(default: 3).")
     private int warmup;
 
     @Option(
             names = "--low",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Seconds of few messages, from which the latency is taken; 3.")
+            description = "Seconds to measure latency at a low message rate (default: 3).")
     private int low;
 
-    @Option(names = "--seconds", paramLabel = "N", defaultValue = "5", description = "How long to measure the rate; 5.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "Seconds to measure throughput (default: 5).")
     private int seconds;
 
     @Override

@@ -17,15 +17,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "wire",
         description = {
-            "Compare the binary protocol, gRPC and lines, for queues and chat: bytes, speed, lines of code.",
-            "Starts clusters of its own, and prints the tables of ratis-node/docs/wire-comparison.md.",
-            "Needs a clone of the sources that was built; the same as 'integration-tests/bench wire'."
+            "Compare the binary, gRPC and line protocols for queues and chat: bytes, speed, lines of code.",
+            "Starts its own clusters, and prints the tables of ratis-node/docs/wire-comparison.md.",
+            "Needs a built source checkout; same as 'integration-tests/bench wire'."
         },
         footer = {"", "Examples:", "  ftq bench wire          half an hour", "  ftq bench wire 1 1      a few minutes"})
 final class BenchWire extends ShellCommand {
     private static final String PROGRAM = "integration-tests/bench";
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "REPETITIONS", defaultValue = "5", description = "5.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "REPETITIONS",
+            defaultValue = "5",
+            description = "Number of repetitions (default: 5).")
     private int repetitions;
 
     @Parameters(
@@ -33,7 +38,7 @@ final class BenchWire extends ShellCommand {
             arity = "0..1",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "Of each measurement; 5.")
+            description = "Duration of each measurement in seconds (default: 5).")
     private int seconds;
 
     @Override

@@ -21,9 +21,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "check",
         description = {
-            "Check a recorded run: what clients saw, and in which order data centres showed writes.",
-            "Each guarantee is checked by itself: ok, broken, or unfinished if not all has arrived yet.",
-            "Exit code 1 if one is broken, 3 if all hold and something is unfinished, 7 if a record is damaged.",
+            "Check a recorded run: the reads of clients, and the order in which writes became visible.",
+            "Each guarantee gets its own result: ok, broken, or unfinished if some writes have not arrived yet.",
+            "Exit code 1 if a guarantee is broken, 3 if none is broken but some are unfinished, 7 if a record is",
+            "damaged.",
             "Plain output has two columns, separated by a tab: guarantee, result."
         },
         footer = {"", "Examples:", "  ftq causal check", "  ftq causal check /tmp/run -o json"})

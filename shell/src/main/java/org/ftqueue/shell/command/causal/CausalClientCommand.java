@@ -36,17 +36,18 @@ import picocli.CommandLine.Parameters;
         name = "client",
         description = {
             "Read and write at one data centre, the client's home.",
-            "Commands stand behind the name, in a file (-f), in standard input, or are typed on a terminal:",
+            "Give commands after the client name, in a file (-f), on standard input, or on a terminal:",
             "  lost, found, glad  post one of the three lines of the story",
-            "  say TEXT           post anything; so does a line that begins with no command",
-            "  wait SECONDS       pause, and let as many ticks pass on the client's Lamport clock; behind wait",
-            "                     alone, the number stands in the next line",
-            "  read               what the home shows, in the order in which it was shown, the newest 1,000",
+            "  say TEXT           post any text; a line that starts with no command is posted too",
+            "  wait SECONDS       pause, and advance the client's Lamport clock by that many ticks; if the",
+            "                     number is omitted, it is read from the next line",
+            "  read               list the newest 1,000 writes at the home, in the order they became visible",
             "  get KEY, put KEY VALUE, context, help, exit",
-            "Behind the name a text is one word, in quotes. What is written depends on all that this client",
-            "has read and written before. In a script, a write that is not shown within --deadline ends it",
-            "with code 3; it is not lost. Plain output: a write prints its version, get the value, read key",
-            "and value, separated by a tab."
+            "On the command line, quote a text as one argument. Each write depends on all earlier reads and",
+            "writes of this client. If a write is not visible within --deadline, a script exits with code 3; the",
+            "write is not lost.",
+            "Plain output: a write prints its version, get prints the value, and read prints key and value,",
+            "separated by a tab."
         },
         footer = {
             "",
@@ -56,8 +57,8 @@ import picocli.CommandLine.Parameters;
             "  ftq causal client carol --home 3 say 'hello, all' read",
             "  echo read | ftq causal client bob -o json",
             "",
-            "alice is at home in data centre 1 and bob in 2, and A and B are short for them; --home says",
-            "where anybody else is."
+            "The home of alice (or A) is data centre 1, and the home of bob (or B) is data centre 2.",
+            "For other clients, use --home."
         })
 final class CausalClientCommand extends ShellCommand {
     private static final Map<String, String> HOMES = Map.of("alice", "1", "bob", "2");
@@ -77,10 +78,10 @@ final class CausalClientCommand extends ShellCommand {
             arity = "0..1",
             paramLabel = "CLIENT",
             completionCandidates = Names.class,
-            description = "alice, bob, or any other name; on a terminal it is asked for.")
+            description = "Client name: alice, bob, or any other. On a terminal, ftq prompts for a missing name.")
     private String name;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "WORD", description = "What the client does.")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "WORD", description = "Commands for the client to run.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -90,7 +91,7 @@ final class CausalClientCommand extends ShellCommand {
             description = "The data centre where the client reads and writes.")
     private String home;
 
-    @Option(names = "-f", paramLabel = "FILE", description = "Do what the lines of this file say; - is standard input.")
+    @Option(names = "-f", paramLabel = "FILE", description = "Run the commands in this file; - is standard input.")
     private Path file;
 
     @Mixin
@@ -108,8 +109,8 @@ final class CausalClientCommand extends ShellCommand {
         DataCentreConfig where = RunOption.dataCentre(config, dataCentre);
         boolean reads = commands.isEmpty() && !readsFile();
         if (reads && shell.inputUse() == Invocation.InputUse.SCRIPT) {
-            throw Failure.usage("'causal client' reads lines from a person or a pipe; in a script, its commands stand"
-                    + " behind the name, or in a file: -f FILE");
+            throw Failure.usage("'causal client' reads lines from a person or a pipe; in a script, put its commands"
+                    + " after the name, or in a file: -f FILE");
         }
         try (ConnectedClient connected =
                 ConnectedClient.connect(where.id(), RunView.address(where), client, shell.deadline())) {
@@ -130,7 +131,7 @@ final class CausalClientCommand extends ShellCommand {
 
     private List<Typed> commands() {
         if (!words.isEmpty() && file != null) {
-            throw Failure.usage("commands and -f are given; one of them says what the client does");
+            throw Failure.usage("commands and -f are given; use only one of them");
         }
         List<Typed> commands = Typed.parse(words);
         for (Typed command : commands) {

@@ -14,16 +14,17 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "causal",
         description = {
-            "A store over three data centres that shows a write only where everything it depends on is shown.",
-            "Links between data centres may be slow or cut; each is given a delay of its own."
+            "Run a causally consistent store across three data centres.",
+            "A write becomes visible in a data centre only after all writes that it depends on.",
+            "Each link between data centres has its own delay, and can be cut."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq causal demo                               the story of Alice and Bob, by itself",
+            "  ftq causal demo                               play the story of Alice and Bob",
             "  ftq causal local start --delay 1-3=5s         three processes on this machine",
-            "  ftq causal client alice lost wait 2 found     Alice is at home in data centre 1",
-            "  ftq causal client bob                         Bob, in data centre 2, types what he does"
+            "  ftq causal client alice lost wait 2 found     Alice writes in data centre 1",
+            "  ftq causal client bob                         an interactive client in data centre 2"
         })
 @Subcommands({
     CausalDemo.class,
@@ -40,8 +41,8 @@ public final class CausalCommands extends CommandGroup {
     @Command(
             name = "status",
             description = {
-                "Show every data centre: its Lamport time, what it shows, what waits, its links.",
-                "One that does not answer is a row too. Exit code 4 if none answers.",
+                "Show each data centre's Lamport time, visible writes, stalled writes and links.",
+                "Unreachable data centres are listed too. Exit code 4 if none answers.",
                 "Plain output has five columns, separated by tabs: id, state, time, shown, stalled."
             },
             footer = {

@@ -21,17 +21,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "demo",
         description = {
-            "Show how an answer waits for what it answers.",
-            "Starts three data centres on this machine, with a slow link from 1 to 3, lets Alice and Bob",
-            "write, shows what each data centre sees and when, checks the run and draws it. Ends by itself;",
-            "no process stays."
+            "Show how a reply stays hidden until the message that it answers has arrived.",
+            "Starts three data centres on this machine, with a slow link from 1 to 3. Alice and Bob write, and",
+            "the demo shows when each data centre sees each write. It then checks the run, draws it, and stops",
+            "all its processes."
         },
         footer = {
             "",
             "Examples:",
             "  ftq causal demo                     in a temporary directory, which is removed afterwards",
             "  ftq causal demo --keep              keep it, for 'causal check' and 'causal diagram'",
-            "  ftq causal demo --dir /tmp/ring     in this one, which must be empty, and is kept"
+            "  ftq causal demo --dir /tmp/ring     use this empty directory, and keep it"
         })
 final class CausalDemo extends ShellCommand {
     private static final int DATA_CENTRES = 3;

@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "diagram",
         description = {
-            "Draw a recorded run: one HTML file with a space-time diagram, which needs nothing else.",
-            "Time runs along the lines of data centres and clients, arrows are writes, bars are stalls.",
-            "The run may still be going on. Prints the name of the file."
+            "Draw a recorded run as a space-time diagram in a self-contained HTML file.",
+            "Each data centre and client has a timeline; arrows are writes, and bars are stalls.",
+            "The run may still be in progress. Prints the name of the file."
         },
         footer = {
             "",
@@ -39,10 +39,10 @@ final class CausalDiagram extends ShellCommand {
     @Mixin
     private RecordArgument record;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Where to; " + DEFAULT_FILE + ".")
+    @Option(names = "--out", paramLabel = "FILE", description = "The file to write (default: " + DEFAULT_FILE + ").")
     private Path out;
 
-    @Option(names = "--shiviz", paramLabel = "FILE", description = "Write the run as text for ShiViz too.")
+    @Option(names = "--shiviz", paramLabel = "FILE", description = "Also write the run to this file as a ShiViz log.")
     private Path shiviz;
 
     @Override

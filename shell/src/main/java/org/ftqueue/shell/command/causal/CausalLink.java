@@ -31,12 +31,12 @@ import picocli.CommandLine.Parameters;
         name = "link",
         description = {
             "Show links between data centres, or slow, cut and heal one.",
-            "A link leads one way: 1 3 carries what data centre 1 writes to 3. Without words all links are shown.",
-            "  delay DELAY  what is written from now on is so late: 0s, 250ms, 5s, or random: 1s..5s",
-            "  cut          break the connection; what is on its way is lost, and no more is sent",
-            "  heal         connect again; what the other lacks is sent",
-            "  show         only show it",
-            "A change holds until the data centre that the link begins at ends; the file keeps what it says.",
+            "Links are one-way: 1 3 carries writes from data centre 1 to 3. Without arguments, shows all links.",
+            "  delay DELAY  delay future writes: 0s, 250ms, 5s, or a random time such as 1s..5s",
+            "  cut          close the connection, drop the writes in flight, and stop sending",
+            "  heal         reconnect, and send the writes that the receiver is missing",
+            "  show         show the link without changing it",
+            "A change lasts until the sending data centre stops. The configuration file is not changed.",
             "Plain output has five columns, separated by tabs: from, to, state, delay, onTheWay."
         },
         footer = {
@@ -70,7 +70,7 @@ final class CausalLink extends ShellCommand {
             arity = "0..1",
             paramLabel = "FROM",
             completionCandidates = DataCentreWords.class,
-            description = "Where it begins: 1, 2, 3, …")
+            description = "The sending data centre: 1, 2, 3, …")
     private String from;
 
     @Parameters(
@@ -78,7 +78,7 @@ final class CausalLink extends ShellCommand {
             arity = "0..1",
             paramLabel = "TO",
             completionCandidates = DataCentreWords.class,
-            description = "Where it ends.")
+            description = "The receiving data centre.")
     private String to;
 
     @Parameters(
@@ -89,7 +89,11 @@ final class CausalLink extends ShellCommand {
             description = "delay, cut, heal or show.")
     private String action;
 
-    @Parameters(index = "3", arity = "0..1", paramLabel = "DELAY", description = "With delay: how late, such as 5s.")
+    @Parameters(
+            index = "3",
+            arity = "0..1",
+            paramLabel = "DELAY",
+            description = "With delay: the link's delay, such as 5s.")
     private String delay;
 
     @Mixin

@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 /** {@code ftq causal local}: data centres that are processes of this machine, and what can happen to them. */
 @Command(
         name = "local",
-        description = "Data centres on this machine: real processes that can be paused and killed.",
+        description = "Run data centres on this machine, as processes that you can pause and kill.",
         footer = {
             "",
-            "All take --dir. Without it, 'start' means the run in your state directory, and the others mean",
-            "the one that was started last."
+            "All these commands accept --dir. By default, 'start' uses the run in your state directory, and the",
+            "other commands use the run that was started last."
         })
 @Subcommands({
     CausalLocalStart.class,
@@ -63,7 +63,7 @@ final class CausalLocal extends CommandGroup {
         @Parameters(
                 paramLabel = "DC",
                 completionCandidates = DataCentreWords.class,
-                description = "Which data centre: 1, 2, 3, …")
+                description = "Id of the data centre: 1, 2, 3, …")
         private String id;
 
         int in(LocalRun run) {
@@ -95,8 +95,8 @@ final class CausalLocal extends CommandGroup {
     @Command(
             name = "kill",
             description = {
-                "Kill a data centre's process, as a crash would (SIGKILL). Its clients have no home until it is",
-                "started again; nothing that was acknowledged is lost."
+                "Kill a data centre's process, as a crash would (SIGKILL).",
+                "Its clients cannot read or write until it restarts. No acknowledged write is lost."
             },
             footer = {"", "Examples:", "  ftq causal local kill 2"})
     static final class Kill extends DataCentreSignal {
@@ -107,7 +107,7 @@ final class CausalLocal extends CommandGroup {
 
     @Command(
             name = "pause",
-            description = "Stop a data centre in its tracks (SIGSTOP); what is sent to it waits.",
+            description = "Pause a data centre's process (SIGSTOP). Messages to it wait until it resumes.",
             footer = {"", "Examples:", "  ftq causal local pause 3"})
     static final class Pause extends DataCentreSignal {
         Pause() {
@@ -117,7 +117,7 @@ final class CausalLocal extends CommandGroup {
 
     @Command(
             name = "resume",
-            description = "Let a paused data centre go on (SIGCONT).",
+            description = "Resume a paused data centre (SIGCONT).",
             footer = {"", "Examples:", "  ftq causal local resume 3"})
     static final class Resume extends DataCentreSignal {
         Resume() {
@@ -127,7 +127,7 @@ final class CausalLocal extends CommandGroup {
 
     @Command(
             name = "restart",
-            description = "Start a dead data centre, or stop and start a living one; returns when its links are up.",
+            description = "Restart a data centre, whether it is running or dead. Returns when its links are up.",
             footer = {"", "Examples:", "  ftq causal local restart 2"})
     static final class Restart extends ShellCommand {
         @Mixin
@@ -141,7 +141,7 @@ final class CausalLocal extends CommandGroup {
             Map<Integer, Process> started = run.startDead(List.of(id), shell.environment());
             if (started.isEmpty()) {
                 throw new Failure(
-                        ExitCode.REJECTED, "data centre " + id + " was started by somebody else at the same moment");
+                        ExitCode.REJECTED, "data centre " + id + " was started by another command at the same time");
             }
             run.awaitLinked(started);
             return shell.print(Result.one(
@@ -168,7 +168,7 @@ final class CausalLocal extends CommandGroup {
 
     @Command(
             name = "stop",
-            description = "Stop all data centres; prints those that were running. What they keep stays.",
+            description = "Stop all data centres, and print those that were running. Their data is kept.",
             footer = {"", "Examples:", "  ftq causal local stop"})
     static final class Stop extends StopCommand {
         Stop() {

@@ -20,10 +20,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Start data centres as processes of this machine, or those of them that are dead.",
-            "Returns when all links are up. The run becomes the current one: 'causal' commands go to it from",
-            "then on. Without --dir it is always the same one, kept in your state directory with all that",
-            "was written."
+            "Start data centres as processes on this machine, or restart the dead ones.",
+            "Returns when all links are up. Later 'causal' commands use this run by default.",
+            "Without --dir, it reuses the run in your state directory, with all its data."
         },
         footer = {
             "",
@@ -36,13 +35,18 @@ final class CausalLocalStart extends ShellCommand {
     private static final int USUAL_DATA_CENTRES = 3;
     private static final int MAX_DATA_CENTRES = 9;
 
-    @Option(names = "--data-centres", paramLabel = "N", description = "How many a new run has, 1 to 9; 3.")
+    @Option(
+            names = "--data-centres",
+            paramLabel = "N",
+            description = "Number of data centres in a new run, 1 to 9 (default: 3).")
     private Integer dataCentres;
 
     @Mixin
     private LinkDelays delays;
 
-    @Option(names = "--fresh", description = "Begin a new run, and delete what the one before has left here.")
+    @Option(
+            names = "--fresh",
+            description = "Start a new run, and delete the data of the previous run in this directory.")
     private boolean fresh;
 
     @Override

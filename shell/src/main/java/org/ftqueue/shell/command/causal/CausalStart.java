@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
         name = "start",
         description = {
             "Run a data centre in the foreground.",
-            "Its log goes to standard output; SIGTERM or Ctrl-C stops it. They may be started in any order and at",
-            "any time, and find each other. What it has written is kept in DIR/ID, and is there again after any",
-            "crash. On a terminal it asks which data centre this is, if --dc does not say.",
-            "--set wins over FTQ_… variables, they over the file; 'ftq config show' tells what comes of it."
+            "Its log goes to standard output; SIGTERM or Ctrl-C stops it. Data centres may start in any order",
+            "and at any time, and connect to each other. Writes are stored in DIR/ID and survive crashes.",
+            "On a terminal, ftq prompts for the id if --dc is missing.",
+            "--set overrides FTQ_… variables, which override the file; 'ftq config show' shows the result."
         },
         footer = {
             "",
@@ -31,22 +31,22 @@ import picocli.CommandLine.Option;
             "  ftq causal start --config conf/causal-3.yaml --dc 1",
             "  ftq causal start --config conf/causal-3.yaml --dc 3 --dir /var/lib/causal",
             "",
-            "Without --dir, DIR is causal-NAME in the current directory, after the name of the run."
+            "Without --dir, DIR is causal-NAME in the current directory, where NAME is the name of the run."
         })
 final class CausalStart extends ShellCommand {
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The file of the run.")
+    @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the run.")
     private Path file;
 
     @Option(
             names = "--dc",
             paramLabel = "DC",
             completionCandidates = DataCentreWords.class,
-            description = "Which data centre this is: 1, 2, 3, …")
+            description = "Id of this data centre: 1, 2, 3, …")
     private String id;
 
     @Option(
             names = "--insecure",
-            description = "Listen beyond this machine, although there is no encryption and no authentication.")
+            description = "Allow listening on non-loopback addresses, without encryption or authentication.")
     private boolean insecure;
 
     @Mixin

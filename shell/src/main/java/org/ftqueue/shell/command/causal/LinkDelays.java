@@ -18,8 +18,8 @@ final class LinkDelays {
             names = "--delay",
             paramLabel = "FROM-TO=DELAY",
             description = {
-                "How long what FROM writes is on its way to TO: 1-3=5s, 2-1=250ms, or random: 1-3=1s..5s.",
-                "DELAY alone is that of every link. Repeatable."
+                "Delay of writes from FROM to TO: 1-3=5s, 2-1=250ms, or random: 1-3=1s..5s.",
+                "DELAY alone applies to every link. Repeatable."
             })
     private List<String> given = new ArrayList<>();
 

@@ -13,13 +13,13 @@ final class RecordArgument {
     @Parameters(
             paramLabel = "DIR",
             arity = "0..1",
-            description = "The directory of the run: what --dir was when it was started. Else the current run.")
+            description = "Directory of the run, as given by --dir when it started (default: the current run).")
     private Path directory;
 
     RecordedRun read(Invocation shell) throws IOException {
         RunOption.refuseConnect(shell);
         if (directory != null && shell.options().directory().isPresent()) {
-            throw Failure.usage("DIR and --dir are given; one of them names the run");
+            throw Failure.usage("DIR and --dir are given; use only one of them");
         }
         Path root = directory == null ? RunOption.local(shell).root() : directory;
         if (!Files.isDirectory(root)) {

@@ -17,7 +17,7 @@ final class RunOption {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The file of a run that 'ftq causal local start' did not start.")
+            description = "Configuration file of a run that was not started by 'ftq causal local start'.")
     private Path file;
 
     @Mixin

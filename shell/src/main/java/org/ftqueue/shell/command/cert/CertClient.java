@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "client",
         description = {
-            "Make the file with which a person or a program proves who it is.",
-            "The name is what rights are given to. Several people or programs may have one file in common.",
+            "Create a client certificate, which authenticates a person or a program.",
+            "Rights are granted to the name in it. Several people or programs may share one certificate.",
             CertificateTable.PLAIN
         },
         footer = {"", "Examples:", "  ftq cert client billing", "  ftq cert client 'Ann Lee' bob --days 30"})
@@ -31,7 +31,7 @@ final class CertClient extends ShellCommand {
 
     private static final Pattern NO_FILE_NAME = Pattern.compile("\\..*|.*[/\\p{Cntrl}].*", Pattern.DOTALL);
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Who it is; the file is called so, too.")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Client name, also used as the file name.")
     private List<String> names;
 
     @Mixin
@@ -56,7 +56,7 @@ final class CertClient extends ShellCommand {
                     + (name.isBlank() ? "none" : length));
         }
         if (TAKEN.matcher(name).matches()) {
-            throw Failure.usage("a client cannot be called '" + name + "', as a node or the authority is");
+            throw Failure.usage("a client cannot be called '" + name + "': that name is reserved for a node or the CA");
         }
         if (NO_FILE_NAME.matcher(name).matches()) {
             throw Failure.usage("a client's file has its name: '" + name

@@ -7,11 +7,11 @@ import picocli.CommandLine.Command;
 /** {@code ftq cert}. */
 @Command(
         name = "cert",
-        description = "Make, show and renew the certificates of nodes and clients.",
+        description = "Create, show and renew the TLS certificates of nodes and clients.",
         footer = {
             "",
-            "Each file holds a secret key: whoever has it is that node or client. --dir DIR is where they are; it",
-            "is 'certs' unless you say otherwise. Only the owner of the directory can read them."
+            "Each file contains a private key: anyone with the file can act as that node or client.",
+            "The files are stored in --dir DIR (default: certs). Only the directory's owner can read them."
         })
 @Subcommands({CertInit.class, CertNode.class, CertClient.class, CertShow.class, CertRenew.class})
 public final class CertCommands extends CommandGroup {}

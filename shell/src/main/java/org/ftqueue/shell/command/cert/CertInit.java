@@ -13,9 +13,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "init",
         description = {
-            "Make an authority: the key that certifies the nodes and clients of a cluster.",
-            "Whoever has certs/authority.pem can make more of them. Nodes and clients work without it: keep it",
-            "on one machine, or offline.",
+            "Create a certificate authority (CA), which signs a cluster's node and client certificates.",
+            "Anyone with certs/authority.pem can issue certificates. Nodes and clients do not need that file:",
+            "keep it on one machine, or offline.",
             CertificateTable.PLAIN
         },
         footer = {
@@ -36,7 +36,7 @@ final class CertInit extends ShellCommand {
 
     @Option(
             names = "--force",
-            description = "Write over an authority that is there; what it certified stays without one.")
+            description = "Overwrite an existing CA. The certificates that it issued are left without their CA.")
     private boolean force;
 
     @Override

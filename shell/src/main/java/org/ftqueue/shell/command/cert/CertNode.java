@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         description = {
-            "Make the file with which a node proves who it is, or those of all nodes of a cluster's file.",
-            "Nodes and ftq know each other by cluster and id, at any address. Other programs compare names:",
-            "those of --host, or what the cluster's file has as host.",
+            "Create the certificate of a node, or of every node in a configuration file.",
+            "Nodes and ftq verify the cluster name and node id, at any address. Other programs verify the host",
+            "name, which comes from --host or from the node's host in the configuration file.",
             CertificateTable.PLAIN
         },
         footer = {
@@ -33,7 +33,10 @@ import picocli.CommandLine.Parameters;
             "  ftq cert node n4 --host d.example,10.0.0.4"
         })
 final class CertNode extends ShellCommand {
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Which nodes: n1 or 1; all of --config.")
+    @Parameters(
+            paramLabel = "NODE",
+            arity = "0..*",
+            description = "Node ids, such as n1 or 1 (default: all nodes in --config).")
     private List<String> nodes = List.of();
 
     @Option(
@@ -41,7 +44,7 @@ final class CertNode extends ShellCommand {
             paramLabel = "NAME,…",
             split = AddressList.SEPARATOR,
             hideParamSyntax = true,
-            description = "Host names and IP addresses under which others reach the node.")
+            description = "Host names and IP addresses at which the node is reached.")
     private List<String> hosts;
 
     @Mixin

@@ -30,9 +30,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "renew",
         description = {
-            "Write files anew: the same names, a new key, and a new time in which they are good.",
-            "A file is replaced in one step, and whoever uses it reads it again by itself.",
-            "The authority keeps its key, so that what it certified stays good.",
+            "Renew certificates: same names, a new key and a new validity period.",
+            "Each file is replaced atomically, and the nodes and clients that use it reload it automatically.",
+            "The CA keeps its key, so the certificates that it issued stay valid.",
             CertificateTable.PLAIN
         },
         footer = {
@@ -51,7 +51,7 @@ final class CertRenew extends ShellCommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..*",
-            description = "Which files; all in the directory but the authority's.")
+            description = "Files to renew (default: all in the directory, except the CA's).")
     private List<Path> files = List.of();
 
     @Mixin
@@ -91,9 +91,8 @@ final class CertRenew extends ShellCommand {
     private CertifiedKey renewed(IdentityFile authority) {
         X509Certificate certificate = authority.certificate();
         if (!authority.authorities().contains(certificate)) {
-            throw Failure.configuration(
-                    "the certificate of '" + CertificateName.of(certificate).name()
-                            + "' was issued by another authority, which has to renew it");
+            throw Failure.configuration("the certificate of '"
+                    + CertificateName.of(certificate).name() + "' was issued by another CA, which has to renew it");
         }
         return CertificateAuthority.create(
                         certificate.getSubjectX500Principal(),

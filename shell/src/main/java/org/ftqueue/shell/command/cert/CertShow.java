@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         description = {
-            "Show whose certificates are in files, who issued them, and how long they are good.",
-            "Files of a company's own authority can be checked so before a node uses them. One that several",
-            "files have in common is shown once. Exit code 1 if one has expired, is not valid yet, lacks an",
+            "Show the subject, issuer and validity of the certificates in files.",
+            "Use it to check files from your company's CA before a node uses them. A certificate that occurs in",
+            "several files is shown once. Exit code 1 if a certificate has expired, is not valid yet, lacks an",
             "intermediate CA or has the wrong key usages.",
             CertificateTable.PLAIN
         },
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  ftq cert show company-root.crt -o json"
         })
 final class CertShow extends ShellCommand {
-    @Parameters(paramLabel = "FILE", arity = "0..*", description = "Which files; all in the directory.")
+    @Parameters(paramLabel = "FILE", arity = "0..*", description = "Files to show (default: all in the directory).")
     private List<Path> files = List.of();
 
     @Override

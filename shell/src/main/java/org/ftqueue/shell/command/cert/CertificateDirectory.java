@@ -64,8 +64,7 @@ record CertificateDirectory(Path path) {
     CertificateAuthority authority() throws IOException {
         Path file = file(AUTHORITY);
         if (!Files.exists(file)) {
-            throw Failure.configuration(
-                    "there is no authority in " + path + "; 'ftq cert init" + option() + "' makes one");
+            throw Failure.configuration("there is no CA in " + path + "; 'ftq cert init" + option() + "' makes one");
         }
         IdentityFile identity = IdentityFile.read(file);
         if (!isAuthority(identity.certificate())) {
@@ -94,8 +93,8 @@ record CertificateDirectory(Path path) {
     void requireFree(List<String> names, boolean force) {
         for (String name : names) {
             if (!force && Files.exists(file(name))) {
-                throw Failure.configuration(file(name) + " is there already; 'ftq cert renew "
-                        + ShellWord.of(file(name)) + option() + "' renews it, and --force writes another one over it");
+                throw Failure.configuration(file(name) + " already exists; 'ftq cert renew " + ShellWord.of(file(name))
+                        + option() + "' renews it, and --force overwrites it");
             }
         }
     }

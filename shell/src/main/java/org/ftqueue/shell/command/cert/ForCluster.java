@@ -13,10 +13,13 @@ final class ForCluster {
     /** As configuration files may have it. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name, as its configuration has it.")
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Name of the cluster, as in its configuration.")
     private String name;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The cluster's file, which has its name.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration file to read the cluster's name from.")
     private Path file;
 
     private ClusterConfig config;

@@ -38,13 +38,13 @@ final class Issuing {
     @Mixin
     private LifetimeOption lifetime;
 
-    @Option(names = "--force", description = "Write over files that are there.")
+    @Option(names = "--force", description = "Overwrite existing files.")
     private boolean force;
 
     @Option(
             names = "--request",
-            description =
-                    "Ask another authority: n1.csr is for it, and n1.pem gets the key. Add to n1.pem what it returns.")
+            description = "Create a certificate signing request (CSR) for an external CA: n1.csr is the request, and "
+                    + "n1.pem gets the private key. Append the CA's reply to n1.pem.")
     private boolean request;
 
     ForCluster cluster() {
@@ -84,11 +84,11 @@ final class Issuing {
         Optional<String> given = cluster.name();
         Optional<String> known = ShownCertificate.clusterOf(authority.identity().certificate());
         if (given.isPresent() && known.isPresent() && !given.equals(known)) {
-            throw Failure.usage("the authority in " + directory.path() + " is that of cluster " + known.get() + ", not "
-                    + given.get());
+            throw Failure.usage(
+                    "the CA in " + directory.path() + " belongs to cluster " + known.get() + ", not " + given.get());
         }
         return known.or(() -> given)
-                .orElseThrow(() -> Failure.usage("for which cluster? The authority in " + directory.path()
+                .orElseThrow(() -> Failure.usage("for which cluster? The CA in " + directory.path()
                         + " does not say; add --cluster NAME, or --config FILE of the cluster"));
     }
 
@@ -97,13 +97,12 @@ final class Issuing {
         X509Certificate own = authority.identity().certificate();
         Instant end = own.getNotAfter().toInstant();
         if (!end.isAfter(Instant.now())) {
-            throw Failure.configuration(
-                    "the authority's certificate has ended, on " + end + "; 'ftq cert renew FILE' renews it");
+            throw Failure.configuration("the CA certificate expired on " + end + "; 'ftq cert renew FILE' renews it");
         }
         if (end.isAfter(wanted.until())) {
             return wanted;
         }
-        shell.output().remark("it ends with the authority's own certificate, on " + end);
+        shell.output().remark("the certificate expires with the CA certificate, on " + end);
         return new Validity(wanted.from(), end);
     }
 }

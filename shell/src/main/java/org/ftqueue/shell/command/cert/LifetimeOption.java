@@ -15,7 +15,7 @@ final class LifetimeOption {
     @Option(
             names = "--days",
             paramLabel = "N",
-            description = "For how many days it is good: 3650 for an authority, 365 for others.")
+            description = "Validity in days (default: 3650 for a CA, 365 for other certificates).")
     private Integer days;
 
     /** From now on. */

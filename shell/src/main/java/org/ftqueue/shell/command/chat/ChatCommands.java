@@ -24,10 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "chat",
         description = {
-            "Chat: accounts, and messages that wait until they are read.",
-            "A login lasts as long as its process: the shell, a script or 'chat open'. Elsewhere",
-            "--as NAME logs in for one command and out again, which ends a login of the same",
-            "account in another place."
+            "Manage chat accounts, and send messages that are stored until they are read.",
+            "A login lasts as long as its process: the shell, a script or 'chat open'. For a single command,",
+            "--as NAME logs in and out again. That ends any other login of the same account."
         })
 @Subcommands({
     ChatCommands.Create.class,
@@ -44,7 +43,10 @@ public final class ChatCommands extends CommandGroup {
 
     /** A user's name, with a password nowhere near it. */
     static final class NameArgument {
-        @Parameters(index = "0", paramLabel = "NAME", description = "1 to 64 characters; case is ignored.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NAME",
+                description = "Account name of 1 to 64 characters, case-insensitive.")
         private String name;
 
         @Parameters(index = "1..*", hidden = true, paramLabel = "")
@@ -63,7 +65,7 @@ public final class ChatCommands extends CommandGroup {
         @Option(
                 names = "--as",
                 paramLabel = "NAME",
-                description = "Log in as this one for this command only, and out afterwards.")
+                description = "Log in to this account for this command only, and log out afterwards.")
         private String name;
 
         @Mixin
@@ -89,9 +91,9 @@ public final class ChatCommands extends CommandGroup {
     @Command(
             name = "create",
             description = {
-                "Make an account. Prints its id; does not log in.",
-                "It has a password if FTQ_PASSWORD or --password-file gives one, or --ask-password asks for it;",
-                "without one, anybody can log in to it."
+                "Create an account. Prints its id; does not log in.",
+                "Set a password with FTQ_PASSWORD, --password-file or --ask-password.",
+                "Anyone can log in to an account without a password."
             },
             footer = {
                 "",
@@ -130,7 +132,7 @@ public final class ChatCommands extends CommandGroup {
             name = "login",
             description = {
                 "Log in, until 'chat logout' or the end of this process.",
-                "Ends a login that the account has elsewhere. Prints how many messages wait."
+                "Ends any other login of the account. Prints the number of unread messages."
             },
             footer = {"", "Examples:", "  chat login alice", "  ftq -e 'chat login alice; chat read; chat send bob hi'"
             })
@@ -161,7 +163,7 @@ public final class ChatCommands extends CommandGroup {
 
     @Command(
             name = "logout",
-            description = "Log out whoever is logged in in this process.",
+            description = "Log out of the account that this process is logged in to.",
             footer = {"", "Examples:", "  chat logout"})
     static final class LogOut extends ShellCommand {
         @Override
@@ -174,7 +176,10 @@ public final class ChatCommands extends CommandGroup {
 
     @Command(
             name = "whoami",
-            description = "Print who is logged in in this process; exit code 5 if nobody is, or not any more.",
+            description = {
+                "Print the account that this process is logged in to.",
+                "Exit code 5 if there is no login, or the login has ended."
+            },
             footer = {"", "Examples:", "  chat whoami", "  ftq chat whoami --as alice      is the password right?"})
     static final class WhoAmI extends ShellCommand {
         @Mixin
@@ -195,15 +200,17 @@ public final class ChatCommands extends CommandGroup {
     @Command(
             name = "delete",
             description = {
-                "Delete one's own account; the name is free again afterwards.",
-                "Refused while messages wait, unless --force throws them away. Prints how many those were."
+                "Delete your account, which frees its name.",
+                "Fails if there are unread messages, unless --force is given. Prints how many were deleted."
             },
             footer = {"", "Examples:", "  chat delete", "  ftq chat delete --as alice --force --yes"})
     static final class Delete extends ShellCommand {
         @Mixin
         private UserOptions as;
 
-        @Option(names = "--force", description = "Also if messages wait; they are thrown away.")
+        @Option(
+                names = "--force",
+                description = "Delete the account even if it has unread messages; they are deleted too.")
         private boolean force;
 
         @Override

@@ -35,7 +35,8 @@ final class ChatList extends ShellCommand {
             arity = "0..1",
             paramLabel = "PATTERN",
             defaultValue = "",
-            description = "Names to list, whole, case ignored: * is any run of characters, ? any one, \\ quotes.")
+            description = "Case-insensitive pattern for the whole name: * matches any text, ? one character, and a "
+                    + "backslash escapes the next character.")
     private String pattern;
 
     @Option(names = "--regex", description = "The pattern is a regular expression (RE2).")

@@ -16,16 +16,16 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "open",
         description = {
-            "Log in and chat: messages appear as they come, and lines that are typed are sent.",
-            "  NAME: TEXT     send to somebody",
-            "  /to NAME       everything that follows goes to this one; /to alone ends that",
-            "  /list PATTERN  who has an account",
-            "  /quit          log out and leave; so do Ctrl-D and Ctrl-C",
-            "A message leaves the inbox when it has been shown. When the node dies, another one",
-            "takes over. Exit code 5 if the account logs in elsewhere, which ends this login.",
-            "Where no terminal is, the same lines are read from standard input, messages are",
-            "printed as by 'chat read', the first line that fails ends it, and at the end of the",
-            "input what waits is printed."
+            "Log in and chat interactively: messages appear as they arrive, and typed lines are sent.",
+            "  NAME: TEXT     send TEXT to NAME",
+            "  /to NAME       send all following lines to NAME; /to alone turns this off",
+            "  /list PATTERN  list accounts",
+            "  /quit          log out and exit; same as Ctrl-D and Ctrl-C",
+            "A message is removed from the inbox after it is shown. If the node fails, the chat fails over to",
+            "another node. Exit code 5 if the account logs in elsewhere, which ends this login.",
+            "Without a terminal, lines are read from standard input, and messages are printed as by 'chat read'.",
+            "The command then exits at the first line that fails, or prints the unread messages at the end of",
+            "the input."
         },
         footer = {"", "Examples:", "  ftq chat open alice", "  echo 'bob: lunch?' | ftq chat open alice -o json"})
 final class ChatOpen extends ShellCommand {

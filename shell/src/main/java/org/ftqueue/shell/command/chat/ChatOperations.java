@@ -39,7 +39,10 @@ final class ChatOperations {
         } catch (Failure failure) {
             if (failure.code() == ExitCode.UNKNOWN) {
                 throw new Failure(
-                        failure.code(), failure.getMessage() + "; 'ftq chat list' tells", failure.request(), failure);
+                        failure.code(),
+                        failure.getMessage() + "; 'ftq chat list' shows the accounts",
+                        failure.request(),
+                        failure);
             }
             throw failure;
         }

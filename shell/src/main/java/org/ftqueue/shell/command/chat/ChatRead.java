@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "read",
         description = {
-            "Deliver the messages that wait, oldest first; exit code 3 if there are none.",
-            "They leave the inbox when they have been printed, unless --no-ack keeps them.",
+            "Print unread messages, oldest first; exit code 3 if there are none.",
+            "Printed messages are removed from the inbox, unless --no-ack is given.",
             "Plain output has three columns, separated by tabs: id, sender, text."
         },
         footer = {
@@ -28,10 +28,10 @@ import picocli.CommandLine.Option;
             "  chat read --no-ack -o json"
         })
 final class ChatRead extends ShellCommand {
-    @Option(names = "--count", paramLabel = "N", description = "At most so many (all).")
+    @Option(names = "--count", paramLabel = "N", description = "Maximum number of messages (default: all).")
     private Integer count;
 
-    @Option(names = "--no-ack", description = "Leave them in the inbox: they will be delivered again.")
+    @Option(names = "--no-ack", description = "Keep the messages in the inbox, so that they are delivered again.")
     private boolean keep;
 
     @Mixin

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
         name = "send",
         customSynopsis = {"ftq chat send [OPTIONS] TO TEXT…", "       ftq chat send [OPTIONS] TO --file FILE"},
         description = {
-            "Send a message: at once if the recipient is logged in, otherwise it waits.",
-            "Prints nothing where the output is not a terminal. A file is UTF-8, or UTF-16 with a byte-order",
-            "mark; its lines end with line feeds in the message, whatever system saved it."
+            "Send a message. It is delivered at once if the recipient is logged in, and stored otherwise.",
+            "Prints nothing unless the output is a terminal. A file must be UTF-8, or UTF-16 with a byte-order",
+            "mark. Its line endings are converted to line feeds."
         },
         footer = {
             "",
@@ -44,7 +44,10 @@ final class ChatSend extends ShellCommand implements DashedWords {
     @Parameters(index = "1..*", paramLabel = "TEXT", description = "Words of the message, 64 KiB at most.")
     private List<String> words = List.of();
 
-    @Option(names = "--file", paramLabel = "FILE", description = "The message; - is standard input.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Read the message from this file; - is standard input.")
     private Path file;
 
     @Mixin
@@ -57,7 +60,7 @@ final class ChatSend extends ShellCommand implements DashedWords {
             throw Failure.usage(
                     file == null
                             ? "nothing to send: give a text, or --file FILE (- is standard input)"
-                            : "a text and --file are given; one of them is to be sent");
+                            : "a text and --file are given; use only one of them");
         }
         String text = file == null ? String.join(" ", words) : ofFile(shell);
         check(text);

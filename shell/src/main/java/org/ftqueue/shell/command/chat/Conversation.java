@@ -81,7 +81,7 @@ final class Conversation implements AutoCloseable {
      */
     ExitCode run(Lines lines) throws IOException {
         return whileLoggedIn(() -> {
-            view.remark("You are " + Cell.visible(user.name()) + ". /help tells what can be typed; Ctrl-D leaves.");
+            view.remark("You are " + Cell.visible(user.name()) + ". /help lists the commands; Ctrl-D leaves.");
             Optional<String> line = lines.next(prompt());
             while (line.isPresent() && obey(line.get())) {
                 line = lines.next(prompt());

@@ -19,7 +19,7 @@ final class PasswordOptions {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "The password is the first line of this file; without it, FTQ_PASSWORD counts.")
+            description = "Read the password from the first line of this file (default: use FTQ_PASSWORD).")
     private Path file;
 
     /** Only to say what would be right. */
@@ -43,17 +43,18 @@ final class PasswordOptions {
             return given.get();
         }
         return asked("Password of " + name + ": ", shell)
-                .orElseThrow(() -> Failure.usage("'" + name + "' has a password, and nobody can be asked for it here;"
-                        + " give --password-file FILE, or set " + VARIABLE));
+                .orElseThrow(
+                        () -> Failure.usage("'" + name + "' has a password, and there is no terminal to prompt for it;"
+                                + " give --password-file FILE, or set " + VARIABLE));
     }
 
     /** A new one, typed twice. */
     char[] chosen(String name, Invocation shell) throws IOException {
-        String nobody = "nobody can be asked for a password here; give --password-file FILE, or set " + VARIABLE;
+        String nobody = "there is no terminal to prompt for a password; give --password-file FILE, or set " + VARIABLE;
         char[] first = asked("New password of " + name + ": ", shell).orElseThrow(() -> Failure.usage(nobody));
         char[] second = asked("Once more: ", shell).orElseThrow(() -> Failure.usage(nobody));
         if (!Arrays.equals(first, second)) {
-            throw Failure.usage("the two were not the same; no account was made");
+            throw Failure.usage("the passwords do not match; no account was created");
         }
         return first;
     }

@@ -30,9 +30,9 @@ sealed interface TypedLine {
     List<String> COMMANDS = List.of("/to ", "/list ", "/help", "/quit");
 
     List<String> HELP = List.of(
-            "NAME: TEXT     send to somebody; a name can have blanks in it",
-            "/to NAME       everything that follows goes to this one; /to alone ends that",
-            "/list PATTERN  who has an account: * is any run of characters, ? any one",
+            "NAME: TEXT     send TEXT to NAME; a name may contain spaces",
+            "/to NAME       send all following lines to NAME; /to alone turns this off",
+            "/list PATTERN  list accounts: * matches any text, ? one character",
             "/quit          log out and leave; so do Ctrl-D and Ctrl-C",
             "//TEXT         text that begins with a slash");
 
@@ -76,11 +76,11 @@ sealed interface TypedLine {
         int colon = text.indexOf(':');
         String name = colon < 0 ? "" : text.substring(0, colon).strip();
         if (name.isEmpty()) {
-            return new Mistake("to whom? Type 'NAME: TEXT', or '/to NAME' first; /help tells more");
+            return new Mistake("to whom? Type 'NAME: TEXT', or '/to NAME' first; /help lists the commands");
         }
         String rest = text.substring(colon + 1).strip();
         return rest.isEmpty()
-                ? new Mistake("there is no text behind '" + name + ":'; nothing was sent")
+                ? new Mistake("there is no text after '" + name + ":'; nothing was sent")
                 : new Message(name, rest);
     }
 }

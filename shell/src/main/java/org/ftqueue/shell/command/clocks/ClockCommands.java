@@ -17,9 +17,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "clocks",
         description = {
-            "A scale model of machines of different speeds with Lamport clocks.",
-            "Run them, in real time as processes or in virtual time; compare runs; find where a slow machine",
-            "stops keeping up with what it is told."
+            "Simulate machines that run at different speeds and keep Lamport clocks.",
+            "Run them as processes in real time, or in virtual time. Compare runs, and find the speed at which a",
+            "slow machine can no longer keep up with its incoming messages."
         })
 @Subcommands({ClockRun.class, ClockExperiment.class, ClockSweep.class, ClockReport.class, ClockMachineCommand.class})
 public final class ClockCommands extends CommandGroup {

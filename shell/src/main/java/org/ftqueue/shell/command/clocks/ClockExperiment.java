@@ -22,13 +22,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "experiment",
         description = {
-            "Make the same runs under four conditions, and compare them.",
-            "As they are, with rates that vary less, with fewer internal events, and with both. Run k has the",
-            "same seed in all series, so what differs is the condition. Runs follow each other; real ones take",
-            "their time: 20 minutes as shipped. The directory gets one for each series, with run-1, run-2 …, and",
-            "the report. Ctrl-C ends it with what there is. Plain output has seven columns: series, run, rates,",
-            "longest jump, longest queue, how far the clocks are apart at the end, and breaks of the clock",
-            "condition."
+            "Repeat the same runs under four conditions, and compare them.",
+            "The four series are: baseline, a narrower range of rates, fewer internal events, and both changes.",
+            "Run k has the same seed in every series, so only the condition differs. Runs are sequential; in",
+            "real time they take 20 minutes with the defaults.",
+            "The output directory gets the report and one subdirectory per series, with run-1, run-2 …",
+            "Ctrl-C stops early and reports the results so far.",
+            "Plain output has seven columns: series, run, rates, longest jump, longest queue, final clock drift,",
+            "and violations of the clock condition."
         },
         footer = {
             "",
@@ -49,21 +50,25 @@ final class ClockExperiment extends ShellCommand {
     @Mixin
     private ClockOutput output;
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "5", description = "In each series; 5.")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "Number of runs in each series (default: 5).")
     private int runs;
 
     @Option(
             names = "--narrow-range",
             paramLabel = "N..N",
             defaultValue = "3..4",
-            description = "From which rates are drawn that vary less; 3..4.")
+            description = "Range of the random rates in the series with a narrower range (default: 3..4).")
     private String narrowRange;
 
     @Option(
             names = "--small-die",
             paramLabel = "SIDES",
             defaultValue = "5",
-            description = "The die with fewer internal events; 5.")
+            description = "Sides of the die in the series with fewer internal events (default: 5).")
     private String smallDie;
 
     /** @param changes what is said instead of the options, or beside them */
@@ -86,7 +91,7 @@ final class ClockExperiment extends ShellCommand {
             }
         }
         if (ticks > MOST_TICKS) {
-            throw Failure.usage("these runs are %d ticks, and a report has room for %d: fewer --runs or --seconds"
+            throw Failure.usage("these runs are %d ticks, and a report holds at most %d; use fewer --runs or --seconds"
                     .formatted(ticks, MOST_TICKS));
         }
         Path directory = output.directory();
@@ -113,7 +118,8 @@ final class ClockExperiment extends ShellCommand {
 
     private void check(PlanWords words) {
         if (words.says(PlanKey.RATES)) {
-            throw Failure.usage("an experiment compares ranges of rates, so it draws them: --rate-range, not --rates");
+            throw Failure.usage(
+                    "an experiment compares ranges of rates, so they are random; use --rate-range, not --rates");
         }
         if (runs < 1 || runs > MOST_RUNS) {
             throw Failure.usage("--runs is 1 to " + MOST_RUNS + ", not " + runs);

@@ -15,16 +15,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "machine",
         hidden = true,
-        description = "One machine of a run, started by 'ftq clocks run', which talks with it.",
+        description = "Run one machine of a run. 'ftq clocks run' starts and controls this process.",
         footer = {"", "Examples:", "  ftq clocks machine clocks-1 A 0"})
 final class ClockMachineCommand extends ShellCommand {
-    @Parameters(index = "0", paramLabel = "DIR", description = "Of the run.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "Directory of the run.")
     private Path directory;
 
-    @Parameters(index = "1", paramLabel = "MACHINE", description = "A, B, C …")
+    @Parameters(index = "1", paramLabel = "MACHINE", description = "Name of the machine: A, B, C …")
     private String name;
 
-    @Parameters(index = "2", paramLabel = "PORT", description = "0 for any that is free.")
+    @Parameters(index = "2", paramLabel = "PORT", description = "Port to listen on; 0 picks a free port.")
     private int port;
 
     @Override

@@ -24,10 +24,11 @@ final class ClockOutput {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "A directory that is not there yet, or empty; clocks-1, clocks-2 … here.")
+            description = "Output directory, which must be new or empty (default: clocks-1, clocks-2 … in the current "
+                    + "directory).")
     private Path out;
 
-    @Option(names = "--force", description = "With --out: remove what an earlier command wrote there.")
+    @Option(names = "--force", description = "With --out: delete the output of an earlier command in that directory.")
     private boolean force;
 
     /**

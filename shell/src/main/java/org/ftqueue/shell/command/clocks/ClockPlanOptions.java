@@ -18,67 +18,78 @@ final class ClockPlanOptions {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "A file that says the same; options win. A run's own run.yaml makes that run again.")
+            description =
+                    "Read these settings from a file; options override it. Pass a run's run.yaml to repeat that run.")
     private Path config;
 
     @Option(
             names = "--machines",
             paramLabel = "N",
-            description = "How many, 2 to 26; 3, or as many as there are rates.")
+            description = "Number of machines, 2 to 26 (default: 3, or the number of --rates).")
     private String machines;
 
     @Option(names = "--rates", paramLabel = "N,N,…", description = "Ticks per second of each machine.")
     private String rates;
 
-    @Option(names = "--rate-range", paramLabel = "N..N", description = "Draw the rates from this range; 1..6.")
+    @Option(
+            names = "--rate-range",
+            paramLabel = "N..N",
+            description = "Range from which the rates are chosen at random (default: 1..6).")
     private String rateRange;
 
     @Option(
             names = "--die",
             paramLabel = "SIDES",
-            description =
-                    "Faces 1, 2 and 3 send to the next machine, the one after and all others, the rest are internal"
-                            + " events; 10.")
+            description = "Sides of the die (default: 10). A 1 sends to the next machine, a 2 to the machine after "
+                    + "that, and a 3 to all others. The other sides are internal events.")
     private String die;
 
-    @Option(names = "--internal", paramLabel = "N", description = "How many faces are internal, instead of --die.")
+    @Option(
+            names = "--internal",
+            paramLabel = "N",
+            description = "Number of sides that are internal events, instead of --die.")
     private String internal;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long; 60.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of a run in seconds (default: 60).")
     private String seconds;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Of rates that are drawn, phases and dice; another one for each run, which is told.")
+            description =
+                    "Random seed for rates, phases and dice (default: a new seed for each run, which is printed).")
     private String seed;
 
-    @Option(names = "--virtual", description = "In virtual time: at once, and the same files for the same seed.")
+    @Option(
+            names = "--virtual",
+            description = "Run in virtual time, without waiting. The same seed produces the same files.")
     private boolean virtual;
 
     @Option(
             names = "--send-to-all",
             paramLabel = "HOW",
-            description = "Advances the clock once, or for each message; once.")
+            description =
+                    "Whether a send to all machines advances the clock 'once', or for 'each' message (default: once).")
     private String sendToAll;
 
     @Option(
             names = "--queue-length",
             paramLabel = "WHEN",
-            description = "A receive logs the length before or after it takes the message; after.")
+            description = "Whether a receive logs the queue length 'before' or 'after' it takes the message (default: "
+                    + "after).")
     private String queueLength;
 
     @Option(
             names = "--stamp",
             paramLabel = "WHEN",
-            description = "A message carries the clock before or after the send advanced it; after. Before breaks"
-                    + " Lamport's clock condition, which is there to be seen.")
+            description = "Whether a message carries the clock value from 'before' or 'after' the send advanced it "
+                    + "(default: after). Use 'before' to see Lamport's clock condition violated.")
     private String stamp;
 
     @Option(
             names = "--network-micros",
             paramLabel = "N",
-            description = "How long a message takes in virtual time; 100.")
+            description = "Network latency in virtual time, in microseconds (default: 100).")
     private String networkMicros;
 
     @Option(
@@ -86,7 +97,7 @@ final class ClockPlanOptions {
             paramLabel = "DURATION",
             defaultValue = "5m",
             converter = GlobalOptions.Positive.class,
-            description = "How long to wait for the processes of a run to start: 30s, 10m; 5m.")
+            description = "Timeout for the processes of a run to start, such as 30s or 10m (default: 5m).")
     private Duration patience;
 
     /** For a real run to begin. */
@@ -118,7 +129,7 @@ final class ClockPlanOptions {
 
     /** Mistakes in the file are those of its author, whatever options say instead. */
     private PlanWords file() {
-        String text = ConfigText.read(config, "'ftq clocks run --help' tells what can stand in one");
+        String text = ConfigText.read(config, "'ftq clocks run --help' lists the settings for such a file");
         try {
             Map<String, String> values = PlanYaml.read(config.toString(), text, RunRecordYaml.OWN_KEYS);
             PlanWords words = PlanYaml.words(config.toString(), values);

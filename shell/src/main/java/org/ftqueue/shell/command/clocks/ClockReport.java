@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "report",
         description = {
-            "Write the report of a run, an experiment or a sweep anew, from its logs.",
-            "The directory is one that 'ftq clocks run', 'experiment' or 'sweep' wrote. Logs that end early, or",
-            "in the middle of a line, are reported as far as they go."
+            "Regenerate the report of a run, an experiment or a sweep from its logs.",
+            "DIR is the output directory of 'ftq clocks run', 'experiment' or 'sweep'. A truncated log is",
+            "reported as far as it goes, even if it ends in the middle of a line."
         },
         footer = {"", "Examples:", "  ftq clocks report clocks-1", "  ftq clocks report clocks-1 -o json"})
 final class ClockReport extends ShellCommand {
-    @Parameters(index = "0", paramLabel = "DIR", description = "What was given as --out.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "The directory that was given as --out.")
     private Path directory;
 
     @Override

@@ -20,13 +20,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "run",
         description = {
-            "Let machines of different speeds run for a while, and look at their clocks.",
-            "Each machine is a process, joined to all others by TCP, or all are in one virtual time. Every tick",
-            "takes a message that waits, or else throws the die. The directory gets run.yaml, a log for each",
-            "machine (A.csv, B.csv …), run.shiviz for the program ShiViz, and the report. A machine that dies is",
-            "told of and the others go on; Ctrl-C ends the run with what there is. Plain output has six columns:",
-            "machine, rate, ticks per second as achieved, messages still queued, clock, and how far it is behind",
-            "the leading one."
+            "Run machines at different speeds, and report on their Lamport clocks.",
+            "Each machine is a process connected to all others by TCP, or all run together in virtual time. On",
+            "each tick, a machine takes a queued message, or rolls the die if there is none.",
+            "The output directory gets run.yaml, a log for each machine (A.csv, B.csv …), run.shiviz for ShiViz,",
+            "and the report. If a machine crashes, this is reported and the others continue.",
+            "Ctrl-C stops early and reports the results so far.",
+            "Plain output has six columns: machine, rate, achieved ticks per second, messages still queued,",
+            "clock, and lag behind the leading clock."
         },
         footer = {
             "",
@@ -49,7 +50,7 @@ final class ClockRun extends ShellCommand {
             names = "--port",
             paramLabel = "FIRST",
             defaultValue = "0",
-            description = "Ports of the machines from this one on; free ones.")
+            description = "First of the consecutive ports for the machines (default: any free ports).")
     private int firstPort;
 
     @Override

@@ -32,11 +32,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sweep",
         description = {
-            "Find where a slow machine stops keeping up, by thousands of virtual runs.",
+            "Find the rate at which a slow machine stops keeping up, using thousands of virtual runs.",
             "One machine is slow and all others have one faster rate; both rates, the die and the number of",
             "machines are varied. The directory gets sweep.csv with a line for each combination, and the report.",
-            "Plain output has four columns: machines, die, fast rate, and the lowest slow rate from which on it",
-            "keeps up, if there is one. Ctrl-C ends it with what there is."
+            "Ctrl-C stops early and reports the results so far.",
+            "Plain output has four columns: machines, die, fast rate, and the lowest rate from which the slow",
+            "machine keeps up, if there is one."
         },
         footer = {
             "",
@@ -62,7 +63,7 @@ final class ClockSweep extends ShellCommand {
             paramLabel = "N..N",
             defaultValue = "1..6",
             converter = NumberList.class,
-            description = "Ticks per second of the slow machine, also 1,2,4; 1..6.")
+            description = "Ticks per second of the slow machine, as a range or a list such as 1,2,4 (default: 1..6).")
     private NumberList.Numbers slowRates;
 
     @Option(
@@ -70,7 +71,7 @@ final class ClockSweep extends ShellCommand {
             paramLabel = "N..N",
             defaultValue = "1..12",
             converter = NumberList.class,
-            description = "Of the others; 1..12.")
+            description = "Ticks per second of the other machines (default: 1..12).")
     private NumberList.Numbers fastRates;
 
     @Option(
@@ -78,7 +79,7 @@ final class ClockSweep extends ShellCommand {
             paramLabel = "N,N,…",
             defaultValue = "4,6,10,20",
             converter = NumberList.class,
-            description = "Numbers of sides; 4,6,10,20.")
+            description = "Numbers of die sides to try (default: 4,6,10,20).")
     private NumberList.Numbers dice;
 
     @Option(
@@ -86,20 +87,28 @@ final class ClockSweep extends ShellCommand {
             paramLabel = "N,N,…",
             defaultValue = "3,5",
             converter = NumberList.class,
-            description = "How many; 3,5.")
+            description = "Numbers of machines to try (default: 3,5).")
     private NumberList.Numbers machines;
 
     @Option(
             names = "--runs",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Of each combination, 2 or more; 10.")
+            description = "Runs for each combination, at least 2 (default: 10).")
     private int runs;
 
-    @Option(names = "--seconds", paramLabel = "N", defaultValue = "600", description = "Of each run, 4 or more; 600.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            defaultValue = "600",
+            description = "Duration of each run in seconds, at least 4 (default: 600).")
     private long seconds;
 
-    @Option(names = "--seed", paramLabel = "N", defaultValue = "1", description = "Of the first run; 1.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Random seed of the first run (default: 1).")
     private long seed;
 
     @Mixin

@@ -11,11 +11,12 @@ import picocli.CommandLine.Command;
 /** {@code ftq cluster}: the nodes and how they are. */
 @Command(
         name = "cluster",
-        description = "The nodes of a cluster: how they are, who belongs to it, who leads.",
+        description = "Show and manage a cluster's health, membership and leader.",
         footer = {
             "",
-            "To look at a cluster: 'ftq status' in one line, 'cluster status' node by node, 'cluster health' for",
-            "scripts and alarms, 'ftq top' while it works, and 'ftq doctor' when something is wrong."
+            "To monitor a cluster, use 'ftq status' for a summary, 'cluster status' for each node,",
+            "'cluster health' for scripts and alerts, 'ftq top' for a live view, and 'ftq doctor' to diagnose",
+            "problems."
         })
 @Subcommands({
     ClusterCommands.Status.class,
@@ -34,7 +35,7 @@ public final class ClusterCommands extends CommandGroup {
     @Command(
             name = "status",
             description = {
-                "Show every node; those that do not answer are rows too. Exit code 4 if none answers.",
+                "Show the status of every node, including unreachable nodes. Exit code 4 if none answers.",
                 "Plain output has four columns, separated by tabs: id, role, state, term.",
                 "A narrow terminal shows fewer columns; -o json and -o csv have all of them."
             },

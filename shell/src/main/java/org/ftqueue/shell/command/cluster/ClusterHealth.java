@@ -17,11 +17,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "health",
         description = {
-            "Say in one line how the cluster is.",
-            "Exit code 0: healthy; 1: degraded, it works but a node is missing; 4: no quorum. Whether there is a",
-            "quorum is found out by a strict read, not by asking what nodes believe."
+            "Print the health of the cluster in one line.",
+            "Exit code 0: healthy; 1: degraded (available, but a node is missing); 4: no quorum.",
+            "The quorum is tested with a linearizable read, not taken from the status that nodes report."
         },
-        footer = {"", "Examples:", "  ftq cluster health", "  ftq cluster health --deadline 2s || echo call somebody"})
+        footer = {"", "Examples:", "  ftq cluster health", "  ftq cluster health --deadline 2s || echo unhealthy"})
 final class ClusterHealth extends ShellCommand {
 
     @Override

@@ -20,9 +20,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "members",
         description = {
-            "Show who belongs to the cluster, as its log has it: all of them vote.",
-            "A node that lost its disk and was replaced has another incarnation than before. Lag: how many",
-            "entries of the log a node has not applied yet.",
+            "List the members of the cluster, as recorded in its log. All members vote.",
+            "A node gets a new incarnation when it is replaced after losing its disk.",
+            "Lag is the number of log entries that a node has not applied yet.",
             "Plain output has four columns, separated by tabs: id, incarnation, role, address."
         },
         footer = {"", "Examples:", "  ftq cluster members", "  ftq cluster members -o json"})
@@ -73,7 +73,7 @@ final class ClusterMembers extends ShellCommand {
                 Field.onlyData("index", membership.index()),
                 Field.onlyData("changing", membership.changing())));
         if (membership.changing() && shell.output().forPeople()) {
-            shell.output().remark("they are being changed: these are the members of before and after");
+            shell.output().remark("a membership change is in progress: both old and new members are listed");
         }
     }
 

@@ -18,15 +18,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "upgrade",
         description = {
-            "Let the cluster use what is new in the version that all its nodes run by now. Prints its level.",
-            "Until then every node can go back to the version before; afterwards none can.",
-            "Refused while a node runs an earlier version or does not answer. Asked again, it changes nothing."
+            "Finalize an upgrade: enable the features of the version that all nodes now run.",
+            "Prints the cluster's level. Nodes can roll back to the previous version before this command, but",
+            "not after it.",
+            "Fails while a node runs an earlier version or is unreachable. Running it again changes nothing."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  ftq cluster upgrade",
-            "  ftq cluster status      which level and versions there are"
+        footer = {"", "Examples:", "  ftq cluster upgrade", "  ftq cluster status      show the level and the versions"
         })
 final class ClusterUpgrade extends ShellCommand {
     @Override

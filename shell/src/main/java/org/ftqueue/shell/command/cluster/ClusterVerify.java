@@ -24,9 +24,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "verify",
         description = {
-            "Let every node compute digests of its state at one position of the log, and compare them.",
-            "Exit code 0 if all that answer are equal, 1 if they differ, 3 if a node that answers did not get",
-            "there."
+            "Check that all replicas agree, by comparing digests of their state at one log position.",
+            "Exit code 0 if the digests of all reachable nodes are equal, 1 if they differ, 3 if a reachable",
+            "node did not reach that position."
         },
         footer = {"", "Examples:", "  ftq cluster verify", "  ftq cluster verify -o json"})
 final class ClusterVerify extends ShellCommand {

@@ -24,10 +24,10 @@ final class LeaderCommands {
 
     @Command(
             name = "transfer",
-            description = "Let this node lead; returns when it does. Requests on their way wait for it.",
+            description = "Transfer leadership to a node. Returns when it leads; requests in flight wait until then.",
             footer = {"", "Examples:", "  ftq cluster transfer 2"})
     static final class Transfer extends ShellCommand {
-        @Parameters(paramLabel = "NODE", description = "Which node: 2 or n2.")
+        @Parameters(paramLabel = "NODE", description = "Id of the new leader, such as 2 or n2.")
         private String node;
 
         @Override
@@ -42,7 +42,7 @@ final class LeaderCommands {
 
     @Command(
             name = "step-down",
-            description = "Let another node lead, whichever has the most of the log; prints which one does.",
+            description = "Transfer leadership to the follower with the most complete log, and print the new leader.",
             footer = {"", "Examples:", "  ftq cluster step-down"})
     static final class StepDown extends ShellCommand {
         @Override
@@ -60,19 +60,19 @@ final class LeaderCommands {
     @Command(
             name = "drain",
             description = {
-                "Make a node ready to be stopped: it hands over if it leads, and sends its clients to other nodes.",
-                "Returns when it may be stopped without anybody noticing; refused if the others had no quorum then.",
-                "It serves again after a restart, or with --undo. Clients of its gRPC and line ports stay until it",
-                "stops."
+                "Prepare a node for shutdown: transfer leadership if it leads, and move its clients to other nodes.",
+                "Returns when the node can be stopped without disruption. Fails if the other nodes would have no",
+                "quorum. The node serves clients again after a restart or --undo. Clients of its gRPC and line ports",
+                "stay connected until it stops."
             },
             footer = {"", "Examples:", "  ftq cluster drain 2 && ftq local restart 2", "  ftq cluster drain 2 --undo"})
     static final class Drain extends ShellCommand {
         private static final long BETWEEN_LOOKS_MILLIS = 50;
 
-        @Parameters(paramLabel = "NODE", description = "Which node: 2, n2, or leader.")
+        @Parameters(paramLabel = "NODE", description = "Node id, such as 2 or n2, or 'leader'.")
         private String node;
 
-        @Option(names = "--undo", description = "Let it serve clients again.")
+        @Option(names = "--undo", description = "Let the node serve clients again.")
         private boolean undo;
 
         @Override

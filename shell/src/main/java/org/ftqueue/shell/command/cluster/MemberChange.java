@@ -75,7 +75,7 @@ public final class MemberChange {
         } catch (OutcomeUnknownException e) {
             throw new Failure(
                     ExitCode.UNKNOWN,
-                    "it may have happened or not, 'ftq cluster members' tells: " + e.getMessage(),
+                    "it may have happened or not, check 'ftq cluster members': " + e.getMessage(),
                     Optional.empty(),
                     e);
         }

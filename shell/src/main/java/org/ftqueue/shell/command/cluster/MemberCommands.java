@@ -21,12 +21,15 @@ final class MemberCommands {
     @Command(
             name = "add",
             description = {
-                "Add a node that waits for it: one that was started with 'ftq node start --join'.",
-                "Returns when it has caught up and votes; prints its id. 'ftq local add' starts one on this machine."
+                "Add a node that was started with 'ftq node start --join'.",
+                "Returns when the node has caught up and votes, and prints its id.",
+                "To start and add a node on this machine, use 'ftq local add'."
             },
             footer = {"", "Examples:", "  ftq cluster add 10.0.0.4:7201"})
     static final class Add extends ShellCommand {
-        @Parameters(paramLabel = "HOST:PORT", description = "Its binary address, as it says when it waits.")
+        @Parameters(
+                paramLabel = "HOST:PORT",
+                description = "Binary-protocol address of the new node, which it prints while it waits to be added.")
         private String address;
 
         @Override
@@ -40,16 +43,17 @@ final class MemberCommands {
     @Command(
             name = "remove",
             description = {
-                "Remove a node, dead or alive. One that leads hands over first; its process ends by itself.",
-                "Refused if too few of the others answer to decide anything, unless --force is given: then nothing is",
-                "decided until they answer."
+                "Remove a running or dead node from the cluster.",
+                "A leader transfers leadership first. The removed node's process exits.",
+                "Fails if too few of the remaining nodes are reachable for a quorum. With --force it proceeds, and",
+                "the cluster is unavailable until they are reachable."
             },
             footer = {"", "Examples:", "  ftq cluster remove 4", "  ftq cluster remove n4 --yes"})
     static final class Remove extends ShellCommand {
-        @Parameters(paramLabel = "NODE", description = "Which node: 4, n4, or leader.")
+        @Parameters(paramLabel = "NODE", description = "Node id, such as 4 or n4, or 'leader'.")
         private String node;
 
-        @Option(names = "--force", description = "Also if the nodes that are left have no quorum.")
+        @Option(names = "--force", description = "Remove the node even if the remaining nodes have no quorum.")
         private boolean force;
 
         @Override
@@ -68,8 +72,8 @@ final class MemberCommands {
     @Command(
             name = "replace",
             description = {
-                "Put a node that waits to be added in the place of another one, in one step.",
-                "For a node that lost its disk or will not come back. The new one may have the id of the old one."
+                "Replace a member, in one step, with a node that was started with --join.",
+                "Use it for a node that lost its disk or will not return. The new node may reuse the old id."
             },
             footer = {
                 "",
@@ -78,10 +82,13 @@ final class MemberCommands {
                 "  ftq cluster replace n3 10.0.0.4:7201     n4 takes its place"
             })
     static final class Replace extends ShellCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = "Who goes: 3, n3, or leader.")
+        @Parameters(
+                index = "0",
+                paramLabel = "NODE",
+                description = "The node to replace: an id such as 3 or n3, or 'leader'.")
         private String node;
 
-        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Binary address of the one that comes.")
+        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Binary-protocol address of the new node.")
         private String address;
 
         @Override

@@ -17,10 +17,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description = {
-            "Show the cluster at a glance: its leader, its nodes, its queues. Exit code 4 if no node leads.",
-            "What nodes say of themselves; 'ftq cluster health' finds out whether they work together.",
+            "Show a summary of the cluster: its leader, nodes and queues. Exit code 4 if there is no leader.",
+            "This is the status that the nodes report; 'ftq cluster health' tests whether they have a quorum.",
             "Plain output has seven columns, separated by tabs: cluster, leader, term, answering, nodes, queues,",
-            "items. Of a sequencer group they are group, standing, turn, answering, members, queues, items;",
+            "items. For a sequencer group they are group, standing, turn, answering, members, queues, items;",
             "exit code 4 unless all of its members take part."
         },
         footer = {"", "Examples:", "  ftq status", "  ftq watch 1 status"})

@@ -31,18 +31,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "use",
         description = {
-            "Choose the cluster that commands go to, or list those that you have started or chosen.",
-            "In a shell the choice is for that shell and for those that begin later; others that are open stay",
-            "where they are. --connect, --dir and FTQ_CONNECT count more than what was chosen before them.",
+            "Choose the current cluster for commands, or list the clusters that you have started or chosen.",
+            "In a shell, the choice applies to that shell and to shells started later; other open shells keep",
+            "their cluster. --connect, --dir and FTQ_CONNECT override an earlier choice.",
             "Plain output has four columns, separated by tabs: name, current, state, place."
         },
         footer = {
             "",
             "Examples:",
-            "  ftq use                     which there are, and which is current",
-            "  ftq use five                the one of that name",
-            "  ftq use ../five             the one in that directory",
-            "  ftq use 10.0.0.11:7201      the one that this node belongs to",
+            "  ftq use                     list clusters, and mark the current one",
+            "  ftq use five                choose by name",
+            "  ftq use ../five             choose by directory",
+            "  ftq use 10.0.0.11:7201      choose by the address of a node",
             "  ftq use 10.0.0.11:7201 --certificate ann.pem      the same with TLS; both are remembered",
             "  ftq use 10.0.0.11:7201 --authority ca.crt --access-key ann.key"
         })
@@ -57,7 +57,7 @@ public final class UseCommand extends ShellCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "CLUSTER",
-            description = "Its name in the list, its directory, or HOST:PORT of some of its nodes.")
+            description = "The cluster's name in the list, its directory, or HOST:PORT of some of its nodes.")
     private String cluster;
 
     @Override

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "complete-words",
         hidden = true,
-        description = "Tell a shell what can stand at the cursor; 'ftq completion' prints the script that asks.",
+        description = "Print the completions at the cursor. The script from 'ftq completion' calls this command.",
         footer = {
             "",
             "Examples:",
@@ -38,7 +38,7 @@ public final class CompleteWordsCommand extends ShellCommand {
     @Parameters(index = "0", paramLabel = "SHELL", description = "bash or zsh.")
     private String name;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "WORD", description = "What was typed.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "WORD", description = "The words typed so far.")
     private List<String> words;
 
     @Override

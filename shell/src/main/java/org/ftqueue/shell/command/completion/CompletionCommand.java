@@ -16,9 +16,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "completion",
         description = {
-            "Print a script that completes ftq in bash or zsh.",
-            "Labels, ids and nodes are those of the cluster that the line would go to; if it does not answer",
-            "within a second, commands and options are completed without them."
+            "Print a tab-completion script for bash or zsh.",
+            "Labels, ids and nodes come from the cluster that the command would use. If it does not answer",
+            "within a second, only commands and options are completed."
         },
         footer = {
             "",

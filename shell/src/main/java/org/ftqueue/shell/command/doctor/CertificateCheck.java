@@ -36,11 +36,12 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
             IdentityFile identity = IdentityFile.read(file);
             Optional<Path> keyFile = file.keySource().path();
             return (keyFile.isPresent() ? IdentityFile.warning(keyFile.get()) : Optional.<String>empty())
-                    .map(exposed ->
-                            List.of(judge(identity), warning(exposed, "whoever has the key is that node or client")))
+                    .map(exposed -> List.of(
+                            judge(identity),
+                            warning(exposed, "anyone who can read the key can act as that node or client")))
                     .orElseGet(() -> List.of(judge(identity)));
         } catch (IOException e) {
-            return List.of(failed(e.getMessage(), "'ftq help cert' tells how to make one"));
+            return List.of(failed(e.getMessage(), "'ftq help cert' explains how to create a certificate"));
         }
     }
 
@@ -49,9 +50,9 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
         String whose = CertificateName.of(identity.certificate()).toString();
         String renew = "'ftq cert renew "
                 + ShellWord.of(file.certificate().path().map(Object.class::cast).orElse("FILE"))
-                + "' where the authority is, or ask the one that issued it";
+                + "' on the machine with the CA's key, or ask the issuing CA to renew it";
         if (now.isAfter(end)) {
-            return failed("that of " + whose + " ended on " + end, renew);
+            return failed("the certificate of " + whose + " expired on " + end, renew);
         }
         Optional<String> fault = identity.chainFault();
         if (fault.isPresent()) {
@@ -61,7 +62,7 @@ record CertificateCheck(TlsFiles file, Instant now) implements Check {
         if (tolerated.isPresent()) {
             return warning(tolerated.get(), "ask its CA for a new one");
         }
-        String left = "that of " + whose + " is good until " + end + ", for "
+        String left = "the certificate of " + whose + " is valid until " + end + ", for "
                 + Words.count(Duration.between(now, end).toDays(), "day");
         return now.plus(WARNING).isAfter(end) ? warning(left, renew) : ok(left);
     }

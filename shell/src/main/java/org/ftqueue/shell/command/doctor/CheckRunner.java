@@ -30,7 +30,7 @@ final class CheckRunner {
         }
         if (ended instanceof Ended.Threw<List<Finding>> threw) {
             return List.of(
-                    check.warning("not known: " + threw.cause(), "see that this user may look at " + check.subject()));
+                    check.warning("not known: " + threw.cause(), "check that this user may access " + check.subject()));
         }
         var late = (Ended.TookTooLong<List<Finding>>) ended;
         return List.of(check.warning(

@@ -37,7 +37,7 @@ record ClockCheck(LongSupplier nanos, long lengthNanos) implements Check {
             long step = now - last;
             if (step < 0) {
                 return List.of(failed(
-                        "it went back by " + -step + " ns",
+                        "the clock went back by " + -step + " ns",
                         "choose another clock source of the kernel, or another host for this virtual machine"));
             }
             if (step > 0) {
@@ -58,8 +58,7 @@ record ClockCheck(LongSupplier nanos, long lengthNanos) implements Check {
                 largestStep / 1e6);
         if (largestStep >= LONG_GAP_NANOS) {
             return warning(
-                    found,
-                    "this machine stands still at times, which costs elections: give it more processor or less to do");
+                    found, "this machine stalls at times, which causes elections; give it more CPU or reduce its load");
         }
         return smallestStep >= COARSE_NANOS ? warning(found, "choose a finer clock source of the kernel") : ok(found);
     }

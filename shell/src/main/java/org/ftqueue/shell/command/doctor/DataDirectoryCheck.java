@@ -23,13 +23,13 @@ record DataDirectoryCheck(String name, String subject, Path directory, String us
             Path parent = Directories.existing(directory);
             return List.of(
                     Files.isDirectory(parent) && Files.isWritable(parent)
-                            ? ok(directory + " is not there yet and can be made")
+                            ? ok(directory + " does not exist yet and can be created")
                             : failed(
-                                    directory + " is not there, and " + parent + " cannot be written by " + user,
-                                    "make the directory and give it to the user that runs the node"));
+                                    directory + " does not exist, and " + parent + " cannot be written by " + user,
+                                    "create the directory and chown it to the user that runs the node"));
         }
         if (!Files.isDirectory(directory)) {
-            return List.of(failed(directory + " is no directory", "move it away, or choose another directory"));
+            return List.of(failed(directory + " is not a directory", "move it away, or choose another directory"));
         }
         if (!Files.isWritable(directory) || !Files.isExecutable(directory)) {
             return List.of(failed(

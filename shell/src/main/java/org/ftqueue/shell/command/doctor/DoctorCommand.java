@@ -12,18 +12,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Look for what is wrong with this machine and the cluster, and say what to do.",
-            "Without a cluster it looks at the machine only. Changes nothing, but for a small file with which",
-            "it times the disk and which it deletes.",
-            "A table has only what is not well, unless --all is given; the other formats have every check.",
-            "Exit code 0: all is well, or warnings only; 1: something failed.",
+            "Diagnose problems with this machine and the cluster, and suggest fixes.",
+            "Without a cluster, it checks only the machine. It changes nothing, except that it writes and",
+            "deletes a small file to measure disk latency.",
+            "A table lists only problems, unless --all is given; the other formats list every check.",
+            "Exit code 0: no problems, or only warnings; 1: a check failed.",
             "Plain output has four columns, separated by tabs: check, subject, verdict, finding."
         },
         footer = {
             "",
             "Examples:",
             "  ftq doctor",
-            "  ftq doctor --all                                 also what is well",
+            "  ftq doctor --all                                 include checks that passed",
             "  ftq doctor --config conf/raft-3.yaml --id n1     before a node is started",
             "  ftq doctor --connect 127.0.0.1:7201 -o json"
         })
@@ -31,7 +31,7 @@ public final class DoctorCommand extends ShellCommand {
     @Mixin
     private SubjectOptions subject;
 
-    @Option(names = "--all", description = "List the checks that found nothing, too.")
+    @Option(names = "--all", description = "Also list the checks that passed.")
     private boolean all;
 
     @Override

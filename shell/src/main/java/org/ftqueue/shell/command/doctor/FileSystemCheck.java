@@ -41,20 +41,20 @@ record FileSystemCheck(String subject, int keptMebibytes, Store store) implement
     private Finding ofType(String type) {
         if (IN_MEMORY.contains(type)) {
             return warning(
-                    "it lies in memory (" + type + "): a restart of the machine loses all of it",
+                    "the directory is in memory (" + type + "): a restart of the machine loses all of it",
                     "choose a data directory on a disk");
         }
         if (OF_A_CONTAINER.contains(type)) {
             return warning(
-                    "it lies in the layer of a container (" + type + ") and goes when that goes",
+                    "the directory is in a container's writable layer (" + type + ") and is deleted with the container",
                     "mount a volume for the data directory");
         }
         if (isRemote(type)) {
             return warning(
-                    "it lies on another machine (" + type + "): slow to sync, and not always synced",
+                    "the directory is on a network file system (" + type + "): fsync is slow, and not always reliable",
                     "choose a data directory on a disk of this machine");
         }
-        return ok("it lies on " + type);
+        return ok("the directory is on " + type);
     }
 
     private static boolean isRemote(String type) {
@@ -69,11 +69,11 @@ record FileSystemCheck(String subject, int keptMebibytes, Store store) implement
         if (usable < Math.max(TOO_LITTLE_BYTES, keptMebibytes * MEBIBYTE)) {
             return failed(
                     found,
-                    "make room: with less than " + keptMebibytes
-                            + " MiB a leader refuses what adds to the state, and a node that cannot write stops itself");
+                    "free up disk space: with less than " + keptMebibytes
+                            + " MiB a leader rejects requests that add data, and a node that cannot write stops itself");
         }
         return usable < LITTLE_BYTES
-                ? warning(found, "make room before it is full: 1 GiB and what your items take")
+                ? warning(found, "free up disk space: allow 1 GiB plus the size of your items")
                 : ok(found);
     }
 }

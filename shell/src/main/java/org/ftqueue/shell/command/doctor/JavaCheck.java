@@ -33,7 +33,7 @@ record JavaCheck(Runtime.Version version, String vendor, long machineBytes) impl
         String found = "Java " + version + " (" + vendor + ")";
         return version.feature() >= OLDEST
                 ? ok("version", found)
-                : failed("version", found, "install Java " + OLDEST + " or newer, or let JAVA_HOME name one");
+                : failed("version", found, "install Java " + OLDEST + " or newer, or point JAVA_HOME to it");
     }
 
     private Finding ofMemory() {

@@ -40,7 +40,7 @@ record LeaderCheck(Supplier<ClusterView> look, Supplier<ClusterView> later) impl
                             + first.members().size() + " answer",
                     missing > 0
                             ? "start " + missing + " more, then a majority can elect"
-                            : "wait a few seconds; if it stays so, see whether the nodes hear each other"));
+                            : "wait a few seconds; if this persists, check the network between the nodes"));
         }
         return List.of(judge(leader.get(), first));
     }
@@ -52,7 +52,7 @@ record LeaderCheck(Supplier<ClusterView> look, Supplier<ClusterView> later) impl
         if (believed.size() > 1) {
             return warning(
                     "nodes follow different leaders: " + Words.list(believed) + "; the latest term is " + leader.term(),
-                    "ask again in a few seconds; if it stays so, see whether the nodes hear each other");
+                    "ask again in a few seconds; if this persists, check the network between the nodes");
         }
         String found = leader.id() + " leads in term " + leader.term();
         long termLater = later.get().answering().stream()
@@ -62,7 +62,7 @@ record LeaderCheck(Supplier<ClusterView> look, Supplier<ClusterView> later) impl
         return termLater > leader.term()
                 ? warning(
                         found + "; a moment later the term was " + termLater,
-                        "elections go on: longer election timeouts, or a machine with less to do")
+                        "elections keep occurring; raise the election timeouts, or reduce the load")
                 : ok(found + ", and still did a moment later");
     }
 }

@@ -28,6 +28,7 @@ record LinksCheck(LocalLinks links) implements Check {
 
     private Finding of(LocalLinks.Link link, LinkFault fault) {
         String found = fault.cut() ? "it is cut" : "it is slow by " + fault.delayMillis() + " ms";
-        return warning(link.one() + " - " + link.other(), found + ", by 'ftq local'", "'ftq local heal' mends it");
+        return warning(
+                link.one() + " - " + link.other(), found + ", by 'ftq local'", "'ftq local heal' restores the link");
     }
 }

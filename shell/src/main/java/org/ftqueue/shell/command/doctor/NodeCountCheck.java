@@ -15,9 +15,10 @@ record NodeCountCheck(String subject, IntSupplier members) implements Check {
     public List<Finding> examine() {
         int nodes = members.getAsInt();
         int mayDie = (nodes - 1) / 2;
-        String found = Words.count(nodes, "node") + ", of which " + mayDie + " may die";
+        String found = Words.count(nodes, "node") + ", of which " + mayDie + " may fail";
         if (nodes == 1) {
-            return List.of(warning("1 node: when it is down, so is the cluster", "run 3 nodes to survive 1 death"));
+            return List.of(
+                    warning("1 node: when it is down, so is the cluster", "run 3 nodes to survive 1 node failure"));
         }
         return List.of(
                 nodes % 2 == 0

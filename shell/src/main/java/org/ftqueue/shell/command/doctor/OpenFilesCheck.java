@@ -24,7 +24,7 @@ record OpenFilesCheck(OptionalLong limit) implements Check {
     @Override
     public List<Finding> examine() {
         if (limit.isEmpty()) {
-            return List.of(ok("limit", "this system does not tell its limit"));
+            return List.of(ok("limit", "this system does not report its limit"));
         }
         String found = "a process may have " + limit.getAsLong() + " files and sockets open";
         if (limit.getAsLong() < TOO_FEW) {

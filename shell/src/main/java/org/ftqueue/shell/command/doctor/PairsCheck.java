@@ -51,8 +51,8 @@ record PairsCheck(long silentMillis, Supplier<ClusterView> look) implements Chec
         if (heard.isEmpty() && silent.isEmpty() && node.peers().size() > 1) {
             return List.of(warning(
                     node.id().value(),
-                    "it is " + node.role() + " and hears nobody",
-                    "start the others; if they run, see what is between them and " + node.id()));
+                    "it is " + node.role() + " and hears from no other node",
+                    "start the others; if they run, check the network between them and " + node.id()));
         }
         List<Finding> findings = new ArrayList<>();
         if (!heard.isEmpty()) {
@@ -73,7 +73,7 @@ record PairsCheck(long silentMillis, Supplier<ClusterView> look) implements Chec
                 ? failed(
                         peer.id() + " -> " + hearer,
                         found + ", although " + peer.id() + " answers here",
-                        "see what is between " + hearer + " and " + peer.id() + " at "
+                        "check the network between " + hearer + " and " + peer.id() + " at "
                                 + peer.endpoints().raft() + ": a firewall, a cut link")
                 : failed(
                         peer.id() + " -> " + hearer,

@@ -61,13 +61,13 @@ record PortsCheck(String cluster, NodeConfig node, Ports ports, Supplier<Cluster
             case ELSEWHERE ->
                 failed(
                         subject,
-                        node.bind() + " is no address of this machine",
+                        node.bind() + " is not an address of this machine",
                         "run this on the machine of " + node.id() + ", or correct its host or bind in the file");
             case UNKNOWN_HOST ->
                 failed(
                         subject,
-                        "the name " + node.bind() + " has no address here",
-                        "correct the host or bind in the file, or make this machine know the name");
+                        "the name " + node.bind() + " does not resolve on this machine",
+                        "correct the host or bind in the file, or add the name to DNS or /etc/hosts");
         };
     }
 
@@ -79,6 +79,7 @@ record PortsCheck(String cluster, NodeConfig node, Ports ports, Supplier<Cluster
                 .orElseGet(() -> failed(
                         subject,
                         address + " is taken, but " + node.id() + " does not answer there",
-                        "find out who has it: ss -ltnp 'sport = :" + port + "'; a paused node has it too"));
+                        "find the process that uses the port: ss -ltnp 'sport = :" + port
+                                + "'; it may be a paused node"));
     }
 }

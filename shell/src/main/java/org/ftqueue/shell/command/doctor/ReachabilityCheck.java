@@ -43,7 +43,7 @@ record ReachabilityCheck(Optional<NodeId> toStart, Supplier<ClusterView> look) i
             return failed(
                     subject,
                     "no answer at " + member.address(),
-                    "start the node, or see what is between here and there: nc -vz "
+                    "start the node, or check the network path to it: nc -vz "
                             + member.address().host() + " " + member.address().port());
         }
         return judge(subject, member.address(), member.status().get());
@@ -63,6 +63,6 @@ record ReachabilityCheck(Optional<NodeId> toStart, Supplier<ClusterView> look) i
         }
         return status.state().equals("running")
                 ? ok(subject, found)
-                : warning(subject, found, "wait; if it stays so, read its log");
+                : warning(subject, found, "wait; if this persists, read its log");
     }
 }

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 
 /** Which cluster is looked at, and which of its nodes are on this machine. That there is none is no failure. */
 public final class SubjectOptions {
-    @Option(names = "--config", paramLabel = "FILE", description = "The cluster's file.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Configuration file of the cluster.")
     private Path file;
 
-    @Option(names = "--id", paramLabel = "NODE", description = "The node of it that is on this machine: n1 or 1.")
+    @Option(names = "--id", paramLabel = "NODE", description = "Id of the node on this machine, such as n1 or 1.")
     private String id;
 
     public Subject of(Invocation shell) throws IOException {

@@ -42,7 +42,7 @@ record SyncCheck(String subject, Timer timer) implements Check {
                 median < INCREDIBLE_MILLIS
                         ? warning(
                                 found + ", faster than a disk can be",
-                                "make sure that what is synced survives a power cut: memory file systems and some"
+                                "make sure that fsynced data survives a power cut: memory file systems and some"
                                         + " virtual disks lose it")
                         : ok(found));
     }

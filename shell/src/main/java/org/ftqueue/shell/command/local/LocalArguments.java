@@ -17,7 +17,7 @@ final class LocalArguments {
 
     /** {@code NODE}: a node of the local cluster. */
     static final class NodeArgument {
-        @Parameters(paramLabel = "NODE", description = "Which node: 2, n2, or leader.")
+        @Parameters(paramLabel = "NODE", description = "Node id, such as 2 or n2, or 'leader'.")
         private String node;
 
         NodeId in(LocalCluster cluster) {

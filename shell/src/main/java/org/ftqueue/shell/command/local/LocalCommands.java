@@ -27,11 +27,11 @@ import picocli.CommandLine.Mixin;
 /** {@code ftq local}: a cluster of real processes on this machine, and what can happen to them. */
 @Command(
         name = "local",
-        description = "A cluster on this machine: real processes that can be killed and paused.",
+        description = "Run a cluster on this machine, as processes that you can kill and pause.",
         footer = {
             "",
-            "All take --dir. Without it, 'start' means the cluster in your state directory, and the others mean",
-            "the current one, which 'ftq use' shows."
+            "All these commands accept --dir. By default, 'start' uses the cluster in your state directory, and",
+            "the other commands use the current cluster, which 'ftq use' shows."
         })
 @Subcommands({
     LocalStart.class,
@@ -95,7 +95,7 @@ public final class LocalCommands extends CommandGroup {
 
     @Command(
             name = "pause",
-            description = "Stop a node in its tracks (SIGSTOP); it keeps its memory and connections.",
+            description = "Pause a node's process (SIGSTOP). It keeps its memory and connections.",
             footer = {"", "Examples:", "  ftq local pause leader", "  ftq local pause 2"})
     static final class Pause extends NodeSignal {
         Pause() {
@@ -105,7 +105,7 @@ public final class LocalCommands extends CommandGroup {
 
     @Command(
             name = "resume",
-            description = "Let a paused node go on (SIGCONT).",
+            description = "Resume a paused node (SIGCONT).",
             footer = {"", "Examples:", "  ftq local resume 2"})
     static final class Resume extends NodeSignal {
         Resume() {
@@ -115,7 +115,7 @@ public final class LocalCommands extends CommandGroup {
 
     @Command(
             name = "restart",
-            description = "Start a dead node, or stop and start a living one; returns when it has caught up.",
+            description = "Restart a node, whether it is running or dead. Returns when it has caught up.",
             footer = {"", "Examples:", "  ftq local restart 2"})
     static final class Restart extends ShellCommand {
         @Mixin
@@ -129,7 +129,7 @@ public final class LocalCommands extends CommandGroup {
             Process process =
                     cluster.startDead(List.of(id), shell.environment()).get(id);
             if (process == null) {
-                throw new Failure(ExitCode.REJECTED, id + " was started by somebody else at the same moment");
+                throw new Failure(ExitCode.REJECTED, id + " was started by another command at the same time");
             }
             Optional<NodeStatus> status =
                     LocalLinks.in(cluster.directory()).isolated().contains(id)
@@ -141,7 +141,7 @@ public final class LocalCommands extends CommandGroup {
                     Field.notPlain("role", status.map(NodeStatus::role)),
                     Field.notPlain("appliedIndex", status.map(NodeStatus::appliedIndex))));
             if (status.isEmpty()) {
-                shell.output().remark(id + " is cut off and cannot catch up; 'ftq local heal' mends that");
+                shell.output().remark(id + " is cut off and cannot catch up; 'ftq local heal' restores its links");
             }
             return ExitCode.APPLIED;
         }
@@ -149,7 +149,7 @@ public final class LocalCommands extends CommandGroup {
 
     @Command(
             name = "stop",
-            description = "Stop all nodes; prints those that were running. Their data stays.",
+            description = "Stop all nodes, and print those that were running. Their data is kept.",
             footer = {"", "Examples:", "  ftq local stop", "  ftq local stop --dir /var/lib/ftq"})
     static final class Stop extends StopCommand {
         Stop() {

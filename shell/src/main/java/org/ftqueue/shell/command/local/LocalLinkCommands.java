@@ -52,13 +52,13 @@ final class LocalLinkCommands {
             name = "link",
             description = {
                 "Show the links between nodes, or cut, slow and heal one.",
-                "A link leads both ways. Without words all links are shown.",
-                "  cut         nothing gets through, as if packets were lost; connections stay open and hear nothing",
-                "  slow DELAY  everything is so late, each way: 50ms, 1s",
-                "  heal        all is well again",
-                "  show        only show it",
-                "It holds until it is healed or all nodes are stopped, also for a node that is started again. Clients",
-                "reach every node all the same; with --only a command asks one alone.",
+                "Links are bidirectional. Without arguments, shows all links.",
+                "  cut         block all traffic, as if packets were lost; connections stay open",
+                "  slow DELAY  add this latency in each direction, such as 50ms or 1s",
+                "  heal        restore normal traffic",
+                "  show        show the link without changing it",
+                "A fault lasts until you heal it or stop all nodes; it survives the restart of a node.",
+                "Clients can still reach every node. Use --only to send a command to a single node.",
                 "Plain output has four columns, separated by tabs: from, to, state, delay."
             },
             footer = {
@@ -70,10 +70,14 @@ final class LocalLinkCommands {
                 "  ftq local link n1 n2 heal"
             })
     static final class Between extends ShellCommand {
-        @Parameters(index = "0", arity = "0..1", paramLabel = "NODE", description = "One end: 1, n1, or leader.")
+        @Parameters(
+                index = "0",
+                arity = "0..1",
+                paramLabel = "NODE",
+                description = "The node at one end: an id such as 1 or n1, or 'leader'.")
         private String from;
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The other end.")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The node at the other end.")
         private String to;
 
         @Parameters(
@@ -84,7 +88,11 @@ final class LocalLinkCommands {
                 description = "cut, slow, heal or show.")
         private String action;
 
-        @Parameters(index = "3", arity = "0..1", paramLabel = "DELAY", description = "With slow: how late, as 200ms.")
+        @Parameters(
+                index = "3",
+                arity = "0..1",
+                paramLabel = "DELAY",
+                description = "With slow: the latency to add, such as 200ms.")
         private String delay;
 
         @Override
@@ -149,9 +157,9 @@ final class LocalLinkCommands {
     @Command(
             name = "isolate",
             description = {
-                "Cut all links between a node and the others, as if its cable were out.",
-                "Several nodes are cut off together: among themselves they go on talking. Clients reach every node",
-                "all the same; a command with --only asks one alone, and shows what its side can do.",
+                "Simulate a network partition by cutting all links between a node and the others.",
+                "Nodes that are isolated together can still reach each other. Clients can still reach every node:",
+                "use --only to send a command to a single node and test its side of the partition.",
                 "Plain output has four columns, separated by tabs: from, to, state, delay."
             },
             footer = {
@@ -159,12 +167,12 @@ final class LocalLinkCommands {
                 "Examples:",
                 "  ftq local isolate leader",
                 "  ftq local isolate n1",
-                "  ftq queue push jobs hello              the majority goes on",
-                "  ftq queue push jobs hello --only n1    a minority refuses",
+                "  ftq queue push jobs hello              the majority accepts it",
+                "  ftq queue push jobs hello --only n1    the minority rejects it",
                 "  ftq local heal"
             })
     static final class Isolate extends ShellCommand {
-        @Parameters(arity = "1..*", paramLabel = "NODE", description = "Which node: 1, n1, or leader.")
+        @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node id, such as 1 or n1, or 'leader'.")
         private List<String> nodes;
 
         @Override
@@ -189,12 +197,15 @@ final class LocalLinkCommands {
     @Command(
             name = "heal",
             description = {
-                "Mend all links between nodes, or all those of one node.",
+                "Restore all links between nodes, or all links of one node.",
                 "Plain output has four columns, separated by tabs: from, to, state, delay."
             },
             footer = {"", "Examples:", "  ftq local heal", "  ftq local heal n1"})
     static final class Heal extends ShellCommand {
-        @Parameters(arity = "0..*", paramLabel = "NODE", description = "Only links of this node: 1, n1, or leader.")
+        @Parameters(
+                arity = "0..*",
+                paramLabel = "NODE",
+                description = "Restore only the links of this node: an id such as 1 or n1, or 'leader'.")
         private List<String> nodes = new ArrayList<>();
 
         @Override

@@ -23,7 +23,7 @@ final class LocalMembers {
 
     @Command(
             name = "add",
-            description = "Start one node more and add it to the cluster; returns when it has caught up and votes.",
+            description = "Start another node and add it to the cluster. Returns when it has caught up and votes.",
             footer = {"", "Examples:", "  ftq local add"})
     static final class Add extends ShellCommand {
         @Override
@@ -53,8 +53,10 @@ final class LocalMembers {
 
     @Command(
             name = "remove",
-            description =
-                    "Remove a node from the cluster, end its process and delete its data; the others have it all.",
+            description = {
+                "Remove a node from the cluster, stop its process and delete its data.",
+                "The other nodes keep complete copies of the data."
+            },
             footer = {"", "Examples:", "  ftq local remove 4", "  ftq local remove leader --yes"})
     static final class Remove extends ShellCommand {
         @Mixin

@@ -27,10 +27,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Start a cluster of real processes on this machine, or those of its nodes that are dead.",
-            "Returns when a leader serves and the nodes that were started follow it. The cluster becomes the",
-            "current one: commands go to it from then on, but for those of shells that are open elsewhere.",
-            "Without --dir it is always the same one, kept in your state directory.",
+            "Start a cluster as processes on this machine, or restart its dead nodes.",
+            "Returns when a leader serves and the started nodes follow it. The cluster becomes the current one:",
+            "later commands use it by default, except in other shells that are already open.",
+            "Without --dir, it reuses the cluster in your state directory.",
             "Prints the addresses of the web console and of the SQS endpoint on standard error."
         },
         footer = {
@@ -45,15 +45,16 @@ final class LocalStart extends ShellCommand {
     private static final int DEFAULT_NODES = 3;
     private static final int MAX_NODES = 9;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "How many nodes a new cluster has, 1 to 9; 3.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes in a new cluster, 1 to 9 (default: 3).")
     private Integer nodes;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "Begin a new cluster with the state of this backup.")
+    @Option(names = "--from", paramLabel = "FILE", description = "Restore this backup into a new cluster.")
     private Path backup;
 
     @Option(
             names = "--tls",
-            description = "With certificates, which are made in DIR/certs; --certificate DIR/certs/admin.pem is yours.")
+            description = "Enable TLS, and create certificates in DIR/certs. Your client certificate is --certificate "
+                    + "DIR/certs/admin.pem.")
     private boolean tls;
 
     @Override

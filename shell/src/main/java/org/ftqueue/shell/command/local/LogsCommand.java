@@ -10,7 +10,11 @@ import picocli.CommandLine.Option;
 
 /** The end of the log of one process of this machine. */
 public abstract class LogsCommand extends ShellCommand {
-    @Option(names = "-n", paramLabel = "LINES", defaultValue = "50", description = "How many lines; 50.")
+    @Option(
+            names = "-n",
+            paramLabel = "LINES",
+            defaultValue = "50",
+            description = "Number of lines to show (default: 50).")
     private int lines;
 
     protected abstract List<String> tail(Invocation shell, int count) throws IOException;

@@ -19,13 +19,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ftq log}: what a node has on its disk, while it does not run. */
-@Command(name = "log", description = "Check, read and repair what a stopped node has stored.")
+@Command(name = "log", description = "Verify, dump and repair the stored data of a stopped node.")
 @Subcommands({LogCommands.Verify.class, LogCommands.Dump.class, LogRepairCommand.class})
 public final class LogCommands extends CommandGroup {
 
     /** A command that looks into the directory of a stopped node. */
     private abstract static class Look extends ShellCommand {
-        @Parameters(paramLabel = "DIR", description = "The data directory of the node: the one with node.json.")
+        @Parameters(paramLabel = "DIR", description = "Data directory of the node, which contains node.json.")
         private Path directory;
 
         @Override
@@ -46,10 +46,10 @@ public final class LogCommands extends CommandGroup {
     @Command(
             name = "verify",
             description = {
-                "Read everything that the node would start from, and change nothing.",
-                "Exit code 7, and a line with file, byte and remedy, if it would refuse to start.",
-                "Damaged or missing chunks are listed, and end it with code 7 too; the node starts with them.",
-                "What a crash left unfinished is no damage: the next start clears it away.",
+                "Verify all data that the node would start from, without changing it.",
+                "If the node would refuse to start, prints the file, byte offset and remedy, and exits with code 7.",
+                "Damaged or missing chunks are listed and also cause exit code 7, but the node can still start.",
+                "An incomplete write from a crash is not damage: the next start removes it.",
                 "Plain output has two columns, separated by a tab: part, found."
             },
             footer = {"", "Examples:", "  ftq log verify data/n1", "  ftq log verify data/n1 -o json"})
@@ -65,7 +65,7 @@ public final class LogCommands extends CommandGroup {
             long lost = parts.stream().filter(StoppedNode.Part::isLostChunk).count();
             if (lost > 0) {
                 throw Failure.configuration("damaged or missing chunks: " + lost
-                        + "; the node starts all the same, and fetches them from the other nodes");
+                        + "; the node still starts, and fetches them from the other nodes");
             }
         }
     }
@@ -73,8 +73,8 @@ public final class LogCommands extends CommandGroup {
     @Command(
             name = "dump",
             description = {
-                "Show the entries of the log: who asked for what, in the order in which every node does it.",
-                "Where the log is damaged it ends with exit code 7, and a line that says where.",
+                "Show the log entries, with their clients and requests, in the order that every node applies them.",
+                "If the log is damaged, prints the position of the damage and exits with code 7.",
                 "Passwords are never shown; items and messages only with --payload.",
                 "Plain output has four columns, separated by tabs: index, term, kind, what."
             },
@@ -108,10 +108,18 @@ public final class LogCommands extends CommandGroup {
                 .column(Column.onlyData("position"), StoredEntry::position)
                 .column(Column.onlyJson("contents"), entry -> CONTENTS.inside(entry.requests()));
 
-        @Option(names = "--from", paramLabel = "INDEX", defaultValue = "0", description = "The first entry; 0.")
+        @Option(
+                names = "--from",
+                paramLabel = "INDEX",
+                defaultValue = "0",
+                description = "Index of the first entry to show (default: 0).")
         private long from;
 
-        @Option(names = "--count", paramLabel = "N", defaultValue = "100", description = "How many entries; 100.")
+        @Option(
+                names = "--count",
+                paramLabel = "N",
+                defaultValue = "100",
+                description = "Number of entries to show (default: 100).")
         private int count;
 
         @Option(names = "--payload", description = "Show items and messages, too.")

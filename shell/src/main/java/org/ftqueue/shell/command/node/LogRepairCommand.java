@@ -17,14 +17,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "repair",
         description = {
-            "Cut a damaged tail off the log, so that the node starts again after a power cut.",
+            "Truncate a damaged tail of the log, so that the node starts again after a power cut.",
             "It names the entries that it would drop and the risk, then asks; without a terminal, add --yes.",
             "A copy of the file is kept in DIR/before-repair-N. Damage that is not in the tail: exit code 7.",
-            "Plain output is yes if the log was cut, and no if it needed no repair."
+            "Plain output is yes if the log was truncated, and no if it needed no repair."
         },
         footer = {"", "Examples:", "  ftq log repair data/n1", "  ftq log repair data/n1 --yes -o json"})
 final class LogRepairCommand extends ShellCommand {
-    @Parameters(paramLabel = "DIR", description = "The data directory of the node: the one with node.json.")
+    @Parameters(paramLabel = "DIR", description = "Data directory of the node, which contains node.json.")
     private Path directory = Path.of("");
 
     @Override

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ftq node}: this process as a node. */
-@Command(name = "node", description = "Run one node of a cluster, or tell it where the others are.")
+@Command(name = "node", description = "Run one node of a cluster, or update the member addresses that it has stored.")
 @Subcommands({NodeCommands.Start.class, NodeReaddress.class})
 public final class NodeCommands extends CommandGroup {
 
@@ -30,10 +30,10 @@ public final class NodeCommands extends CommandGroup {
             description = {
                 "Run a node in the foreground.",
                 "Its log goes to standard output; SIGTERM or Ctrl-C stops it.",
-                "A node whose data directory is empty asks the others first: with --bootstrap it begins a",
-                "cluster with them, with --join it waits to be added to theirs, as a new node or in place of",
-                "one that lost its disk.",
-                "--set wins over FTQ_… variables, they over the file; 'ftq config show' tells what comes of it."
+                "A node with an empty data directory contacts the other nodes first. With --bootstrap, it forms a",
+                "new cluster with them. With --join, it waits to be added to their cluster, as a new node or to",
+                "replace a node that lost its disk.",
+                "--set overrides FTQ_… variables, which override the file; 'ftq config show' shows the result."
             },
             footer = {
                 "",
@@ -44,10 +44,18 @@ public final class NodeCommands extends CommandGroup {
                 "  ftq node start --config cluster.yaml --id n1 --set nodes.n1.bind=0.0.0.0 --insecure"
             })
     static final class Start extends ShellCommand {
-        @Option(names = "--config", paramLabel = "FILE", required = true, description = "The cluster's file.")
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                required = true,
+                description = "Configuration file of the cluster.")
         private Path file;
 
-        @Option(names = "--id", paramLabel = "NODE", required = true, description = "Which node of it: n1 or 1.")
+        @Option(
+                names = "--id",
+                paramLabel = "NODE",
+                required = true,
+                description = "Id of the node in that file, such as n1 or 1.")
         private String id;
 
         @ArgGroup
@@ -55,14 +63,15 @@ public final class NodeCommands extends CommandGroup {
 
         @Option(
                 names = "--insecure",
-                description = "Listen beyond this machine also without certificates (tls.certificate in the file).")
+                description =
+                        "Allow listening on non-loopback addresses without TLS (tls.certificate in the configuration).")
         private boolean insecure;
 
         @Option(
                 names = "--links",
                 paramLabel = "FILE",
                 hidden = true,
-                description = "Which links 'ftq local' has broken.")
+                description = "File with the link faults that 'ftq local' injects.")
         private Path links;
 
         @Mixin
@@ -75,7 +84,7 @@ public final class NodeCommands extends CommandGroup {
             NodeConfig self = SetOption.requireNode(config, nodeId, file);
             if (!config.isSecured()) {
                 Foreground.requireLoopback(
-                        insecure, self.id().value(), self.bind(), "certificates ('ftq cert init' begins to make some)");
+                        insecure, self.id().value(), self.bind(), "certificates (start with 'ftq cert init')");
             }
             if (links != null) {
                 LinkFaults.ofProcess().follow(links);
@@ -86,7 +95,7 @@ public final class NodeCommands extends CommandGroup {
         }
 
         private static final class Empty {
-            @Option(names = "--bootstrap", description = "If the data directory is empty, begin a cluster.")
+            @Option(names = "--bootstrap", description = "If the data directory is empty, form a new cluster.")
             private boolean bootstrap;
 
             @Option(names = "--join", description = "If the data directory is empty, wait to be added to the cluster.")

@@ -23,10 +23,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "readdress",
         description = {
-            "Tell a stopped node where its cluster's nodes are, after they have moved.",
-            "The addresses stand in the log of every node, and there they count. Stop all nodes, correct",
-            "the file, and run this for each of them. It shows what it would change, and changes it with",
-            "--yes or when a person agrees. What was there is kept in the node's directory."
+            "Update the member addresses that a stopped node has stored, after the nodes have moved.",
+            "Each node uses the addresses stored in its log. Stop all nodes, correct the configuration file, and",
+            "run this command for each node. It shows the changes, and applies them after you confirm or with",
+            "--yes. A copy of the previous state is kept in the node's directory."
         },
         footer = {
             "",
@@ -38,10 +38,18 @@ final class NodeReaddress extends ShellCommand {
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("id"), Column.everywhere("door"), Column.everywhere("before"), Column.everywhere("now"));
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The cluster's file.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "Configuration file of the cluster.")
     private Path file;
 
-    @Option(names = "--id", paramLabel = "NODE", required = true, description = "Which node of it: n1 or 1.")
+    @Option(
+            names = "--id",
+            paramLabel = "NODE",
+            required = true,
+            description = "Id of the node in that file, such as n1 or 1.")
     private String id;
 
     @Mixin

@@ -27,10 +27,10 @@ public final class ClassicCommands {
 
     @Command(
             name = "qCreate",
-            description = "The id of the queue with this int label, made if there is none.",
+            description = "Create a queue with this int label, unless it exists, and print its id.",
             footer = {"", "Examples:", "  ftq qCreate 7", "  ftq qCreate -42"})
     public static final class Create extends ShellCommand implements DashedWords {
-        @Parameters(paramLabel = "LABEL", description = "Any int.")
+        @Parameters(paramLabel = "LABEL", description = "Label of the queue: any 32-bit integer.")
         private int label;
 
         @Override
@@ -43,7 +43,7 @@ public final class ClassicCommands {
 
     @Command(
             name = "qDestroy",
-            description = "Delete a queue; prints how many items were thrown away.",
+            description = "Delete a queue, and print the number of items deleted with it.",
             footer = {"", "Examples:", "  ftq qDestroy 1"})
     public static final class Destroy extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
@@ -59,10 +59,10 @@ public final class ClassicCommands {
 
     @Command(
             name = "qId",
-            description = "The id of the queue with this int label, or -1.",
+            description = "Print the id of the queue with this int label, or -1 if there is none.",
             footer = {"", "Examples:", "  ftq qId 7"})
     public static final class Id extends ShellCommand implements DashedWords {
-        @Parameters(paramLabel = "LABEL", description = "Any int.")
+        @Parameters(paramLabel = "LABEL", description = "Label of the queue: any 32-bit integer.")
         private int label;
 
         @Override
@@ -75,13 +75,13 @@ public final class ClassicCommands {
 
     @Command(
             name = "qPush",
-            description = "Add an int at the tail.",
+            description = "Add an int at the tail of a queue.",
             footer = {"", "Examples:", "  ftq qPush 1 42", "  ftq qPush 1 -42"})
     public static final class Push extends ShellCommand implements DashedWords {
         @Parameters(index = "0", paramLabel = "ID", description = "Id of the queue.")
         private int id;
 
-        @Parameters(index = "1", paramLabel = "ITEM", description = "Any int.")
+        @Parameters(index = "1", paramLabel = "ITEM", description = "The item: any 32-bit integer.")
         private int item;
 
         @Override
@@ -95,7 +95,7 @@ public final class ClassicCommands {
 
     @Command(
             name = "qPop",
-            description = "Remove the head and print it.",
+            description = "Remove the head of a queue and print it.",
             footer = {"", "Examples:", "  ftq qPop 1"})
     public static final class Pop extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
@@ -113,7 +113,7 @@ public final class ClassicCommands {
 
     @Command(
             name = "qTop",
-            description = "Print the head and leave it.",
+            description = "Print the head of a queue without removing it.",
             footer = {"", "Examples:", "  ftq qTop 1"})
     public static final class Top extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")
@@ -131,7 +131,7 @@ public final class ClassicCommands {
 
     @Command(
             name = "qSize",
-            description = "Print how many items there are.",
+            description = "Print the number of items in a queue.",
             footer = {"", "Examples:", "  ftq qSize 1"})
     public static final class Size extends ShellCommand implements DashedWords {
         @Parameters(paramLabel = "ID", description = "Id of the queue.")

@@ -18,7 +18,7 @@ final class ItemArguments {
     @Parameters(
             arity = "0..*",
             paramLabel = "LABEL ID",
-            description = "The queue, and ids as 'ftq queue items' prints them. With --id, all words are ids of items.")
+            description = "The queue, and ids as 'ftq queue items' prints them. With --id, all arguments are item ids.")
     private List<String> words = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of the queue, instead of its label.")

@@ -28,7 +28,8 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
     @Parameters(
             arity = "0..*",
             paramLabel = "LABEL LEASE",
-            description = "The queue, and leases as 'ftq queue take' printed them. With --id, all words are leases.")
+            description =
+                    "The queue, and leases as 'ftq queue take' printed them. With --id, all arguments are leases.")
     private List<String> words = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of the queue, instead of its label.")

@@ -14,7 +14,7 @@ final class PushAttributes {
     @Option(
             names = "--attr",
             paramLabel = "NAME=VALUE",
-            description = "An attribute of each item; repeat it for up to 16, with 16 KiB in all.")
+            description = "Attribute to set on each item. Repeatable: up to 16 attributes and 16 KiB in total.")
     private List<String> typed = List.of();
 
     Attributes attributes() {

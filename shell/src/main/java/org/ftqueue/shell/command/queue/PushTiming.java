@@ -15,34 +15,41 @@ import picocli.CommandLine.Option;
 
 /** When pushed items are ready, in which order, and when they expire; and whether they are pushed at all if they were before. */
 final class PushTiming {
-    @Option(names = "--delay", paramLabel = "DURATION", description = "Nobody gets the items before: 10s, 5m, 2h, 7d.")
+    @Option(
+            names = "--delay",
+            paramLabel = "DURATION",
+            description = "Delay before the items can be delivered, such as 10s, 5m, 2h or 7d.")
     private Duration delay;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Nobody gets them before this time: 2027-01-04T09:00+01:00, or with Z or [Europe/Berlin].")
+            description = "Earliest delivery time, such as 2027-01-04T09:00+01:00; the zone may also be Z or "
+                    + "[Europe/Berlin].")
     private String at;
 
     @Option(
             names = "--ttl",
             paramLabel = "DURATION",
-            description = "Time to live: an item that is ready for so long without a delivery becomes a dead letter.")
+            description = "Time to live: an item that stays ready for this long without a delivery is dead-lettered.")
     private Duration ttl;
 
     @Option(
             names = "--group",
             paramLabel = "KEY",
-            description = "Of the items with this key, one is leased at a time, in the order of their pushes.")
+            description = "FIFO group: items with this key are leased one at a time, in push order.")
     private String group;
 
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "Push nothing if the queue remembers an earlier push with this key.")
+            description = "Deduplication key: push nothing if the queue remembers an earlier push with this key.")
     private String key;
 
-    @Option(names = "--for", paramLabel = "DURATION", description = "How long the key is remembered: 10m, 24h, 7d.")
+    @Option(
+            names = "--for",
+            paramLabel = "DURATION",
+            description = "Deduplication window: how long --key is remembered, such as 10m, 24h or 7d.")
     private Duration keyTime;
 
     PushOptions options() {
@@ -53,7 +60,7 @@ final class PushTiming {
                             : "how long is the key remembered? Say so with --for, such as --for 24h");
         }
         if (delay != null && at != null) {
-            throw Failure.usage("--delay and --at are given; one of them says when the items are ready");
+            throw Failure.usage("--delay and --at are given; use only one of them");
         }
         if (ttl != null && ttl.isZero()) {
             throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");

@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
         name = "ack",
         customSynopsis = {"ftq queue ack [OPTIONS] LABEL LEASE…", "       ftq queue ack [OPTIONS] --id N LEASE…"},
         description = {
-            "Say that the work on items is done: they are removed from the queue.",
-            "A lease is good until it is used, or until another worker got the item, however late that is.",
-            "Exit code 1 if one was lost; the others are acknowledged all the same."
+            "Acknowledge leased items as done, which removes them from the queue.",
+            "A lease can be used once. An expired lease stays valid until the item is redelivered.",
+            "Exit code 1 if a lease was lost; the other items are still acknowledged."
         },
         footer = {"", "Examples:", "  ftq queue ack jobs 3-1042-1", "  ftq queue ack jobs 3-1042-1 3-1043-1"})
 final class QueueAck extends LeaseCommand {

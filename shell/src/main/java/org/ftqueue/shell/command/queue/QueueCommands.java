@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ftq queue}: labelled queues of items. */
-@Command(name = "queue", description = "Queues: first in, first out, named by a label.")
+@Command(name = "queue", description = "Create, use and manage FIFO queues, each named by a label.")
 @Subcommands({
     QueueCommands.Create.class,
     QueueCommands.Id.class,
@@ -58,7 +58,7 @@ public final class QueueCommands extends CommandGroup {
     static List<QueueRef> queues(List<String> labels, Integer id) {
         if (!labels.isEmpty() && id != null) {
             throw Failure.usage(
-                    "a label ('" + labels.get(0) + "') and --id " + id + " are given; one of them names the queue");
+                    "a label ('" + labels.get(0) + "') and --id " + id + " are given; use only one of them");
         }
         if (id != null) {
             return List.of(QueueRef.of(id));
@@ -77,7 +77,7 @@ public final class QueueCommands extends CommandGroup {
     static final class ReadOptions {
         @Option(
                 names = "--stale",
-                description = "Read what one node has now, without asking the others; says of which position.")
+                description = "Read one node's local state, which may be stale, and report its log position.")
         private boolean stale;
 
         boolean stale() {
@@ -87,7 +87,7 @@ public final class QueueCommands extends CommandGroup {
 
     /** A label that need not name a queue yet. */
     static final class LabelArgument {
-        @Parameters(paramLabel = "LABEL", description = "1 to 255 bytes of text.")
+        @Parameters(paramLabel = "LABEL", description = "Label of the queue: 1 to 255 bytes of text.")
         private Label label;
 
         Label label() {
@@ -97,7 +97,7 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "create",
-            description = "Make a queue, or find it if there is one. Prints its id.",
+            description = "Create a queue, unless it exists. Prints its id.",
             footer = {"", "Examples:", "  ftq queue create jobs", "  ftq queue create 7      the label 7, as qCreate 7"
             })
     static final class Create extends ShellCommand implements DashedWords {
@@ -141,7 +141,7 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "top",
-            description = "Print the head of a queue and leave it there; exit code 3 if no item is ready.",
+            description = "Print the head of a queue without removing it (peek); exit code 3 if no item is ready.",
             footer = {"", "Examples:", "  ftq queue top jobs", "  ftq queue top --id 1 --stale"})
     static final class Top extends ShellCommand implements DashedWords {
         @Mixin
@@ -186,7 +186,7 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "purge",
-            description = "Throw away all items of a queue and keep the queue. Prints how many there were.",
+            description = "Delete all items of a queue, and keep the queue. Prints the number of deleted items.",
             footer = {"", "Examples:", "  ftq queue purge jobs", "  ftq queue purge --id 1 --yes"})
     static final class Purge extends ShellCommand implements DashedWords {
         @Mixin
@@ -208,13 +208,13 @@ public final class QueueCommands extends CommandGroup {
 
     @Command(
             name = "destroy",
-            description = "Delete a queue. Prints how many items were thrown away with it.",
+            description = "Delete a queue. Prints the number of items deleted with it.",
             footer = {"", "Examples:", "  ftq queue destroy jobs", "  ftq queue destroy jobs --force"})
     static final class Destroy extends ShellCommand implements DashedWords {
         @Mixin
         private QueueArgument argument;
 
-        @Option(names = "--force", description = "Also if it is not empty; its items are thrown away.")
+        @Option(names = "--force", description = "Delete the queue even if it is not empty; its items are deleted too.")
         private boolean force;
 
         @Override
@@ -229,7 +229,7 @@ public final class QueueCommands extends CommandGroup {
                 return operations.change(destroy);
             } catch (Failure failure) {
                 if (failure.isRejected(Reason.QUEUE_NOT_EMPTY)) {
-                    throw new Failure(failure.code(), failure.getMessage() + "; --force destroys it all the same");
+                    throw new Failure(failure.code(), failure.getMessage() + "; --force destroys it anyway");
                 }
                 throw failure;
             }

@@ -15,8 +15,9 @@ import picocli.CommandLine.Mixin;
         name = "delete",
         customSynopsis = {"ftq queue delete [OPTIONS] LABEL ID…", "       ftq queue delete [OPTIONS] --id N ID…"},
         description = {
-            "Remove single items in any state, or dead letters of a queue. Prints how many were removed.",
-            "A worker that holds one loses its lease. Exit code 1 if an id is not there; the rest is removed.",
+            "Delete items in any state, or dead letters of a queue, by id. Prints how many were deleted.",
+            "A worker that holds a deleted item loses its lease.",
+            "Exit code 1 if an id is not found; the other items are still deleted.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
         },
         footer = {

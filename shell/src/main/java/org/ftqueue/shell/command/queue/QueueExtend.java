@@ -11,14 +11,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "extend",
         customSynopsis = {"ftq queue extend [OPTIONS] LABEL LEASE…", "       ftq queue extend [OPTIONS] --id N LEASE…"},
-        description = "Get more time for work on items that were taken.",
+        description = "Extend the leases of items, to get more time to process them.",
         footer = {"", "Examples:", "  ftq queue extend jobs 3-1042-1", "  ftq queue extend jobs 3-1042-1 --lease 10m"})
 final class QueueExtend extends LeaseCommand {
     @Option(
             names = "--lease",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description = "How long the work may take from now on, up to 7 days: 90s, 10m; 30s.")
+            description = "New lease duration from now, up to 7 days, such as 90s or 10m (default: 30s).")
     private Duration lease;
 
     QueueExtend() {

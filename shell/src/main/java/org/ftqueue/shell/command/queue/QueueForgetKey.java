@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {"ftq queue forget-key [OPTIONS] LABEL KEY", "       ftq queue forget-key [OPTIONS] --id N KEY"
         },
         description = {
-            "Forget the key of a push, so that the next push with this key is stored.",
+            "Forget a deduplication key, so that the next push with this key is stored.",
             "The items of the earlier push stay; 'ftq queue delete' removes them.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
         },
@@ -30,7 +30,7 @@ final class QueueForgetKey extends ShellCommand implements DashedWords {
     @Parameters(
             arity = "0..*",
             paramLabel = "LABEL KEY",
-            description = "The queue, and the key as 'push --key' got it.")
+            description = "The queue, and the key that was passed to 'push --key'.")
     private List<String> words = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of the queue, instead of its label.")

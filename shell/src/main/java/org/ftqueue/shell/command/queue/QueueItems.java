@@ -39,7 +39,7 @@ import picocli.CommandLine.TypeConversionException;
         customSynopsis = {"ftq queue items [OPTIONS] [LABEL]", "       ftq queue items [OPTIONS] LABEL ID…"},
         description = {
             "List the items of a queue in the order of their arrival, and then its dead letters.",
-            "With ids, show everything about these items; exit code 1 if one is not there. Without a queue,",
+            "With ids, show everything about these items; exit code 1 if one is not found. Without a queue,",
             "list the items of all queues. A table ends after 100 items; the other formats list all.",
             "Plain output has seven columns, separated by tabs: id, state, queue, deliveries, holder, failure,",
             "item. Listing changes nothing.",
@@ -51,7 +51,7 @@ import picocli.CommandLine.TypeConversionException;
             "  ftq queue items jobs",
             "  ftq queue items jobs --state dead",
             "  ftq queue items jobs 3-1042            why did it fail?",
-            "  ftq queue items --state leased         who holds what, in all queues",
+            "  ftq queue items --state leased         leased items and their holders, in all queues",
             "  ftq queue items jobs --match order-7 -o json"
         })
 final class QueueItems extends ShellCommand implements DashedWords {
@@ -73,13 +73,13 @@ final class QueueItems extends ShellCommand implements DashedWords {
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "Most items to list (default: 100 in a table, otherwise all).")
+            description = "Maximum number of items to list (default: 100 in a table, otherwise all).")
     private @Nullable Long count;
 
     @Option(
             names = "--match",
             paramLabel = "TEXT",
-            description = "Only items with this text in their body, attributes, failure or holder; case matters.")
+            description = "Only items with this text in their body, attributes, failure or holder; case-sensitive.")
     private String match = "";
 
     /** Reads the value of {@code --state}. */

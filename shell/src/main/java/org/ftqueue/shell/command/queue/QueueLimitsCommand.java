@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "limits",
         description = {
-            "Show the limits in force, or change some of them.",
+            "Show the cluster's queue limits, or change some of them.",
             "Plain output has three columns, separated by tabs, in the order of the options below.",
             "Plain output, JSON and CSV show 'none' as " + QueueLimits.NONE + "."
         },
@@ -29,21 +29,21 @@ import picocli.CommandLine.TypeConversionException;
             "  ftq queue limits --max-bytes none"
         })
 final class QueueLimitsCommand extends ShellCommand {
-    @Option(names = "--max-queues", paramLabel = "N", description = "How many queues may exist.")
+    @Option(names = "--max-queues", paramLabel = "N", description = "Maximum number of queues.")
     private Integer maxQueues;
 
     @Option(
             names = "--max-items",
             paramLabel = "N",
             converter = NumberOrNone.class,
-            description = "How many items one queue may hold, or none.")
+            description = "Maximum number of items per queue, or none.")
     private Long maxItems;
 
     @Option(
             names = "--max-bytes",
             paramLabel = "N",
             converter = NumberOrNone.class,
-            description = "How many bytes of items one queue may hold, or none.")
+            description = "Maximum bytes of items per queue, or none.")
     private Long maxBytes;
 
     /** Reads a limit. */

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
             "List queues in order of their ids.",
             "Ready items ('size' in JSON and CSV) can be taken now. Workers hold leased items, delayed items",
             "become ready later, dead items are in the dead-letter queue; level 1 has only ready items.",
-            "Waiting are consumers at the node that answers, the leader as a rule; rates are means of the",
-            "last 10 to 20 seconds.",
+            "'Waiting' counts the consumers that wait at the answering node, usually the leader.",
+            "Rates are averages over the last 10 to 20 seconds.",
             "Plain output has three columns, separated by tabs: id, label, ready."
         },
         footer = {"", "Examples:", "  ftq queue list", "  ftq queue list 'job*'", "  ftq queue list -o json"})
@@ -54,7 +54,8 @@ final class QueueList extends ShellCommand {
             arity = "0..1",
             paramLabel = "GLOB",
             defaultValue = "*",
-            description = "Labels to list: * is any run of characters, ? any one, a backslash protects the next.")
+            description = "Pattern for labels: * matches any text, ? one character, and a backslash escapes the next "
+                    + "character (default: *).")
     private String glob;
 
     @Mixin

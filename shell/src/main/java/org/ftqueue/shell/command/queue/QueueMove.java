@@ -18,18 +18,22 @@ import picocli.CommandLine.Parameters;
         name = "move",
         description = {
             "Move the items of one queue to the end of another, in their order. Prints how many were moved.",
-            "No item is ever in both queues or in none. All that are there when the command begins are moved, in",
-            "steps of up to 10,000 items or 1 MiB. Needs a cluster at level 2 ('ftq cluster upgrade')."
+            "Moves the items that are present when the command starts, in atomic batches of up to 10,000 items",
+            "or 1 MiB. An item is always in exactly one of the two queues.",
+            "Needs a cluster at level 2 ('ftq cluster upgrade')."
         },
         footer = {"", "Examples:", "  ftq queue move failed jobs", "  ftq queue move failed jobs --count 1"})
 final class QueueMove extends ShellCommand implements DashedWords {
-    @Parameters(index = "0", paramLabel = "FROM", description = "Label of the queue that has the items.")
+    @Parameters(index = "0", paramLabel = "FROM", description = "Label of the source queue.")
     private Label from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "Label of the queue that gets them.")
+    @Parameters(index = "1", paramLabel = "TO", description = "Label of the destination queue.")
     private Label to;
 
-    @Option(names = "--count", paramLabel = "N", description = "How many items at most, from the head on; all.")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "Maximum number of items to move, starting at the head (default: all).")
     private Long count;
 
     @Override

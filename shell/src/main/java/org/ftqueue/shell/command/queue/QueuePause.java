@@ -14,8 +14,8 @@ import picocli.CommandLine.Mixin;
         name = "pause",
         description = {
             "Stop the deliveries of a queue, until 'ftq queue resume'.",
-            "It still accepts pushes. Workers finish the items that they hold, and then wait. Delays and",
-            "times to live go on.",
+            "The queue still accepts pushes. Workers finish the items that they hold, and then wait.",
+            "Delays and times to live keep running.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
         },
         footer = {"", "Examples:", "  ftq queue pause jobs", "  ftq queue pause --id 1"})

@@ -20,9 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "pop",
         description = {
-            "Remove items from the head of a queue and print them, one a line; exit code 3 if there are none.",
-            "With --count, fewer items come if there are no more, or if they would be more than 1 MiB.",
-            "Of several queues, the first that has an item is served; that needs a cluster at level 2."
+            "Remove items from the head of a queue and print them, one per line; exit code 3 if there are none.",
+            "Delivery is at-most-once; use 'ftq queue take' to have items redelivered after a crash.",
+            "With --count, fewer items are returned if the queue has no more, or if they would exceed 1 MiB.",
+            "With several queues, pops from the first that has an item; this needs a cluster at level 2."
         },
         footer = {
             "",
@@ -36,7 +37,11 @@ final class QueuePop extends ShellCommand implements DashedWords {
     @Mixin
     private QueueNames names;
 
-    @Option(names = "--count", paramLabel = "N", defaultValue = "1", description = "How many items at most; 1.")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Maximum number of items (default: 1).")
     private int count;
 
     @Mixin

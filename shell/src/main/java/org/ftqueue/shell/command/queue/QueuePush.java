@@ -33,12 +33,12 @@ import picocli.CommandLine.Parameters;
         name = "push",
         customSynopsis = {"ftq queue push [OPTIONS] LABEL ITEM…", "       ftq queue push [OPTIONS] --id N ITEM…"},
         description = {
-            "Add items at the tail of a queue. Prints nothing where the output is not a terminal.",
-            "Up to 10,000 items and 1 MiB go in one step, all or none; more go in several steps, in order.",
-            "In a sequencer group a step is what one datagram carries.",
-            "Lines of a file are items as a person sees them, whatever system saved it: without a byte-order",
-            "mark and carriage returns at their ends, UTF-16 as UTF-8. What is no text is refused; --raw takes",
-            "the bytes between line feeds as they are. An empty line is an item too, with a warning.",
+            "Add items at the tail of a queue. Prints nothing unless the output is a terminal.",
+            "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several batches, in order.",
+            "In a sequencer group, a batch is limited to one datagram.",
+            "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
+            "UTF-16 is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
+            "unchanged. An empty line is pushed too, with a warning.",
             "--attr, --at, --group, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3."
         },
         footer = {
@@ -46,16 +46,19 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ftq queue push jobs hello 'two words'",
             "  ftq queue push --id 1 -- --looks-like-an-option",
-            "  ftq queue push jobs --file items.txt      one item a line",
+            "  ftq queue push jobs --file items.txt      one item per line",
             "  seq 1000 | ftq queue push jobs --file -",
             "  ftq queue push jobs --file records.bin --raw",
             "  ftq queue push jobs later --delay 10m",
             "  ftq queue push events opened paid --group account-7      one at a time, in order",
             "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
-            "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      not twice a day"
+            "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      deduplicate for 24 hours"
         })
 final class QueuePush extends ShellCommand implements DashedWords {
-    @Parameters(arity = "0..*", paramLabel = "LABEL ITEM", description = "With --id, all words are items.")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "LABEL ITEM",
+            description = "The queue, and the items to push. With --id, all arguments are items.")
     private List<String> words = List.of();
 
     @Option(names = "--id", paramLabel = "N", description = "Id of the queue, instead of its label.")
@@ -64,25 +67,26 @@ final class QueuePush extends ShellCommand implements DashedWords {
     private static final Path STANDARD_INPUT = Path.of("-");
     private static final String NOTHING_PUSHED = "; nothing was pushed";
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Items, one a line; - is standard input.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Read items from this file, one per line; - is standard input.")
     private Path file;
 
-    @Option(names = "--raw", description = "With --file: items are bytes, each up to the next line feed.")
+    @Option(names = "--raw", description = "With --file: treat items as raw bytes, separated by line feeds.")
     private boolean raw;
 
-    @Option(
-            names = "--skip-empty",
-            description = "With --file: leave out lines that are empty or have only white space.")
+    @Option(names = "--skip-empty", description = "With --file: skip lines that are empty or have only white space.")
     private boolean skipEmpty;
 
     @Option(
             names = "--from-line",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Start at this line of the file, to go on where a push was interrupted.")
+            description = "Start at this line of the file, to resume an interrupted push (default: 1).")
     private long fromLine;
 
-    @Option(names = "--to-line", paramLabel = "N", description = "End after this line of the file.")
+    @Option(names = "--to-line", paramLabel = "N", description = "Stop after this line of the file.")
     private Long toLine;
 
     @Mixin
@@ -102,7 +106,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
             throw Failure.usage(
                     file == null
                             ? "nothing to push: give items, or --file FILE (- is standard input)"
-                            : "items and --file are given; one of them is to be pushed");
+                            : "items and --file are given; use only one of them");
         }
         if (raw && file == null) {
             throw Failure.usage("--raw goes with --file; items on the command line are what was typed");

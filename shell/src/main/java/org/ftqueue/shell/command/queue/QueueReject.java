@@ -11,9 +11,9 @@ import picocli.CommandLine.Option;
         name = "reject",
         customSynopsis = {"ftq queue reject [OPTIONS] LABEL LEASE…", "       ftq queue reject [OPTIONS] --id N LEASE…"},
         description = {
-            "Say that the work on items can never be done: they move to the dead-letter queue.",
-            "That is LABEL.dead unless the queue names another one ('ftq queue set'). 'ftq queue retry' brings",
-            "them back."
+            "Reject leased items as permanently failed, which moves them to the dead-letter queue.",
+            "The dead-letter queue is LABEL.dead, unless 'ftq queue set' chose another.",
+            "'ftq queue retry' returns the items to their queue."
         },
         footer = {
             "",
@@ -25,7 +25,7 @@ final class QueueReject extends LeaseCommand {
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Why the work failed, for 'ftq queue items'; cut to 1,024 bytes. Needs level 3.")
+            description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes. Needs level 3.")
     private String reason = "";
 
     QueueReject() {

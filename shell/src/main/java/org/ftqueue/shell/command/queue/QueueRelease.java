@@ -16,9 +16,9 @@ import picocli.CommandLine.Option;
         customSynopsis = {"ftq queue release [OPTIONS] LABEL LEASE…", "       ftq queue release [OPTIONS] --id N LEASE…"
         },
         description = {
-            "Give items back that were taken, for somebody else or for another try.",
-            "They keep their places in the queue. After its last allowed delivery, an item moves to the",
-            "dead-letter queue instead ('ftq queue show' tells both)."
+            "Return leased items to the queue for redelivery (nack).",
+            "They keep their positions in the queue. After its last allowed delivery, an item moves to the",
+            "dead-letter queue instead. 'ftq queue show' shows the delivery limit and the dead-letter queue."
         },
         footer = {
             "",
@@ -32,13 +32,13 @@ final class QueueRelease extends LeaseCommand {
             names = "--delay",
             paramLabel = "DURATION",
             defaultValue = "0",
-            description = "How long nobody gets them yet: 500ms, 10s, 2m; not at all.")
+            description = "Delay before redelivery, such as 500ms, 10s or 2m (default: 0).")
     private Duration delay;
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "Why the work failed, for 'ftq queue items'; cut to 1,024 bytes. Needs level 3.")
+            description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes. Needs level 3.")
     private String reason = "";
 
     @Option(names = "--uncounted", description = "Do not count this delivery: the items were not tried. Needs level 3.")

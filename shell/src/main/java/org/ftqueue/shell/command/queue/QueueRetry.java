@@ -32,8 +32,9 @@ import picocli.CommandLine.Option;
         customSynopsis = {"ftq queue retry [OPTIONS] LABEL ID…", "       ftq queue retry [OPTIONS] LABEL --all"},
         description = {
             "Return dead letters to the queue that they failed in, or make delayed items ready now.",
-            "Prints how many. A dead letter goes to the end of that queue, with no deliveries. LABEL is that",
-            "queue or the dead-letter queue. Exit code 1 if an id is not there; the others are retried.",
+            "Prints the number of retried items. A dead letter goes to the tail of its original queue, with its",
+            "delivery count reset. LABEL is the original queue or the dead-letter queue.",
+            "Exit code 1 if an id is not found; the other items are still retried.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
         },
         footer = {
@@ -47,13 +48,15 @@ final class QueueRetry extends ShellCommand implements DashedWords {
     @Mixin
     private ItemArguments arguments = new ItemArguments();
 
-    @Option(names = "--all", description = "All dead letters that are there when the command begins; no delayed items.")
+    @Option(
+            names = "--all",
+            description = "Retry all dead letters that exist when the command starts, but no delayed items.")
     private boolean all;
 
     @Option(
             names = "--match",
             paramLabel = "TEXT",
-            description = "With --all: only those with this text in their body, attributes or failure.")
+            description = "With --all: only dead letters with this text in their body, attributes or failure.")
     private String match = "";
 
     @Override

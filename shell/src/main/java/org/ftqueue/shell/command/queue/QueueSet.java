@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "set",
         description = {
-            "Set how often items are tried, where they go then, and the size and rate limits of a queue.",
-            "After its last delivery an item moves to the dead-letter queue, which is made when it is needed.",
+            "Set a queue's delivery limit, dead-letter queue, size limits and rate limits.",
+            "After its last delivery, an item moves to the dead-letter queue, which is created on demand.",
             "Needs a cluster at level 2 ('ftq cluster upgrade'); limits and --drop-expired need level 3."
         },
         footer = {
@@ -35,10 +35,10 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ftq queue set jobs --max-deliveries 5",
             "  ftq queue set jobs --dead-letters failed",
-            "  ftq queue set jobs --max-deliveries 0      try for ever",
+            "  ftq queue set jobs --max-deliveries 0      retry forever",
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
-            "  ftq queue set mail --rate none --max-leased 0      lift both limits"
+            "  ftq queue set mail --rate none --max-leased 0      remove both limits"
         })
 final class QueueSet extends ShellCommand implements DashedWords {
     @Mixin
@@ -47,42 +47,51 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(
             names = "--max-deliveries",
             paramLabel = "N",
-            description = "How often an item is given out at most; 0 for no limit. 20 in a new queue.")
+            description = "Maximum number of deliveries per item; 0 for no limit (default for a new queue: 20).")
     private Integer maxDeliveries;
 
     @Option(
             names = "--dead-letters",
             paramLabel = "LABEL",
-            description = "The dead-letter queue; LABEL.dead if none was set.")
+            description = "Label of the dead-letter queue (default for a new queue: LABEL.dead).")
     private Label deadLetters;
 
     @Option(
             names = "--drop-expired",
-            description = "Drop items whose time to live ('push --ttl') ends, instead of making dead letters.")
+            description = "Drop items whose time to live ('push --ttl') expires, instead of dead-lettering them.")
     private boolean dropExpired;
 
-    @Option(names = "--keep-expired", description = "Make dead letters of them, as a new queue does.")
+    @Option(
+            names = "--keep-expired",
+            description = "Dead-letter items whose time to live expires (default for a new queue).")
     private boolean keepExpired;
 
     @Option(
             names = "--max-items",
             paramLabel = "N",
-            description = "Reject pushes beyond so many items; 0 leaves only the cluster's limit ('ftq queue limits').")
+            description = "Reject pushes beyond this number of items. With 0, only the cluster's limit applies ('ftq "
+                    + "queue limits').")
     private Long maxItems;
 
-    @Option(names = "--max-bytes", paramLabel = "N", description = "The same for bytes of bodies and attributes.")
+    @Option(
+            names = "--max-bytes",
+            paramLabel = "N",
+            description = "Reject pushes beyond this many bytes of bodies and attributes. With 0, only the cluster's "
+                    + "limit applies.")
     private Long maxBytes;
 
     @Option(
             names = "--rate",
             paramLabel = "RATE",
-            description = "Most deliveries to all workers together: 100/s, 5/m, 1000/h, 1/10s; none for no limit.")
+            description = "Rate limit for deliveries across all workers, such as 100/s, 5/m, 1000/h or 1/10s; none for "
+                    + "no limit.")
     private @Nullable String rate;
 
     @Option(
             names = "--max-leased",
             paramLabel = "N",
-            description = "Most items that all workers together hold at once; 0 or none for no limit.")
+            description =
+                    "Concurrency limit: maximum number of leased items across all workers; 0 or none for no limit.")
     private @Nullable String maxLeased;
 
     @Override
@@ -92,7 +101,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 dropExpired || keepExpired || maxItems != null || maxBytes != null || rate != null || maxLeased != null;
         if (!setsOptions && !setsSettings) {
             throw Failure.usage("set what? --max-deliveries N, --dead-letters LABEL, --max-items N, --max-bytes N,"
-                    + " --rate 100/s, --max-leased N or --drop-expired; 'ftq queue show' tells them");
+                    + " --rate 100/s, --max-leased N or --drop-expired; 'ftq queue show' shows the settings");
         }
         if (dropExpired && keepExpired) {
             throw Failure.usage("--drop-expired and --keep-expired are given; use one of them");

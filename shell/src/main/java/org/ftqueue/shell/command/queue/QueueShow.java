@@ -20,11 +20,11 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "show",
         description = {
-            "Tell what is in a queue, and what happens to its items.",
+            "Show a queue's item counts, traffic and settings.",
             "Ready items ('size' in JSON and CSV) can be taken now, unless their group or a limit holds them",
             "back. Workers hold leased items, delayed items become ready later, dead items are in the",
-            "dead-letter queue. Waiting are consumers at the node that answers, the leader as a rule; rates",
-            "of pushes and pops are means of the last 10 to 20 seconds.",
+            "dead-letter queue. 'Waiting' counts the consumers that wait at the answering node, usually the",
+            "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
             "A table shows a pause and the limits of 'ftq queue set' only if there are any.",
             "Plain output has the first seven columns, separated by tabs.",
             "Needs a cluster at level 2 ('ftq cluster upgrade')."

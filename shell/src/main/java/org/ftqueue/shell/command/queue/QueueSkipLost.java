@@ -13,8 +13,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "skip-lost",
         description = {
-            "Let a stalled queue go on, by deleting the items of the chunk that no node has.",
-            "Start all nodes first: one that is down may have a good copy.",
+            "Unblock a stalled queue by deleting the items of the chunk that no node has.",
+            "Start all nodes first: a node that is down may have an intact copy.",
             "Items of that chunk in other queues are deleted too.",
             "Prints how many items were deleted; 0 if the queue is not stalled.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
@@ -29,7 +29,7 @@ final class QueueSkipLost extends ShellCommand implements DashedWords {
         var skip = new QueueCommand.SkipLost(argument.queue());
         Operations operations = new Operations(shell);
         shell.confirm(
-                "delete for good the items of the chunk at which the queue " + argument.display() + " is stalled");
+                "permanently delete the items of the chunk at which the queue " + argument.display() + " is stalled");
         var done = LevelThree.required(() -> operations.change(skip));
         if (done.number() == 0 && shell.output().forPeople()) {
             shell.output().remark("queue " + argument.display() + " is not stalled");

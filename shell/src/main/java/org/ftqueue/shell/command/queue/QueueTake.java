@@ -26,9 +26,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "take",
         description = {
-            "Get items to work on, which stay in the queue until the work is done.",
-            "Nobody else gets them while their leases last. 'ftq queue ack' removes an item when its work is",
-            "done; without it, the item is given out again. Exit code 3 if there is none.",
+            "Lease items for processing, with at-least-once delivery.",
+            "A leased item stays in the queue, but no other worker gets it until the lease expires.",
+            "'ftq queue ack' removes a finished item; an item that is not acknowledged is redelivered.",
+            "Exit code 3 if no item is available.",
             "A take gets at most one item of each group.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
             "Needs a cluster at level 2 ('ftq cluster upgrade'); ids, attributes and the holder need level 3."
@@ -44,21 +45,25 @@ final class QueueTake extends ShellCommand implements DashedWords {
     @Mixin
     private QueueNames names;
 
-    @Option(names = "--count", paramLabel = "N", defaultValue = "1", description = "How many items at most; 1.")
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Maximum number of items (default: 1).")
     private int count;
 
     @Option(
             names = "--lease",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description = "How long the work may take, up to 7 days: 90s, 10m; 30s.")
+            description = "Lease duration (visibility timeout), up to 7 days, such as 90s or 10m (default: 30s).")
     private Duration lease;
 
     @Option(
             names = "--name",
             paramLabel = "WORKER",
-            description = "The holder that 'ftq queue items' shows (default: USER@HOST). Part of the request, so"
-                    + " --request-id needs the same.")
+            description = "Worker name that 'ftq queue items' shows as the holder (default: USER@HOST). A retry with "
+                    + "--request-id must use the same name.")
     private String worker;
 
     @Mixin

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "schedule",
         description = {
-            "Push an item again and again, by a cron expression or at an interval.",
-            "The cluster pushes it once for each due time, also when nodes fail.",
+            "Push an item periodically, by a cron expression or at an interval.",
+            "The cluster pushes it once for each due time, even when nodes fail.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
         },
         footer = {

@@ -23,28 +23,28 @@ public final class FaultOptions {
             names = "--loss",
             paramLabel = "SHARE",
             converter = Share.class,
-            description = "Lose this share of the datagrams: 0.1 or 10%%.")
+            description = "Drop this fraction of the datagrams, such as 0.1 or 10%%.")
     private Double loss;
 
     @Option(
             names = "--duplicate",
             paramLabel = "SHARE",
             converter = Share.class,
-            description = "Deliver this share of the datagrams twice.")
+            description = "Deliver this fraction of the datagrams twice.")
     private Double duplicate;
 
     @Option(
             names = "--reorder",
             paramLabel = "SHARE",
             converter = Share.class,
-            description = "Hold this share of the datagrams back, so that later ones overtake them.")
+            description = "Delay this fraction of the datagrams, so that they arrive out of order.")
     private Double reorder;
 
     @Option(
             names = "--delay",
             paramLabel = "MIN..MAX",
             converter = DelayMillis.class,
-            description = "Let each datagram be late by a random time, in milliseconds: 5..20.")
+            description = "Delay each datagram by a random time in this range of milliseconds, such as 5..20.")
     private DelayMillis.Range delay;
 
     @Option(
@@ -52,15 +52,14 @@ public final class FaultOptions {
             paramLabel = "WAY",
             converter = Way.class,
             completionCandidates = Ways.class,
-            description =
-                    "Which datagrams these are, as the member sees it: in, out or both; both. With both, one between two"
-                            + " members is in danger twice.")
+            description = "Which of the member's datagrams the faults apply to: in, out or both (default: both). With "
+                    + "both, a datagram between two members is exposed twice.")
     private DatagramFaults.Direction direction;
 
     @Option(
             names = "--seed",
             paramLabel = "NUMBER",
-            description = "Draw the same chances as the last time with this number; otherwise one is drawn and told.")
+            description = "Random seed, to repeat the same fault decisions (default: a new seed, which is printed).")
     private Long seed;
 
     /** A share of datagrams. */
@@ -136,7 +135,7 @@ public final class FaultOptions {
         if (!any()) {
             if (seed != null || direction != null) {
                 throw Failure.usage((seed != null ? "--seed" : "--direction")
-                        + " says nothing by itself; add --loss, --duplicate, --reorder or --delay");
+                        + " has no effect by itself; add --loss, --duplicate, --reorder or --delay");
             }
             return OptionalLong.empty();
         }

@@ -21,19 +21,21 @@ final class GroupEntry {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "The UDP port of this member, in a group that grows: the first member needs nothing else.")
+            description = "UDP port of this member, in a group that members join one by one. The first member needs no "
+                    + "other address.")
     private Integer port;
 
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "With --port: where others reach this member; 127.0.0.1.")
+            description = "With --port: the address at which other members reach this member (default: 127.0.0.1).")
     private String host;
 
     @Option(
             names = "--join",
             paramLabel = "HOST:PORT",
-            description = "With --port: any member of the group that this one joins, as the next id.")
+            description =
+                    "With --port: the address of any member of the group to join. This member joins with the next id.")
     private String contact;
 
     /** The first of these options that was given. */

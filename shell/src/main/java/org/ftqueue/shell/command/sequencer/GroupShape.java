@@ -10,10 +10,13 @@ final class GroupShape {
     @Option(
             names = "--datagram",
             paramLabel = "BYTES",
-            description = "The most that one datagram carries, 512 to 60000; 1400. Larger is faster on loopback.")
+            description = "Maximum datagram size in bytes, 512 to 60000 (default: 1400). Larger datagrams are faster on"
+                    + " loopback.")
     private Integer datagramBytes;
 
-    @Option(names = "--strict", description = "One message under each number, as in the textbook.")
+    @Option(
+            names = "--strict",
+            description = "Disable batching: one message per sequence number, as in the textbook protocol.")
     private boolean strict;
 
     int datagramBytes() {

@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "sequencer",
         description = {
-            "Queues ordered over UDP by a rotating sequencer, which survives loss but no crash.",
-            "Queue commands are the same as ever; only the address differs: --connect udp://HOST:PORT,…"
+            "Run queues over UDP with a rotating sequencer, which tolerates packet loss but not crashes.",
+            "The queue commands are the same; only the address differs: --connect udp://HOST:PORT,…"
         })
 @Subcommands({
     SequencerCommands.Status.class,
@@ -40,10 +40,10 @@ public final class SequencerCommands extends CommandGroup {
     @Command(
             name = "status",
             description = {
-                "Show every member: what it delivers and orders next, whose turn it is, what it misses.",
-                "Members that do not answer are rows too. Exit code 4 if none answers.",
+                "Show each member's next sequence numbers to deliver and to order, the turn, and missing messages.",
+                "Unreachable members are listed too. Exit code 4 if none answers.",
                 "Plain output has seven columns, separated by tabs: id, phase, nextDelivered, nextOrdered, turn,",
-                "waiting, missing. A narrow terminal shows fewer columns than there are; -o json and -o csv have all."
+                "waiting, missing. A narrow terminal shows fewer columns; -o json and -o csv have all of them."
             },
             footer = {
                 "",

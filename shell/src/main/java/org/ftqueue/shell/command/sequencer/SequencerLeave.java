@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "leave",
         description = {
-            "Let the last member leave a group that grows; its process ends by itself.",
-            "Nothing is lost: the others go on with the same queues. Only the member with the highest id can",
-            "leave, so that ids stay 0, 1, 2 and so on."
+            "Remove the last member from a group that was started with --port. The member's process exits.",
+            "No data is lost: the other members continue with the same queues. Only the member with the highest",
+            "id can leave, so that ids stay consecutive from 0."
         },
         footer = {"", "Examples:", "  ftq sequencer leave 3", "  ftq sequencer leave 3 --connect udp://127.0.0.1:9000"})
 final class SequencerLeave extends ShellCommand {
@@ -39,7 +39,7 @@ final class SequencerLeave extends ShellCommand {
             if (System.nanoTime() - endNanos >= 0) {
                 throw new Failure(
                         ExitCode.UNAVAILABLE,
-                        "member " + id + " is still leaving: 'ftq sequencer status' tells how it is");
+                        "member " + id + " is still leaving: 'ftq sequencer status' shows its progress");
             }
             Thread.sleep(20);
         }

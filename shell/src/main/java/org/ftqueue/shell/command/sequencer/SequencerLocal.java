@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
 /** {@code ftq sequencer local}: a group of real processes on this machine, and what can happen to them. */
 @Command(
         name = "local",
-        description = "A group on this machine: real processes that can be paused and killed.",
+        description = "Run a sequencer group on this machine, as processes that you can pause and kill.",
         footer = {
             "",
-            "All take --dir. Without it, 'start' means the group in your state directory, and the others mean",
-            "the current one, or else that."
+            "All these commands accept --dir. By default, 'start' uses the group in your state directory. The",
+            "other commands use the current group, or else the group in your state directory."
         })
 @Subcommands({
     SequencerLocalStart.class,
@@ -74,7 +74,7 @@ final class SequencerLocal extends CommandGroup {
 
     /** {@code MEMBER}: one of the group. */
     static final class MemberArgument {
-        @Parameters(paramLabel = "MEMBER", description = "Which member: 0, 1, 2, …")
+        @Parameters(paramLabel = "MEMBER", description = "Id of the member: 0, 1, 2, …")
         private String member;
 
         int in(LocalGroup group) {
@@ -111,7 +111,7 @@ final class SequencerLocal extends CommandGroup {
 
     @Command(
             name = "pause",
-            description = "Stop a member in its tracks (SIGSTOP): at its turn the group waits for it.",
+            description = "Pause a member's process (SIGSTOP). The group blocks when it is that member's turn.",
             footer = {"", "Examples:", "  ftq sequencer local pause 1"})
     static final class Pause extends MemberSignal {
         Pause() {
@@ -121,7 +121,7 @@ final class SequencerLocal extends CommandGroup {
 
     @Command(
             name = "resume",
-            description = "Let a paused member go on (SIGCONT), and with it the group.",
+            description = "Resume a paused member (SIGCONT), which unblocks the group.",
             footer = {"", "Examples:", "  ftq sequencer local resume 1"})
     static final class Resume extends MemberSignal {
         Resume() {
@@ -132,8 +132,8 @@ final class SequencerLocal extends CommandGroup {
     @Command(
             name = "kill",
             description = {
-                "Kill a member's process (SIGKILL). The group does not survive this:",
-                "it waits for the member for ever, until it is stopped and started again."
+                "Kill a member's process (SIGKILL).",
+                "The group does not survive this: it blocks until you stop and restart the whole group."
             },
             footer = {"", "Examples:", "  ftq sequencer local kill 2"})
     static final class Kill extends MemberSignal {
@@ -160,8 +160,8 @@ final class SequencerLocal extends CommandGroup {
     @Command(
             name = "stop",
             description = {
-                "Stop all members; prints those that were running.",
-                "What is in their queues is gone: a sequencer group keeps its state in memory."
+                "Stop all members, and print those that were running.",
+                "All items are lost: a sequencer group keeps its state in memory."
             },
             footer = {"", "Examples:", "  ftq sequencer local stop"})
     static final class Stop extends StopCommand {

@@ -18,9 +18,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Start a group of real processes on this machine; the last line is the address to connect to.",
-            "Returns when all members run. The group becomes the current one: commands go to it from then on.",
-            "Without --dir it is always the same one, kept in your state directory."
+            "Start a sequencer group as processes on this machine.",
+            "Returns when all members run. The last line of output is the address to connect to.",
+            "The group becomes the current one: later commands use it by default.",
+            "Without --dir, it reuses the group in your state directory."
         },
         footer = {
             "",
@@ -32,7 +33,7 @@ final class SequencerLocalStart extends ShellCommand {
     private static final int USUAL_MEMBERS = 3;
     private static final int MAX_MEMBERS = 9;
 
-    @Option(names = "--members", paramLabel = "N", description = "How many members, 1 to 9; 3.")
+    @Option(names = "--members", paramLabel = "N", description = "Number of members, 1 to 9 (default: 3).")
     private Integer members;
 
     @Mixin
@@ -64,7 +65,7 @@ final class SequencerLocalStart extends ShellCommand {
         GroupView view = group.awaitRunning(started);
         faults.seed().ifPresent(seed -> {
             if (shell.output().forPeople()) {
-                shell.output().remark("the chances of faults are drawn from --seed " + seed);
+                shell.output().remark("the random faults use --seed " + seed);
             }
         });
         return told(group, view, shell);
@@ -76,7 +77,7 @@ final class SequencerLocalStart extends ShellCommand {
         if (running.size() < all) {
             throw Failure.configuration("only " + running.size() + " of " + all + " members of the group in "
                     + group.root() + " still run, and a member cannot come back to a running group: 'ftq"
-                    + " sequencer local stop' ends it, and 'start' begins anew");
+                    + " sequencer local stop' stops the group, and 'start' starts it again");
         }
         if (members != null && members != all
                 || shape.given().isPresent()

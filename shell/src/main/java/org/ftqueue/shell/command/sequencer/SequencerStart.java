@@ -27,11 +27,11 @@ import picocli.CommandLine.Option;
         description = {
             "Run a member of a group in the foreground.",
             "Its log goes to standard output; SIGTERM or Ctrl-C stops it.",
-            "With --port a group grows: member 0 begins it, the next ones join it one after the other, and",
-            "nobody is told how many there will be. With --config or --members all are known from the start.",
-            "They may be started in any order; nothing is ordered before all of them were heard. State is in",
-            "memory only, so a member that ended cannot come back: the whole group is started again.",
-            "--set wins over FTQ_… variables, they over the file; 'ftq config show' tells what comes of it."
+            "With --port, membership is dynamic: member 0 starts the group, and the others join one by one.",
+            "With --config or --members, membership is fixed. These members may start in any order; no message",
+            "is ordered until all of them have made contact.",
+            "State is in memory only, so a stopped member cannot rejoin: restart the whole group.",
+            "--set overrides FTQ_… variables, which override the file; 'ftq config show' shows the result."
         },
         footer = {
             "",
@@ -45,19 +45,22 @@ import picocli.CommandLine.Option;
 final class SequencerStart extends ShellCommand {
     static final String DEFAULT_GROUP = "demo";
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The group's file.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Configuration file of the group.")
     private Path file;
 
     @Option(
             names = "--members",
             paramLabel = "HOST:PORT,HOST:PORT,…",
-            description = "All members instead of a file, in the order of their ids, the same list everywhere.")
+            description = "Addresses of all members in id order, instead of --config. Give every member the same list.")
     private String members;
 
-    @Option(names = "--id", paramLabel = "MEMBER", required = true, description = "Which member this is: 0, 1, 2, …")
+    @Option(names = "--id", paramLabel = "MEMBER", required = true, description = "Id of this member: 0, 1, 2, …")
     private String id;
 
-    @Option(names = "--group", paramLabel = "NAME", description = "With --members or --port: the group's name; demo.")
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "With --members or --port: the group's name (default: demo).")
     private String group;
 
     @Mixin
@@ -68,7 +71,7 @@ final class SequencerStart extends ShellCommand {
 
     @Option(
             names = "--insecure",
-            description = "Listen beyond this machine, although there is no encryption and no authentication.")
+            description = "Allow listening on non-loopback addresses, without encryption or authentication.")
     private boolean insecure;
 
     @Option(
@@ -105,7 +108,7 @@ final class SequencerStart extends ShellCommand {
     /** A member of a group that was not told how many there will be. */
     private ExitCode grow(MemberConfig self, Invocation shell) throws InterruptedException {
         if (overrides.isGiven()) {
-            throw Failure.usage("--set goes with --config; beside --port stand --group, --datagram and --strict");
+            throw Failure.usage("--set goes with --config; with --port, use --group, --datagram and --strict");
         }
         requireLoopback(self);
         SequencerNode node = entry.start(
@@ -153,7 +156,7 @@ final class SequencerStart extends ShellCommand {
             return overrides.readGroup(file, shell).config();
         }
         if (overrides.isGiven()) {
-            throw Failure.usage("--set goes with --config; beside --members stand --group, --datagram and --strict");
+            throw Failure.usage("--set goes with --config; with --members, use --group, --datagram and --strict");
         }
         return Invocation.checked(() -> new GroupConfig(
                 group == null ? DEFAULT_GROUP : group,

@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "close",
         description = {
-            "Close sessions and drop their remembered answers. Prints how many were closed.",
-            "A client that still runs goes on in a new session.",
-            "If it was retrying a request, the outcome of that stays unknown."
+            "Close sessions and drop their cached responses. Prints how many were closed.",
+            "A client that is still running continues in a new session.",
+            "If it was retrying a request, the outcome of that request stays unknown."
         },
         footer = {
             "",

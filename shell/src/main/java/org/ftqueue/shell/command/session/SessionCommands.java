@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
         name = "session",
         description = {
             "List and close the sessions of clients.",
-            "A session remembers a client's answers, so that a retry is not executed twice.",
+            "A session caches the responses to a client, so that a retry is not executed twice.",
             "Needs the right 'admin' and a cluster at level 3 ('ftq cluster upgrade')."
         },
         footer = {"", "To begin:", "  ftq session list", "  ftq session close --idle 1h"})

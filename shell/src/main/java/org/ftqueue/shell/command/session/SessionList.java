@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "list",
         description = {
-            "List open sessions, oldest first, with the answers that the cluster remembers for them.",
+            "List open sessions, oldest first, with the responses that the cluster caches for them.",
             "A session has an owner only if access control was on when it was opened.",
             "The real idle time is up to a minute longer than the one shown.",
             "Plain output has five columns, separated by tabs: id, owner, idle seconds, answers, bytes."

@@ -20,10 +20,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "support-dump",
         description = {
-            "Gather what somebody who is to help needs to see, in one zip file that only you can read.",
-            "Versions, configuration, what the doctor says, the state of every node, sizes of queues, ends of",
-            "logs, threads, names of files. No items; labels with --labels only; passwords and the like are",
-            "taken out. What cannot be had is told in the file. Plain output is the path of the file."
+            "Collect diagnostics for a support request in one zip file that only you can read.",
+            "The file contains versions, configuration, 'ftq doctor' findings, the state of every node, queue",
+            "sizes, log tails, thread dumps and file names. It contains no items, and labels only with --labels.",
+            "Passwords and other secrets are redacted. The file lists any parts that could not be collected.",
+            "Plain output is the path of the file."
         },
         footer = {"", "Examples:", "  ftq support-dump", "  ftq support-dump --out broken.zip --config conf/raft-3.yaml"
         })
@@ -36,20 +37,20 @@ public final class SupportDumpCommand extends ShellCommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "The file to write; ftq-support-CLUSTER.zip in this directory.")
+            description = "The file to write (default: ftq-support-CLUSTER.zip in the current directory).")
     private Path out;
 
-    @Option(names = "--force", description = "Write over a file that is there.")
+    @Option(names = "--force", description = "Overwrite an existing file.")
     private boolean force;
 
-    @Option(names = "--labels", description = "Put labels of queues in, which may tell of their users.")
+    @Option(names = "--labels", description = "Include queue labels, which may reveal information about their users.")
     private boolean labels;
 
     @Option(
             names = "--log-lines",
             paramLabel = "N",
             defaultValue = "2000",
-            description = "How much of each node's log; 2000.")
+            description = "Number of lines to include from each node's log (default: 2000).")
     private int logLines;
 
     @Override
@@ -69,7 +70,7 @@ public final class SupportDumpCommand extends ShellCommand {
         }
         if (shell.output().forPeople()) {
             shell.output().tell("");
-            shell.output().tell("All of it is in " + file + "; look into it before you give it away.");
+            shell.output().tell("All of it is in " + file + "; review it before you share it.");
         }
         return ExitCode.APPLIED;
     }
@@ -83,8 +84,7 @@ public final class SupportDumpCommand extends ShellCommand {
             throw Failure.configuration("there is no directory " + directory + " to write to; --out names the file");
         }
         if (Files.exists(file) && !force) {
-            throw Failure.configuration(
-                    file + " is there already; add --force to write over it, or choose another --out");
+            throw Failure.configuration(file + " already exists; add --force to overwrite it, or choose another --out");
         }
     }
 

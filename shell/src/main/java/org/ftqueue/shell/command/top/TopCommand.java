@@ -17,15 +17,15 @@ import picocli.CommandLine.Option;
 @Command(
         name = "top",
         description = {
-            "Watch a cluster: its nodes and its busiest queues, until q or Ctrl-C.",
-            "Keys: q quit; b s a p o l order queues by traffic, size, oldest item, pushes, pops, label;",
-            "space pauses; arrows and page keys scroll; ? shows the keys. Rates are means since",
-            "the sample before; purged items are in growth/s but are no pops. Of more than",
-            "10,000 queues, so many are listed a sample, the others in the next ones.",
-            "Without a terminal every sample is printed: a block as a table, one",
-            "object a line as JSON, one line as CSV or plain. Plain output has eleven columns,",
-            "separated by tabs: time, cluster, standing, leader, term, answering, members,",
-            "queues, items, pushes/s, pops/s. Exit code 4 if no node answered at last."
+            "Show a live view of a cluster's nodes and busiest queues, until q or Ctrl-C.",
+            "Keys: q quits; b s a p o l sort queues by traffic, size, oldest item, pushes, pops, label; space",
+            "pauses; arrows and page keys scroll; ? shows the keys.",
+            "Rates are averages since the previous sample. Purged items count in growth/s, but not as pops.",
+            "Each sample reads up to 10,000 queues; the following samples read the rest.",
+            "Without a terminal, each sample is printed: as a table, as one JSON object per line, or as one CSV",
+            "or plain line. Exit code 4 if no node answered in the last sample.",
+            "Plain output has eleven columns, separated by tabs: time, cluster, standing, leader, term,",
+            "answering, members, queues, items, pushes/s, pops/s."
         },
         footer = {
             "",
@@ -52,13 +52,13 @@ public final class TopCommand extends ShellCommand {
             names = "--interval",
             paramLabel = "DURATION",
             defaultValue = "1s",
-            description = "Between two samples (1s; 100ms at least).")
+            description = "Time between samples, at least 100ms (default: 1s).")
     private Duration interval;
 
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "Print so many samples and end; without, go on until Ctrl-C.")
+            description = "Print this many samples and exit (default: run until Ctrl-C).")
     private Integer count;
 
     @Option(
@@ -66,7 +66,7 @@ public final class TopCommand extends ShellCommand {
             paramLabel = "ORDER",
             defaultValue = "busy",
             completionCandidates = Orders.class,
-            description = "Which queues come first: busy (default), size, age, pushes, pops or label.")
+            description = "Sort order of the queues: busy, size, age, pushes, pops or label (default: busy).")
     private String sort;
 
     @Override

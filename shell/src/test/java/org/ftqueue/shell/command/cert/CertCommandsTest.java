@@ -78,9 +78,9 @@ class CertCommandsTest {
         ftq("cert", "node", "n2");
         IdentityFile before = read("n2");
         assertThat(ftq(7, "cert", "node", "n1", "n2"))
-                .contains("n2.pem is there already", "n2.pem --dir " + certs + "' renews it");
+                .contains("n2.pem already exists", "n2.pem --dir " + certs + "' renews it");
         assertThat(certs.resolve("n1.pem")).doesNotExist();
-        assertThat(ftq(7, "cert", "init", "--cluster", "orders")).contains("authority.pem is there already");
+        assertThat(ftq(7, "cert", "init", "--cluster", "orders")).contains("authority.pem already exists");
         assertThat(read("n2").certificate()).isEqualTo(before.certificate());
         ftq("cert", "node", "n1", "n2", "--force");
         assertThat(read("n2").certificate()).isNotEqualTo(before.certificate());
@@ -88,7 +88,7 @@ class CertCommandsTest {
 
     @Test
     void anAuthorityCertifiesForItsOwnCluster() {
-        assertThat(ftq(2, "cert", "node", "n1", "--cluster", "other")).contains("is that of cluster orders, not other");
+        assertThat(ftq(2, "cert", "node", "n1", "--cluster", "other")).contains("belongs to cluster orders, not other");
     }
 
     @Test
@@ -131,7 +131,7 @@ class CertCommandsTest {
     @Test
     void nobodyIsCertifiedForLongerThanTheAuthority() {
         ftq("cert", "renew", certs.resolve("authority.pem").toString(), "--days", "10");
-        assertThat(ftq("cert", "client", "billing")).contains("billing\t10\n", "it ends with the authority's own");
+        assertThat(ftq("cert", "client", "billing")).contains("billing\t10\n", "expires with the CA certificate");
     }
 
     @Test
@@ -143,7 +143,7 @@ class CertCommandsTest {
         Files.writeString(certs.resolve("authority.pem"), old.identity().pem());
         assertThat(ftq(1, "cert", "show")).endsWith("\tauthority 1\t-2\n");
         assertThat(ftq(1, "cert", "show", "-o", "csv")).contains(",expired,");
-        assertThat(ftq(7, "cert", "node", "n1")).contains("the authority's certificate has ended");
+        assertThat(ftq(7, "cert", "node", "n1")).contains("the CA certificate expired");
     }
 
     @Test

@@ -55,7 +55,7 @@ class CertificateCheckTest {
     @Test
     void itTellsWhoseAndUntilWhen() {
         assertThat(after(365 - 12).get(0).finding())
-                .isEqualTo("that of node n1 is good until 2027-01-01T00:00:00Z, for 12 days");
+                .isEqualTo("the certificate of node n1 is valid until 2027-01-01T00:00:00Z, for 12 days");
     }
 
     @Test

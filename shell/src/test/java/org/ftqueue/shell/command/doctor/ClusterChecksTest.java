@@ -174,7 +174,7 @@ class ClusterChecksTest {
         assertThat(new PairsCheck(1_000, () -> view).examine())
                 .filteredOn(finding -> finding.verdict() == WARNING)
                 .extracting(Finding::finding)
-                .containsExactly("it is candidate and hears nobody");
+                .containsExactly("it is candidate and hears from no other node");
     }
 
     @Test
@@ -205,7 +205,7 @@ class ClusterChecksTest {
     @Test
     void aHostThatIsNotHereIsNoPlaceToListen() {
         assertThat(ports(PortsCheck.Use.ELSEWHERE, healthy()).get(0).finding())
-                .isEqualTo("127.0.0.1 is no address of this machine");
+                .isEqualTo("127.0.0.1 is not an address of this machine");
         assertThat(ports(PortsCheck.Use.UNKNOWN_HOST, healthy()).get(0).verdict())
                 .isEqualTo(FAILED);
     }

@@ -59,7 +59,7 @@ class MachineChecksTest {
     void aClockThatGoesBackHasFailed() {
         Finding finding = clock(LongStream.of(10, 20, 15, 30));
         assertThat(finding.verdict()).isEqualTo(Verdict.FAILED);
-        assertThat(finding.finding()).isEqualTo("it went back by 5 ns");
+        assertThat(finding.finding()).isEqualTo("the clock went back by 5 ns");
     }
 
     @Test
@@ -127,7 +127,7 @@ class MachineChecksTest {
     @Test
     void aDirectoryThatIsThereOrCanBeMade() throws IOException {
         assertThat(directory(temporary, USER).verdict()).isEqualTo(Verdict.OK);
-        assertThat(directory(temporary.resolve("a/b"), USER).finding()).endsWith("can be made");
+        assertThat(directory(temporary.resolve("a/b"), USER).finding()).endsWith("can be created");
         assertThat(directory(temporary, "somebody").finding()).contains("belongs to " + USER + ", not to somebody");
     }
 

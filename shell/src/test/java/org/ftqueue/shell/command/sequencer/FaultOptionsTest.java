@@ -88,6 +88,6 @@ class FaultOptionsTest {
     void aDirectionWithoutADangerIsAMistake() {
         assertThatThrownBy(() -> parse("--direction=in").of(0))
                 .isInstanceOf(Failure.class)
-                .hasMessage("--direction says nothing by itself; add --loss, --duplicate, --reorder or --delay");
+                .hasMessage("--direction has no effect by itself; add --loss, --duplicate, --reorder or --delay");
     }
 }

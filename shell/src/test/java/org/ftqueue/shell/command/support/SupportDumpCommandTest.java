@@ -19,7 +19,7 @@ class SupportDumpCommandTest {
         Path file = Files.writeString(directory.resolve("a.zip"), "mine");
         TestEnvironment world = new TestEnvironment(directory.resolve("state"));
         assertThat(world.run("support-dump", "--out", file.toString())).isEqualTo(7);
-        assertThat(world.err()).contains("is there already; add --force");
+        assertThat(world.err()).contains("already exists; add --force");
         assertThat(file).hasContent("mine");
         assertThat(world.run("support-dump", "--out", file.toString(), "--force"))
                 .isZero();

@@ -67,7 +67,7 @@ public final class StoryView {
             if (System.nanoTime() > endNanos) {
                 throw new Failure(
                         ExitCode.UNAVAILABLE,
-                        "data centre " + dataCentre + " does not do what it should; its log tells more");
+                        "data centre " + dataCentre + " does not behave as expected; see its log");
             }
             pause();
         }

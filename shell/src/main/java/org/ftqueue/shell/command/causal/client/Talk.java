@@ -55,7 +55,7 @@ public final class Talk {
             line = lines.next();
         }
         if (secondsAsked) {
-            throw Failure.usage("'wait' is the last line, and the seconds should come behind it or in the next one");
+            throw Failure.usage("'wait' is the last line, and the seconds must follow it or be on the next line");
         }
         return ExitCode.APPLIED;
     }

@@ -68,9 +68,9 @@ public sealed interface Typed {
 
     List<String> HELP = List.of(
             "lost, found, glad  post one of the three lines of the story",
-            "say TEXT           post anything; so does a line that begins with no command",
-            "wait SECONDS       pause, and let as many ticks pass on your Lamport clock; wait alone asks for them",
-            "read               what your home shows, in the order in which it was shown, the newest 1,000",
+            "say TEXT           post any text; a line that starts with no command is posted too",
+            "wait SECONDS       pause, and advance your Lamport clock by that many ticks; wait alone prompts",
+            "read               list the newest 1,000 writes at your home, in the order they became visible",
             "get KEY            one value",
             "put KEY VALUE      give a key a value",
             "context            your Lamport time, and what your next write depends on",
