@@ -30,15 +30,8 @@ final class TakeLimit {
         if (take == null || take.count() <= QueueReplies.ALWAYS_FITTING_LEASES) {
             return request;
         }
-        return new Envelope(
-                request.kind(),
-                request.machine(),
-                request.session(),
-                request.number(),
-                request.acknowledgedThrough(),
-                request.fingerprint(),
-                QueueOps.encode(new Take(take.queues(), QueueReplies.ALWAYS_FITTING_LEASES, take.leaseMillis())),
-                request.caller());
+        return request.withCommand(
+                QueueOps.encode(new Take(take.queues(), QueueReplies.ALWAYS_FITTING_LEASES, take.leaseMillis())));
     }
 
     /** Returns null if the bytes are another command, or malformed. */

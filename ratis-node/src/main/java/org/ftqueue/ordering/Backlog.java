@@ -39,6 +39,9 @@ public interface Backlog {
      * @param place the number of an item of a group that it waits for, or -1. A transaction that was undone had freed that group itself
      */
     record Want(int queueId, int count, List<ItemId> ids, long place) {
+        /** In place of a count: a task waits for the first item, and must not fill the heap. */
+        public static final int OF_TASK = -1;
+
         /** A want that concerns no group. */
         public Want(int queueId, int count, List<ItemId> ids) {
             this(queueId, count, ids, -1);

@@ -38,6 +38,11 @@ public interface StateMemory {
     /** Returns whether the session of this command has used its number, so that it cannot be executed again. */
     boolean wasExecuted(Envelope command);
 
+    /** Returns whether a command repeats one of an SQS program that was executed, so that only its answer takes memory. */
+    default boolean isSqsRetry(Envelope command) {
+        return false;
+    }
+
     /** Returns the bytes of remembered answers that this command acknowledges, and so frees. */
     long acknowledgedBytes(Envelope command);
 

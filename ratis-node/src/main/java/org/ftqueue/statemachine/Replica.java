@@ -191,6 +191,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public synchronized boolean isSqsRetry(Envelope command) {
+        return host.isSqsRetry(command);
+    }
+
+    @Override
     public synchronized long acknowledgedBytes(Envelope command) {
         return host.acknowledgedBytes(command);
     }

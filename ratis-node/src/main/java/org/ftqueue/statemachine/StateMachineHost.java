@@ -426,6 +426,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
+    public boolean isSqsRetry(Envelope command) {
+        return command.machine() == Machine.QUEUE
+                && queues.isSqsRetry(command.command(), access.permissions(command.caller()));
+    }
+
+    @Override
     public long acknowledgedBytes(Envelope command) {
         return sessions.acknowledgedBytes(command);
     }

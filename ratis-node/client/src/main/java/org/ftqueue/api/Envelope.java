@@ -174,4 +174,9 @@ public record Envelope(
     public String toString() {
         return kind + " " + machine + " " + session + (number > 0 ? "." + number : "") + " " + command.length + " B";
     }
+
+    /** Returns it with other bytes as its command. The fingerprint stays, so that a retry finds the first answer. */
+    public Envelope withCommand(byte[] other) {
+        return new Envelope(kind, machine, session, number, acknowledgedThrough, fingerprint, other, caller);
+    }
 }

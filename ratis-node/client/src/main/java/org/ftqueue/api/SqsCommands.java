@@ -31,6 +31,9 @@ public final class SqsCommands {
     /** Most messages that a task moves in a second. */
     public static final int MAX_MOVE_RATE = 500;
 
+    /** Upper bound of {@link SqsSend#halvings}. */
+    public static final int MAX_HALVINGS = 8;
+
     /** In place of a delay or a visibility timeout: that of the queue. */
     public static final int OF_QUEUE = -1;
 
@@ -91,7 +94,7 @@ public final class SqsCommands {
         }
     }
 
-    /** Purges or destroys a queue. Answer: nothing. */
+    /** Purges or destroys a queue. Answer: 1, or 0 if there is no such queue. */
     public record SqsClear(Label queue, String token, boolean destroy) implements QueueCommand.Sqs {}
 
     /**
@@ -122,12 +125,22 @@ public final class SqsCommands {
         }
     }
 
-    /** Adds messages in their order; each is stored or fails alone. Answer: {@link SqsReplies.Stored}. */
-    public record SqsSend(Label queue, String token, List<Message> messages) implements QueueCommand.Sqs {
+    /**
+     * Adds messages in their order; each is stored or fails alone. Answer: {@link SqsReplies.Stored}.
+     *
+     * @param halvings how often the capacity for tokens is halved; the leader sets it to fit its heap
+     */
+    public record SqsSend(Label queue, String token, List<Message> messages, int halvings) implements QueueCommand.Sqs {
         /** Bounds the fields of a command beside bodies and attributes. */
         private static final int OTHER_BYTES = 6 << 10;
 
+        /** A send as a listener submits it. */
+        public SqsSend(Label queue, String token, List<Message> messages) {
+            this(queue, token, messages, 0);
+        }
+
         public SqsSend {
+            require("the number of halvings", halvings, 0, MAX_HALVINGS);
             messages = List.copyOf(messages);
             require("the number of messages", messages.size(), 1, MAX_BATCH);
             long size = 0;
@@ -147,10 +160,17 @@ public final class SqsCommands {
      *
      * @param visibilitySeconds or {@link #OF_QUEUE}
      * @param worker            as in {@link QueueCommand.TakeItems}
+     * @param halvings          as in {@link SqsSend}
      */
-    public record SqsReceive(Label queue, String token, int count, int visibilitySeconds, String worker)
+    public record SqsReceive(Label queue, String token, int count, int visibilitySeconds, String worker, int halvings)
             implements QueueCommand.Sqs {
+        /** A receive as a listener submits it. */
+        public SqsReceive(Label queue, String token, int count, int visibilitySeconds, String worker) {
+            this(queue, token, count, visibilitySeconds, worker, 0);
+        }
+
         public SqsReceive {
+            require("the number of halvings", halvings, 0, MAX_HALVINGS);
             require("the number of messages", count, 1, MAX_BATCH);
             require("the visibility timeout", visibilitySeconds, OF_QUEUE, MAX_VISIBILITY_SECONDS);
             require(
@@ -187,7 +207,7 @@ public final class SqsCommands {
     /**
      * Applies each change alone. Answer: a {@link SqsReplies.Status} for each.
      *
-     * @param token of the receive to undo, otherwise empty. Nothing is undone after a retry has got the same leases
+     * @param token of the receive to undo, otherwise empty. Leases that several attempts have got end when all have undone them
      */
     public record SqsSettle(Label queue, String token, List<Change> changes) implements QueueCommand.Sqs {
         public SqsSettle {

@@ -153,7 +153,8 @@ final class AdmissionControl implements EntryBatcher.Admission {
         }
 
         @Override
-        public Decision decide(Envelope envelope) {
+        public Decision decide(Envelope request) {
+            Envelope envelope = TokenLimit.within(heap.firstLimitBytes(), request);
             if (lack.isPresent() && lack.get().everything()) {
                 return new Refuse(Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
             }
@@ -202,7 +203,11 @@ final class AdmissionControl implements EntryBatcher.Admission {
 
         private Decision addition(Envelope command) {
             if (lack.isPresent()) {
-                return new Refuse(Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
+                // A refusal would tell an SDK that its message was not stored.
+                return state.isSqsRetry(command)
+                        ? withSmallAnswer(command)
+                        : new Refuse(
+                                Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
             }
             if (usage.heldBytes() >= heap.firstLimitBytes()) {
                 return SPILLING;
@@ -282,7 +287,7 @@ final class AdmissionControl implements EntryBatcher.Admission {
         /** Nothing else is in flight, so the items that the take would get now are those that it will get. */
         private Decision withLeases(Envelope command, Demand demand) {
             QueueCommand.Take take = demand.onlyTake();
-            return take != null && state.needsNoNewRecords(take)
+            return take != null && (state.needsNoNewRecords(take) || state.isSqsRetry(command))
                     ? withLargeAnswer(FailureReasons.without(command))
                     : refuse(
                             Reason.NO_SPACE,

@@ -6,8 +6,10 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.TakeItems;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SqsOps;
 
 /** Lets workers take items and give them back while the heap is full, without the reasons and names that would take memory. */
 final class FailureReasons {
@@ -19,6 +21,7 @@ final class FailureReasons {
         if (request.machine() != Machine.QUEUE
                 || !(QueueOps.GIVE_BACK.begins(bytes)
                         || QueueOps.TAKE_ITEMS.begins(bytes)
+                        || SqsOps.RECEIVE.begins(bytes)
                         || QueueOps.TRANSACTION.begins(bytes))) {
             return request;
         }
@@ -28,24 +31,28 @@ final class FailureReasons {
         } catch (WireException malformed) {
             return request;
         }
-        if (steps.stream().noneMatch(step -> step instanceof GiveBack || step instanceof TakeItems)) {
+        if (steps.stream()
+                .noneMatch(step -> step instanceof GiveBack
+                        || step instanceof TakeItems
+                        || step instanceof SqsCommands.SqsReceive)) {
             return request;
         }
         List<QueueCommand> bare = steps.stream().map(FailureReasons::without).toList();
-        return new Envelope(
-                request.kind(),
-                request.machine(),
-                request.session(),
-                request.number(),
-                request.acknowledgedThrough(),
-                request.fingerprint(),
-                QueueOps.encode(QueueOps.TRANSACTION.begins(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)),
-                request.caller());
+        return request.withCommand(
+                QueueOps.encode(QueueOps.TRANSACTION.begins(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)));
     }
 
     private static QueueCommand without(QueueCommand step) {
         if (step instanceof TakeItems take) {
             return new TakeItems(take.take(), "");
+        } else if (step instanceof SqsCommands.SqsReceive receive) {
+            return new SqsCommands.SqsReceive(
+                    receive.queue(),
+                    receive.token(),
+                    receive.count(),
+                    receive.visibilitySeconds(),
+                    "",
+                    receive.halvings());
         }
         return step instanceof GiveBack back ? new GiveBack(back.lease(), back.how(), back.delayMillis(), "") : step;
     }

@@ -287,6 +287,9 @@ final class Pager {
                 return;
             }
             wants.remove(want.queueId());
+            if (want.count() == Backlog.Want.OF_TASK && movable > limit) {
+                continue;
+            }
             Use use = uses.computeIfAbsent(want.queueId(), id -> new Use(nowNanos));
             if (use.loads == 0 && nowNanos - use.retryAtNanos >= 0) {
                 view.load(want, ahead).forEach(load -> start(load, use, want.isUrgent(), nowNanos));

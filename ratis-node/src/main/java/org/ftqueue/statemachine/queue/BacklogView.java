@@ -38,6 +38,8 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         Queue queue = queues.get(want.queueId());
         if (queue != null && want.count() > 0 && !want.ids().isEmpty()) {
             return bodies(queue, want.ids());
+        } else if (queue != null && want.count() == Backlog.Want.OF_TASK) {
+            return load(new Backlog.Want(queue.id(), 1, List.of(), ReadyOnDisk.firstNumber(queue)), aheadBytes);
         }
         if (queue == null || (!queue.hasReadyOnDisk() && queue.groups().parts().isEmpty() && want.place() < 0)) {
             return List.of();

@@ -528,6 +528,7 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
     Queue purged(BodyList empty) {
         leaveTotals();
         Queue purged = with(new Content(new FreshList(new FreshItems(empty, pushed)), new TrackedItems(), keys.copy()));
+        purged.sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
         purged.setAsideBytes = 0;
         purged.countedWaiting = 0;
         purged.countedReferenceBytes = 0;

@@ -22,6 +22,7 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
@@ -35,6 +36,7 @@ import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
@@ -49,6 +51,8 @@ public final class QueueStateMachine implements StateMachine {
     private final Timers timers = new Timers(queues);
     private final SqsMemory sqs = new SqsMemory(queues);
     private final SqsTasks tasks;
+    private final SqsSends sends = new SqsSends(queues, handlers, sqs);
+    private final SqsReceives receives;
     private final Heads heads;
     private final Deliveries deliveries;
     private final Expiries expiries;
@@ -95,14 +99,15 @@ public final class QueueStateMachine implements StateMachine {
         this.scheduled = new ScheduledPushes(queues, handlers, heads);
         this.tasks = new SqsTasks(queues, timers, heads, pushes, sqs);
         Takes takes = new Takes(queues, timers, heads);
+        this.receives = new SqsReceives(queues, handlers, takes, sqs);
         handlers.set(List.of(
                 pushes.handlers(),
                 scheduled.handlers(),
                 takes.handlers(),
                 tasks.handlers(),
                 new SqsQueues(queues, handlers, timers, sqs).handlers(),
-                new SqsSends(queues, handlers, sqs).handlers(),
-                new SqsReceives(queues, handlers, takes, sqs).handlers(),
+                sends.handlers(),
+                receives.handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes, heads).handlers(),
                 new ItemCommands(queues, pushes, deliveries).handlers(),
@@ -283,6 +288,25 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     // ---- queries
+
+    /** Returns whether these bytes repeat what an SQS program has done before, in whichever session. Changes nothing. */
+    public boolean isSqsRetry(byte[] bytes, Permissions caller) {
+        Op<?, ?> op = QueueOps.find(bytes);
+        if (op == null || !QueueCommand.Sqs.class.isAssignableFrom(op.type())) {
+            return false;
+        }
+        try {
+            QueueCommand command = QueueOps.decodeCommand(bytes);
+            Handler.Call call = new Handler.Call(nowNanos, caller);
+            return (command instanceof SqsCommands.SqsSend send && sends.isRetry(call, send))
+                    || (command instanceof SqsCommands.SqsReceive receive && receives.isRetry(call, receive))
+                    || (command instanceof SqsCommands.SqsSetQueue set
+                            && set.create()
+                            && idOf(QueueRef.of(set.queue())).isPresent());
+        } catch (WireException malformed) {
+            return false;
+        }
+    }
 
     /** Returns whether a take would now get only items that have a record already. Changes nothing. */
     public boolean needsNoNewRecords(Take take) {

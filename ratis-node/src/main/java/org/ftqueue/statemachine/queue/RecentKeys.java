@@ -58,8 +58,16 @@ final class RecentKeys {
         return first == end;
     }
 
-    boolean isFull() {
-        return end - first == capacity;
+    /** Returns whether it has reached its capacity, halved so many times. */
+    boolean isFull(int halvings) {
+        return end - first >= capacity >> halvings;
+    }
+
+    /** Forgets the oldest rows beyond its capacity, halved so many times. */
+    void trim(int halvings) {
+        if (isFull(halvings)) {
+            forgetBefore(end - (capacity >> halvings));
+        }
     }
 
     long heldBytes() {
@@ -82,7 +90,7 @@ final class RecentKeys {
 
     /** Adds a row, which hides earlier ones with its key. Times must not decrease. */
     void put(Key key, long value, int detail, long stampNanos) {
-        if (isFull()) {
+        if (isFull(0)) {
             forgetBefore(first + 1);
         }
         if (isEmpty()) {

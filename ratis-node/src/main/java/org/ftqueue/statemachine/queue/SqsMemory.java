@@ -18,10 +18,11 @@ final class SqsMemory {
     /** Precedes it in a snapshot, in place of the number of schedules or queues. */
     static final int MARK = Integer.MIN_VALUE;
 
-    private final RecentKeys requests = new RecentKeys(1 << 19, TimeUnit.MINUTES.toNanos(15));
+    private final RecentKeys changes = new RecentKeys(1 << 14, TimeUnit.HOURS.toNanos(24));
+    private final RecentKeys sends = new RecentKeys(1 << 19, TimeUnit.MINUTES.toNanos(15));
     private final RecentKeys receives = new RecentKeys(1 << 18, TimeUnit.MINUTES.toNanos(5));
     private final RecentKeys deduplicationIds = new RecentKeys(1 << 21, TimeUnit.MINUTES.toNanos(5));
-    private final List<RecentKeys> tables = List.of(requests, receives, deduplicationIds);
+    private final List<RecentKeys> tables = List.of(changes, sends, receives, deduplicationIds);
     private final QueueTable queues;
 
     /** 0 until the first message was sent or received. */
@@ -31,9 +32,14 @@ final class SqsMemory {
         this.queues = queues;
     }
 
-    /** Returns the tokens of sends and of changes to queues. */
-    RecentKeys requests() {
-        return requests;
+    /** Returns the tokens of changes to queues. They are kept apart, so that a high rate of sends does not displace them. */
+    RecentKeys changes() {
+        return changes;
+    }
+
+    /** Returns the tokens of sends. */
+    RecentKeys sends() {
+        return sends;
     }
 
     /** Returns the leases of receives, by their tokens. */
@@ -61,7 +67,7 @@ final class SqsMemory {
         }
     }
 
-    /** Returns the key of a command in {@link #requests}; null if it has no token. */
+    /** Returns the key of a command in {@link #changes} or {@link #sends}; null if it has no token. */
     RecentKeys.@Nullable Key keyOf(Handler.Call call, QueueCommand.Sqs command, String token) {
         return token.isEmpty()
                 ? null
@@ -91,13 +97,13 @@ final class SqsMemory {
         }
     }
 
-    /** Returns whether anything has yet to be forgotten. */
+    /** Returns whether one of the large tables has rows to forget. */
     boolean needsTime() {
-        return heldBytes() > 0;
+        return heldBytes() > changes.heldBytes();
     }
 
     long heldBytes() {
-        return requests.heldBytes() + receives.heldBytes() + deduplicationIds.heldBytes();
+        return changes.heldBytes() + sends.heldBytes() + receives.heldBytes() + deduplicationIds.heldBytes();
     }
 
     // ---- snapshots

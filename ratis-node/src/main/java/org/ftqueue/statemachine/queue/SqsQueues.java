@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -40,14 +39,11 @@ final class SqsQueues {
 
     List<Handler<?>> handlers() {
         return List.of(
-                new Handler<>(
-                        SqsOps.SET_QUEUE,
-                        this::lacking,
-                        (call, set) -> once(call, set, set.token(), () -> set(call, set))),
+                new Handler<>(SqsOps.SET_QUEUE, this::lacking, this::set),
                 new Handler<>(
                         SqsOps.CLEAR,
                         (access, clear) -> access.needs(Right.MANAGE, QueueRef.of(clear.queue())),
-                        (call, clear) -> once(call, clear, clear.token(), () -> clear(call, clear))),
+                        this::clear),
                 new Handler<>(
                         SqsOps.DESCRIBE,
                         (access, show) -> access.needsAny(QueueRef.of(show.queue())),
@@ -58,19 +54,6 @@ final class SqsQueues {
                                 ? null
                                 : access.needsAny(QueueRef.of(list.sourcesOf().get())),
                         this::list));
-    }
-
-    /** A first attempt can arrive after its retry, from a node that was paused. It must not purge what was sent since. */
-    private Result once(Handler.Call call, QueueCommand.Sqs command, String token, Supplier<Result> effect) {
-        RecentKeys.Key key = memory.keyOf(call, command, token);
-        if (key != null && memory.requests().get(key) != null) {
-            return Result.DONE;
-        }
-        Result result = effect.get();
-        if (key != null && result.equals(Result.DONE)) {
-            memory.requests().put(key, 0, 0, call.stampNanos());
-        }
-        return result;
     }
 
     private @Nullable String lacking(QueueAccess access, SqsSetQueue set) {
@@ -91,7 +74,10 @@ final class SqsQueues {
     private Result set(Handler.Call call, SqsSetQueue set) {
         QueueRef ref = QueueRef.of(set.queue());
         Queue existing = queues.read(ref);
-        if (existing != null && set.create()) {
+        RecentKeys.Key key = memory.keyOf(call, set, set.token());
+        if (key != null && memory.changes().get(key) != null) {
+            return Result.DONE;
+        } else if (existing != null && set.create()) {
             return difference(existing, set);
         } else if (existing == null) {
             Result created =
@@ -101,7 +87,11 @@ final class SqsQueues {
             }
             queues.write(ref).setOptions(SqsSetQueue.NO_REDRIVE);
         }
-        return change(queues.write(ref), set, call.stampNanos());
+        Result result = change(queues.write(ref), set, call.stampNanos());
+        if (key != null && !(result instanceof Result.Rejected)) {
+            memory.changes().put(key, 0, 0, call.stampNanos());
+        }
+        return result;
     }
 
     private static Result difference(Queue queue, SqsSetQueue set) {
@@ -153,15 +143,24 @@ final class SqsQueues {
                 onlyTags ? before.modifiedMillis() : dayMillis);
     }
 
+    /**
+     * A first attempt can arrive after its retry, from a node that was paused. It must not delete what was sent since, also if the queue
+     * did not exist then. So that is no rejection, which could not be remembered.
+     */
     private Result clear(Handler.Call call, SqsClear clear) {
+        RecentKeys.Key key = memory.keyOf(call, clear, clear.token());
+        RecentKeys.Row earlier = key == null ? null : memory.changes().get(key);
+        if (earlier != null) {
+            return Result.number(earlier.value());
+        }
         QueueRef ref = QueueRef.of(clear.queue());
         Result result = handlers.apply(
                 call, clear.destroy() ? new QueueCommand.Destroy(ref, false) : new QueueCommand.Purge(ref));
-        Queue purged = queues.write(ref);
-        if (purged != null) {
-            purged.setSqs(purged.sqs().purged(purged.pushed()));
+        int found = result instanceof Result.Rejected ? 0 : 1;
+        if (key != null) {
+            memory.changes().put(key, found, 0, call.stampNanos());
         }
-        return result instanceof Result.Rejected ? result : Result.DONE;
+        return Result.number(found);
     }
 
     // ---- queries

@@ -27,11 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the receives of SQS programs, which are takes, and their deletes and changes of visibility. */
 final class SqsReceives {
-    // A receive leaves one row for each lease. Its detail is the delivery, and its value has these parts.
-    private static final int COUNT_MASK = 15;
-    private static final int REPEATED = 16;
-    private static final int NUMBER_SHIFT = 5;
-
     private final QueueTable queues;
     private final Handlers handlers;
     private final Takes takes;
@@ -60,46 +55,92 @@ final class SqsReceives {
                 : memory.key(Integer.toString(queue.id()), call.caller().name(), token);
     }
 
+    /**
+     * The row that a receive leaves for each of its leases.
+     *
+     * @param count   of the leases
+     * @param holders how many attempts have got them and not undone that
+     */
+    private record Noted(Lease lease, int count, int holders) {
+        static final int MOST_HOLDERS = 15;
+
+        static Noted of(Queue queue, RecentKeys.Row row) {
+            return new Noted(
+                    new Lease(queue.id(), row.value() >>> 8, row.detail()),
+                    (int) row.value() & 15,
+                    (int) (row.value() >>> 4) & 15);
+        }
+
+        /** Once it has reached its limit, the number of holders stays there. */
+        Noted plus(int more) {
+            return holders == MOST_HOLDERS ? this : new Noted(lease, count, holders + more);
+        }
+    }
+
+    private @Nullable Noted noted(Queue queue, RecentKeys.@Nullable Key key, int place) {
+        RecentKeys.Row row = key == null ? null : memory.receives().get(key.plus(place));
+        return row == null ? null : Noted.of(queue, row);
+    }
+
+    private void note(Handler.Call call, RecentKeys.Key key, Noted noted) {
+        long value = (noted.lease().item() << 8) | ((long) noted.holders() << 4) | noted.count();
+        memory.receives().put(key, value, noted.lease().delivery(), call.stampNanos());
+    }
+
+    private static long leaseMillis(Queue queue, SqsReceive receive) {
+        return queue.sqs().millis(receive.visibilitySeconds(), SqsAttribute.VISIBILITY_TIMEOUT);
+    }
+
+    /** Returns whether it would get the leases of an earlier attempt. */
+    boolean isRetry(Handler.Call call, SqsReceive receive) {
+        Queue queue = queues.read(QueueRef.of(receive.queue()));
+        return queue != null
+                && !unchanged(queue, key(call, queue, receive.token()), receive).isEmpty();
+    }
+
     private Result receive(Handler.Call call, SqsReceive receive) {
         Queue queue = queues.read(QueueRef.of(receive.queue()));
         if (queue == null) {
             return Result.noSuchQueue(QueueRef.of(receive.queue()));
         }
-        long millis = queue.sqs().millis(receive.visibilitySeconds(), SqsAttribute.VISIBILITY_TIMEOUT);
+        long millis = leaseMillis(queue, receive);
         RecentKeys.Key key = key(call, queue, receive.token());
-        List<StoredItem> earlier = key == null ? List.of() : unchanged(queue, key, millis);
+        List<StoredItem> earlier = unchanged(queue, key, receive);
+        Noted before = earlier.isEmpty() ? null : noted(queue, key, 0);
         Batch batch = new Batch(call.stampNanos(), millis == 0);
         // A take with a lease of 0 would remove the items.
         Result result = earlier.isEmpty()
                 ? takes.take(call, receive.asTake(Math.max(1, millis)), receive.worker(), batch)
                 : repeat(call, queue, earlier, batch);
+        int holders = before == null ? 1 : before.plus(1).holders();
         for (int i = 0; key != null && i < batch.leases.size(); i++) {
-            Lease lease = batch.leases.get(i);
-            long value = (lease.item() << NUMBER_SHIFT) | (earlier.isEmpty() ? 0 : REPEATED) | batch.leases.size();
-            memory.receives().put(key.plus(i), value, lease.delivery(), call.stampNanos());
+            note(call, key.plus(i), new Noted(batch.leases.get(i), batch.leases.size(), holders));
+            memory.receives().trim(receive.halvings());
         }
         return result;
     }
 
     /** Returns the items that an earlier attempt has leased; none unless all are still leased as it left them. */
-    private List<StoredItem> unchanged(Queue queue, RecentKeys.Key key, long leaseMillis) {
+    private List<StoredItem> unchanged(Queue queue, RecentKeys.@Nullable Key key, SqsReceive receive) {
         List<StoredItem> items = new ArrayList<>();
-        while (true) {
-            RecentKeys.Row row = memory.receives().get(key.plus(items.size()));
-            StoredItem item = row == null ? null : queue.tracked().get(row.value() >>> NUMBER_SHIFT);
-            if (row == null
+        while (items.size() < receive.count()) {
+            Noted noted = noted(queue, key, items.size());
+            StoredItem item =
+                    noted == null ? null : queue.tracked().get(noted.lease().item());
+            if (noted == null
                     || item == null
-                    || item.deliveries() != row.detail()
-                    || item.leaseMillis() != leaseMillis
+                    || item.deliveries() != noted.lease().delivery()
+                    || item.leaseMillis() != leaseMillis(queue, receive)
                     || queue.tracked().stateOf(item) != ItemState.LEASED
                     || (item.body() instanceof ColdBody cold && cold.chunk().equals(queue.missingChunk()))) {
-                return List.of();
+                break;
             }
             items.add(item);
-            if (items.size() >= (row.value() & COUNT_MASK)) {
+            if (items.size() >= noted.count()) {
                 return items;
             }
         }
+        return List.of();
     }
 
     /** Answers with the same leases, whose time begins again. */
@@ -122,8 +163,8 @@ final class SqsReceives {
             return Result.noSuchQueue(QueueRef.of(settle.queue()));
         }
         RecentKeys.Key key = key(call, queue, settle.token());
-        RecentKeys.Row receive = key == null ? null : memory.receives().get(key);
-        boolean retryMayHold = key != null && (receive == null || (receive.value() & REPEATED) != 0);
+        boolean retryMayHold = key != null
+                && !isLastHolder(call, queue, key, settle.changes().get(0).lease());
         List<Status> statuses = new ArrayList<>();
         for (Change change : settle.changes()) {
             if (change.epoch() != memory.epoch() || change.lease().queueId() != queue.id()) {
@@ -136,6 +177,17 @@ final class SqsReceives {
             }
         }
         return new Result.Bytes(SqsCodec.statuses(statuses));
+    }
+
+    /** Returns whether no other attempt has the leases that begin with this one. If one has, counts this attempt out. */
+    private boolean isLastHolder(Handler.Call call, Queue queue, RecentKeys.Key key, Lease first) {
+        Noted noted = noted(queue, key, 0);
+        if (noted == null || !noted.lease().equals(first)) {
+            return false;
+        } else if (noted.holders() > 1 && noted.holders() < Noted.MOST_HOLDERS) {
+            note(call, key, noted.plus(-1));
+        }
+        return noted.holders() == 1;
     }
 
     private Result apply(Handler.Call call, Change change) {

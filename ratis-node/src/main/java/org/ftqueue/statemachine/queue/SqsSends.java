@@ -2,7 +2,9 @@ package org.ftqueue.statemachine.queue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -50,24 +52,40 @@ final class SqsSends {
         List<Receipt> receipts = new ArrayList<>();
         long first = queue.pushed();
         int stored = 0;
+        Map<Label, Receipt> blocked = new TreeMap<>();
         for (Message message : send.messages()) {
             int bit = 1 << receipts.size();
             long before = queue.pushed();
-            Receipt earlier = earlier(queue, attempts, bit);
-            receipts.add(earlier == null ? store(call, queue, message) : earlier);
+            Receipt receipt = Optional.ofNullable(earlier(queue, attempts, bit))
+                    .or(() -> message.group().map(blocked::get))
+                    .orElseGet(() -> store(call, queue, message, send.halvings()));
+            if (receipt.status() == Status.QUEUE_FULL || receipt.status() == Status.TOO_MANY_IDS) {
+                // A retry can store this message, so the later ones of its group must not pass it.
+                message.group().ifPresent(group -> blocked.put(group, receipt));
+            }
+            receipts.add(receipt);
             stored |= queue.pushed() > before ? bit : 0;
         }
         if (key != null && stored != 0) {
-            memory.requests().put(key.plus(attempts.size()), first, stored, call.stampNanos());
+            memory.sends().put(key.plus(attempts.size()), first, stored, call.stampNanos());
+            memory.sends().trim(send.halvings());
         }
         return new Result.Bytes(SqsCodec.stored(new Stored(memory.salt(), receipts)));
     }
 
+    /** Returns whether earlier attempts have stored all messages of this send. */
+    boolean isRetry(Handler.Call call, SqsSend send) {
+        RecentKeys.Key key = memory.keyOf(call, send, send.token());
+        int all = (1 << send.messages().size()) - 1;
+        return key != null
+                && attempts(key).stream().mapToInt(RecentKeys.Row::detail).sum() == all;
+    }
+
     private List<RecentKeys.Row> attempts(RecentKeys.Key key) {
         List<RecentKeys.Row> rows = new ArrayList<>();
-        for (RecentKeys.Row row = memory.requests().get(key);
+        for (RecentKeys.Row row = memory.sends().get(key);
                 row != null;
-                row = memory.requests().get(key.plus(rows.size()))) {
+                row = memory.sends().get(key.plus(rows.size()))) {
             rows.add(row);
         }
         return rows;
@@ -82,7 +100,7 @@ final class SqsSends {
         return null;
     }
 
-    private Receipt store(Handler.Call call, Queue queue, Message message) {
+    private Receipt store(Handler.Call call, Queue queue, Message message, int halvings) {
         SqsQueue sqs = queue.sqs();
         if (message.size() > sqs.number(SqsAttribute.MAXIMUM_MESSAGE_SIZE)) {
             return failed(Status.TOO_LARGE);
@@ -99,8 +117,12 @@ final class SqsSends {
         RecentKeys.Row original = memory.deduplicationIds().get(key);
         if (original != null && original.value() >= sqs.purgedBelow()) {
             return done(queue, original.value());
-        } else if (memory.deduplicationIds().isFull()) {
+        } else if (memory.deduplicationIds().isFull(halvings)) {
             return failed(Status.TOO_MANY_IDS);
+        }
+        if (!sqs.isUsed()) {
+            // Only then does a purge leave its mark.
+            queue.setSqs(sqs.purged(0));
         }
         Receipt receipt = push(call, queue, message);
         receipt.id().ifPresent(id -> memory.deduplicationIds().put(key, id.number(), 0, call.stampNanos()));

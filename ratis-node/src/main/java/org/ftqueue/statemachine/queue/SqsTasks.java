@@ -68,7 +68,7 @@ final class SqsTasks {
 
     private Result start(Handler.Call call, SqsStartMove start) {
         RecentKeys.Key key = memory.keyOf(call, start, start.token());
-        RecentKeys.Row earlier = key == null ? null : memory.requests().get(key);
+        RecentKeys.Row earlier = key == null ? null : memory.changes().get(key);
         Result done = earlier == null ? refusal(start) : Result.number(earlier.value());
         if (done != null) {
             return done;
@@ -93,7 +93,7 @@ final class SqsTasks {
                 .with(moves.started(task, call.caller().identity().withoutKey(), queue.pushed(), call.stampNanos())));
         timers.sqs().note(queue);
         if (key != null) {
-            memory.requests().put(key, number, 0, call.stampNanos());
+            memory.changes().put(key, number, 0, call.stampNanos());
         }
         return Result.number(number);
     }
@@ -213,6 +213,14 @@ final class SqsTasks {
             }
             queue.delete(item);
         }
+        // Whole parts on disk are deleted unread.
+        for (ColdPart part = ReadyOnDisk.firstPart(queue);
+                part != null && part.last() < retention.expiredBelow() && itemsLeft > 0;
+                part = ReadyOnDisk.firstPart(queue)) {
+            queue.removePart(part);
+            queues.totals().add(-part.size());
+            itemsLeft--;
+        }
         for (; canRemoveFirst(queue, retention.expiredBelow()); itemsLeft--) {
             queue.delete(queue.firstReady());
             heads.advance(queue);
@@ -230,10 +238,12 @@ final class SqsTasks {
 
     /** Returns whether the next item is below this number and in the heap. If it is on disk, asks the leader to load it. */
     private boolean canRemoveFirst(Queue queue, long below) {
-        return itemsLeft > 0
-                && hasReadyBelow(queue, below)
-                && NextItem.exists(queue)
-                && queues.wants().needFirst(queue, 1) == null
-                && queue.firstReady().number() < below;
+        if (itemsLeft == 0 || !hasReadyBelow(queue, below) || !NextItem.exists(queue) || queue.isStalled()) {
+            return false;
+        } else if (!queue.firstIsInHeap()) {
+            queues.wants().needForTask(queue);
+            return false;
+        }
+        return queue.firstReady().number() < below;
     }
 }

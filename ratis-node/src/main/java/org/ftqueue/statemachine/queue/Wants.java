@@ -47,6 +47,11 @@ final class Wants {
         return queue.firstIsInHeap() ? null : stalled(queue);
     }
 
+    /** Asks for the first ready item, which is on disk, for a move task or for retention. */
+    void needForTask(Queue queue) {
+        note(queue, Backlog.Want.OF_TASK);
+    }
+
     /** Must be called for each item that is leased, so that the next one of its group is loaded meanwhile. */
     void leased(Queue queue, StoredItem item) {
         Label group = item.extras().group();

@@ -9,14 +9,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
@@ -38,6 +41,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.OrderingEngine;
@@ -151,6 +155,58 @@ class HeapAdmissionTest extends BatcherRig {
             nameLengths.add(item.holder().orElseThrow().worker().length());
         }
         assertThat(nameLengths).startsWith(128).endsWith(0);
+    }
+
+    private static QueueCommand sqsSend(String token, int bytes) {
+        return new SqsCommands.SqsSend(
+                Label.of("jobs"),
+                token,
+                List.of(new SqsCommands.Message(
+                        new byte[bytes], Attributes.NONE, bytes, 0, Optional.empty(), "", false)));
+    }
+
+    @Test
+    void theTokensOfSqsStopGrowingInASmallHeap() {
+        begin(3);
+        Client client = new Client();
+        long[] held = new long[5];
+        for (int round = 0; round < held.length; round++) {
+            for (int i = 0; i < 8_192; i++) {
+                client.send(sqsSend(round + "-" + i, 1));
+            }
+            client.send(new QueueCommand.Purge(JOBS));
+            held[round] = replica.heldBytes();
+        }
+
+        assertThat(held[4]).isEqualTo(held[3]).isGreaterThan(held[2]);
+    }
+
+    @Test
+    void aFullClusterAnswersTheRetriesOfSqsProgramsAndLetsThemDrainIt() {
+        begin(3);
+        Client client = new Client();
+        Label jobs = Label.of("jobs");
+        int sent = 0;
+        while (client.send(sqsSend("t" + sent, 1 << 20)) instanceof Outcome.Applied) {
+            sent++;
+        }
+
+        assertThat(Stream.of(
+                                sqsSend("t0", 1 << 20),
+                                new SqsCommands.SqsSetQueue(
+                                        jobs, "", true, Map.of(), Optional.empty(), Map.of(), List.of()),
+                                new SqsCommands.SqsSetQueue(
+                                        jobs,
+                                        "",
+                                        false,
+                                        Map.of("MessageRetentionPeriod", "60"),
+                                        Optional.empty(),
+                                        Map.of(),
+                                        List.of()),
+                                new SqsCommands.SqsReceive(jobs, "r", 1, 30, "w"))
+                        .map(client::send))
+                .hasOnlyElementsOfType(Outcome.Applied.class);
+        assertThat(client.send(sqsSend("new", 1))).matches(outcome -> is(outcome, Reason.NO_SPACE));
     }
 
     @Test

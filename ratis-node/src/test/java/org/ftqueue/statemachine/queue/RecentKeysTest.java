@@ -33,7 +33,7 @@ class RecentKeysTest {
                 newestFirst.removeLast();
             }
             RecentKeys.Key key = new RecentKeys.Key(random.nextInt(2), random.nextInt(1_000) - 500);
-            assertThat(table.isFull()).isEqualTo(newestFirst.size() == CAPACITY);
+            assertThat(table.isFull(0)).isEqualTo(newestFirst.size() == CAPACITY);
             assertThat(Optional.ofNullable(table.get(key)))
                     .isEqualTo(newestFirst.stream()
                             .filter(each -> each.key().equals(key))

@@ -23,6 +23,7 @@ import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
@@ -143,6 +144,43 @@ class SqsCommandsTest {
     }
 
     @Test
+    void aDeletionThatArrivesAfterItsRetrySparesAQueueThatWasCreatedSince() {
+        assertThat(call(SqsOps.CLEAR, new SqsClear(DEAD, "t", true))).isZero();
+        deadLetters(1);
+        assertThat(call(SqsOps.CLEAR, new SqsClear(DEAD, "t", true))).isZero();
+        assertThat(queue.machine.itemCount()).isEqualTo(1);
+    }
+
+    @Test
+    void noMessagePassesOneOfItsGroupThatDidNotFit() {
+        Message[] batch = {fifo("a"), fifo("long"), fifo("c")};
+        queue.apply(new QueueCommand.SetLimits(new QueueLimits(9, 9, 3)));
+        assertThat(send("t", batch)).containsExactly(0L, -1L, -1L);
+        queue.apply(new QueueCommand.SetLimits(QueueLimits.DEFAULT));
+        assertThat(send("t", batch)).containsExactly(0L, 1L, 2L);
+    }
+
+    @Test
+    void leasesEndWhenEveryAttemptThatGotThemIsUndone() {
+        send("", plain(1));
+        SqsSettle undo = new SqsSettle(JOBS, "t", receive("t", 1));
+        receive("t", 1);
+        assertThat(call(SqsOps.SETTLE, undo)).containsExactly(Status.LEASE_LOST);
+        assertThat(call(SqsOps.SETTLE, undo)).containsExactly(Status.DONE);
+    }
+
+    @Test
+    void aLateUndoLeavesTheLeasesOfAWorkerAlone() {
+        send("", plain(1), plain(1), plain(1));
+        List<Change> held = receive("t", 2);
+        receive("t", 2);
+        settle(held.get(0), Change.DELETE);
+        receive("t", 2);
+        queue.apply(new SqsSettle(JOBS, "t", held));
+        assertThat(settle(held.get(1), Change.DELETE)).isEqualTo(Status.DONE);
+    }
+
+    @Test
     void aDeduplicationIdCountsForFiveMinutesOrUntilAPurge() {
         assertThat(send("", fifo("a"), fifo("a"))).containsExactly(0L, 0L);
         settle(receive("", 1).get(0), Change.DELETE);
@@ -153,6 +191,8 @@ class SqsCommandsTest {
         assertThat(send("", fifo("a"))).containsExactly(1L);
         queue.apply(new SqsClear(JOBS, "", false));
         assertThat(send("", fifo("a"))).containsExactly(2L);
+        queue.apply(new QueueCommand.Purge(PagedQueue.JOBS));
+        assertThat(send("", fifo("a"))).containsExactly(3L);
     }
 
     @Test
@@ -204,6 +244,7 @@ class SqsCommandsTest {
         pass(29);
         assertThat(queue.machine.itemCount()).isEqualTo(5_101);
         pass(6);
+        assertThat(queue.loadedBytes).isZero();
         assertThat(queue.machine.itemCount()).isEqualTo(1);
         set("MessageRetentionPeriod", "");
         pass(600);

@@ -35,6 +35,9 @@ public final class SqsOps {
     /** Bounds what one remembered token or id takes of the heap. */
     private static final int TOKEN_BYTES = 40;
 
+    /** All numbers and choices of a queue together have fewer characters. */
+    private static final int SHORT_SETTINGS = 80;
+
     public static final Op<SqsSetQueue, String> SET_QUEUE = new Op<>(
             id(0x28, "sqs-set-queue"),
             SqsSetQueue.class,
@@ -46,12 +49,12 @@ public final class SqsOps {
                     + (set.create() ? ", create " : " ")
                     + set.attributes().keySet());
 
-    public static final Op<SqsClear, byte[]> CLEAR = new Op<>(
+    public static final Op<SqsClear, Long> CLEAR = new Op<>(
             id(0x29, "sqs-clear"),
             SqsClear.class,
             (out, clear) -> head(out, clear, clear.token()).flag(clear.destroy()),
             in -> new SqsClear(label(in), in.text8("token"), in.flag("destroy")),
-            reply -> reply,
+            QueueReplies::decodeNumber,
             Growth.always(Growth.Kind.KEEPS, 0),
             (clear, payload) -> text(clear) + (clear.destroy() ? ": destroy" : ": purge"));
 
@@ -59,7 +62,11 @@ public final class SqsOps {
             id(0x2a, "sqs-send"),
             SqsSend.class,
             SqsOps::writeSend,
-            in -> new SqsSend(label(in), in.text8("token"), in.list(in.u8("message count"), SqsOps::readMessage)),
+            in -> new SqsSend(
+                    label(in),
+                    in.text8("token"),
+                    in.list(in.u8("message count"), SqsOps::readMessage),
+                    in.u8("halvings")),
             SqsCodec::decodeStored,
             send -> new Growth(Growth.Kind.ADDS, 0, send.messages().size(), 1),
             (send, payload) -> LongRows.text(
@@ -74,9 +81,15 @@ public final class SqsOps {
             (out, receive) -> head(out, receive, receive.token())
                     .u8(receive.count())
                     .u32(receive.visibilitySeconds())
-                    .text8(receive.worker()),
+                    .text8(receive.worker())
+                    .u8(receive.halvings()),
             in -> new SqsReceive(
-                    label(in), in.text8("token"), in.u8("count"), in.i32("visibility"), in.text8("worker")),
+                    label(in),
+                    in.text8("token"),
+                    in.u8("count"),
+                    in.i32("visibility"),
+                    in.text8("worker"),
+                    in.u8("halvings")),
             SqsCodec::decodeReceived,
             receive -> new Growth(
                     Growth.Kind.KEEPS,
@@ -140,6 +153,17 @@ public final class SqsOps {
 
     private SqsOps() {}
 
+    /** Returns a send or a receive with these {@link SqsSend#halvings}; empty if it has them already, or is another command. */
+    public static Optional<byte[]> withHalvings(byte[] command, int halvings) {
+        int last = command.length - 1;
+        if (last < 1 || !(SEND.begins(command) || RECEIVE.begins(command)) || command[last] == halvings) {
+            return Optional.empty();
+        }
+        byte[] changed = command.clone();
+        changed[last] = (byte) halvings;
+        return Optional.of(changed);
+    }
+
     private static Op.Id id(int opcode, String name) {
         return new Op.Id(opcode, name, Level.THIRD);
     }
@@ -160,11 +184,14 @@ public final class SqsOps {
         };
     }
 
-    /** A text may take two bytes of heap for each character. */
+    /** A full cluster still accepts the short settings that help to drain it. A text may take two bytes for each character. */
     private static Growth growth(SqsSetQueue set) {
         int characters =
                 set.attributes().values().stream().mapToInt(String::length).sum();
-        return new Growth(Growth.Kind.ADDS, 0, 0, 2 + set.tags().size(), characters);
+        boolean adds = set.create() || !set.tags().isEmpty() || characters > SHORT_SETTINGS;
+        return adds
+                ? new Growth(Growth.Kind.ADDS, 0, 0, 2 + set.tags().size(), characters)
+                : new Growth(Growth.Kind.KEEPS, 0, 0, 0);
     }
 
     private static void writeSetQueue(WireWriter out, SqsSetQueue set) {
@@ -193,6 +220,7 @@ public final class SqsOps {
             out.u32(message.size()).u32(message.delaySeconds());
             optionalLabel(out, message.group()).text8(message.deduplicationId()).flag(message.idFromContent());
         }
+        out.u8(send.halvings());
     }
 
     private static Message readMessage(WireReader in) {

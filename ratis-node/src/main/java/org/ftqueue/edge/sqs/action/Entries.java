@@ -50,6 +50,9 @@ record Entries<E, R>(
                 valid.add(parse.apply(entry));
                 ids.add(entry.text("Id"));
             } catch (SqsException e) {
+                if (e.error() == SqsError.BATCH_TOO_LONG) {
+                    throw e;
+                }
                 failed.add(failure(entry.text("Id"), e));
             }
         }

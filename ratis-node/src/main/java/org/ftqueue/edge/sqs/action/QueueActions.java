@@ -116,7 +116,13 @@ record QueueActions(Call call) {
 
     CompletableFuture<Map<String, Object>> clear(boolean destroy) {
         return call.submit(SqsOps.CLEAR, new SqsClear(call.queue(), call.token(), destroy))
-                .thenApply(nothing -> Map.of());
+                .thenApply(found -> {
+                    if (found == 0) {
+                        throw SqsError.QUEUE_DOES_NOT_EXIST.because("there is no queue "
+                                + Parameters.quote(call.queue().toString()));
+                    }
+                    return Map.of();
+                });
     }
 
     // ---- queries

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.SqsCommands;
@@ -32,12 +33,12 @@ final class Sends {
         Label queue = call.queue();
         boolean fifo = QueueNames.isFifo(queue);
         return new Entries<Outgoing, Result>(
-                entry -> parse(entry, fifo),
+                entry -> parse(entry, fifo, call.request().action().endsWith("Batch")),
                 entries -> send(call, queue, entries),
                 (entry, result) -> answer(entry, result, fifo));
     }
 
-    private static Outgoing parse(Parameters entry, boolean fifo) {
+    private static Outgoing parse(Parameters entry, boolean fifo, boolean batch) {
         String text = entry.required("MessageBody");
         if (!Parameters.isAllowed(text)) {
             throw INVALID_MESSAGE_CONTENTS.because(
@@ -47,6 +48,10 @@ final class Sends {
         List<MessageAttribute> attributes = MessageAttribute.parse(entry.object("MessageAttributes"));
         int size = body.length
                 + attributes.stream().mapToInt(MessageAttribute::size).sum();
+        if (size > Item.MAX_BYTES) {
+            throw (batch ? BATCH_TOO_LONG : INVALID_PARAMETER)
+                    .because("a message or a batch has at most " + Item.MAX_BYTES + " bytes, not " + size);
+        }
         Map<String, String> stored = MessageAttribute.stored(attributes);
         Map<String, Object> checksums = new LinkedHashMap<>();
         checksums.put("MD5OfMessageBody", Checksums.hex("MD5", body));
