@@ -6,6 +6,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.level.CommandLevels;
 
 /**
@@ -26,7 +27,8 @@ final class LevelCheck {
     /** Null if it may be ordered. Any thread; does not block. */
     Outcome refusal(Envelope envelope) {
         int begins = CommandLevels.of(envelope);
-        if (begins <= Level.FIRST.number()) {
+        if (begins <= Level.FIRST.number()
+                || (envelope.kind() == Envelope.Kind.COMMAND && SessionCodec.isAcknowledgement(envelope))) {
             return null;
         }
         Optional<Level> now = level.get();

@@ -2,7 +2,6 @@ package org.ftqueue.wire;
 
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
-import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 
 /**
@@ -29,8 +28,7 @@ public final class SessionCodec {
      * executed.
      */
     public static Envelope acknowledgementOf(Envelope command) {
-        RequestId never = new RequestId(command.session(), Long.MAX_VALUE);
-        return Envelope.command(Machine.QUEUE, never, command.acknowledgedThrough(), new byte[0])
+        return Envelope.acknowledgement(command.session(), command.acknowledgedThrough())
                 .by(command.caller());
     }
 

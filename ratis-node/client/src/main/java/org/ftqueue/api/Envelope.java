@@ -175,6 +175,11 @@ public record Envelope(
         return kind + " " + machine + " " + session + (number > 0 ? "." + number : "") + " " + command.length + " B";
     }
 
+    /** Returns a command that only acknowledges the answers of a session up to this number. Its own number is never reached. */
+    public static Envelope acknowledgement(SessionId session, long through) {
+        return command(Machine.QUEUE, new RequestId(session, Long.MAX_VALUE), through, EMPTY);
+    }
+
     /** Returns it with other bytes as its command. The fingerprint stays, so that a retry finds the first answer. */
     public Envelope withCommand(byte[] other) {
         return new Envelope(kind, machine, session, number, acknowledgedThrough, fingerprint, other, caller);

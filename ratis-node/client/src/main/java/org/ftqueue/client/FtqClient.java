@@ -288,6 +288,22 @@ public final class FtqClient implements AutoCloseable {
         return result;
     }
 
+    /** Closes a session that this client has left after an unknown outcome. That outcome can then no longer be asked for. */
+    public CompletableFuture<Answer> closeLeftSession(SessionId id) {
+        return unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id)));
+    }
+
+    /** Lets the cluster forget the answers that have arrived, as the next command would. Does not block. */
+    public void acknowledgeAnswers() {
+        dispatcher
+                .thread()
+                .execute(() -> dispatcher
+                        .session()
+                        .acknowledgement()
+                        .ifPresent(
+                                envelope -> unnumbered(correlation -> new ClientFrame.Submit(correlation, envelope))));
+    }
+
     /** Drops the connection. What is outstanding ends, as unknown if it was sent. The session stays on the cluster. */
     @Override
     public void close() {

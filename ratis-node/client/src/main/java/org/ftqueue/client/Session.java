@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
@@ -54,6 +55,11 @@ final class Session {
     /** The session, if every outcome in it is known or will be. */
     Optional<SessionId> idToClose() {
         return id().filter(open -> !leaving);
+    }
+
+    /** Returns a request that only acknowledges the answers so far; empty without a session. */
+    Optional<Envelope> acknowledgement() {
+        return id().map(open -> Envelope.acknowledgement(open, acknowledgedThrough));
     }
 
     boolean idle() {

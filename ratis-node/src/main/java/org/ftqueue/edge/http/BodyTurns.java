@@ -1,5 +1,7 @@
 package org.ftqueue.edge.http;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.ftqueue.env.EventThread;
@@ -43,7 +45,8 @@ final class BodyTurns {
 
     private void grantNext() {
         while (!waiting.isEmpty()) {
-            Turn first = waiting.iterator().next();
+            // The smallest goes first, so that senders who announce much and stall delay it by one turn only.
+            Turn first = Collections.min(waiting, Comparator.comparingInt(turn -> turn.bytes));
             if (grantedBytes > 0 && grantedBytes + first.bytes > limitBytes) {
                 return;
             }

@@ -94,11 +94,11 @@ final class HttpCodec {
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+            // Empty lines between requests begin no request (RFC 9112, 2.2).
+            while (consumedBytes == 0 && in.isReadable() && isLineEnd(in.getByte(in.readerIndex()))) {
+                in.skipBytes(1);
+            }
             if (!stopped) {
-                // Empty lines between requests begin no request (RFC 9112, 2.2).
-                while (consumedBytes == 0 && in.isReadable() && isLineEnd(in.getByte(in.readerIndex()))) {
-                    in.skipBytes(1);
-                }
                 int before = in.readableBytes();
                 super.decode(context, in, out);
                 consumedBytes += before - in.readableBytes();
@@ -131,6 +131,8 @@ final class HttpCodec {
         if (decoder == null) {
             decoder = new OneRequestDecoder();
         }
+        // Decoded chunks take far more memory than their bytes, so only next() decodes.
+        decoder.stopped = true;
         decoder.channel.writeInbound(Unpooled.wrappedBuffer(bytes));
     }
 
@@ -167,6 +169,7 @@ final class HttpCodec {
         }
         EmbeddedChannel channel = decoder.channel;
         if (channel.inboundMessages().isEmpty()) {
+            decoder.stopped = false;
             channel.writeInbound(Unpooled.EMPTY_BUFFER);
         }
         for (HttpObject part = channel.readInbound(); part != null; part = channel.readInbound()) {
@@ -240,8 +243,7 @@ final class HttpCodec {
             return new Incomplete();
         }
         head = null;
-        Objects.requireNonNull(decoder).stopped = false;
-        decoder.consumedBytes = 0;
+        Objects.requireNonNull(decoder).consumedBytes = 0;
         decoder.fields = 0;
         if (decoder.heldBytes() == 0) {
             clear();

@@ -106,6 +106,11 @@ final class HttpConnection implements Connection.Handler {
         all.closed(this);
     }
 
+    /** See {@link HttpConnections.Responder#owner}. */
+    String owner() {
+        return responder.owner();
+    }
+
     /** Whether a page is made for it. */
     boolean isAnswering() {
         return answering;

@@ -1,5 +1,7 @@
 package org.ftqueue.edge.http;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.ftqueue.env.Connection;
 
 /** The open connections of one HTTP port, bounded in number. They all live on one event thread; only {@link #count} is for others. */
@@ -29,6 +32,11 @@ public final class HttpConnections {
          */
         default HttpResponse refusal(int status, String why, Map<String, String> fields) {
             return Page.plain(status, why + "\n").response();
+        }
+
+        /** Returns the name of the identity that last used the connection; empty if there is none. */
+        default String owner() {
+            return "";
         }
 
         /** Notes that the connection has closed; an outstanding answer will not be sent. */
@@ -58,19 +66,26 @@ public final class HttpConnections {
         return new HttpConnection(this, limits, turns, responders.get());
     }
 
-    /** Notes that a connection is new or has sent something. Beyond the limit, evicts the one that has been silent for longest. */
+    /** Notes that a connection is new or has sent something. Beyond the limit, evicts another. */
     void heard(HttpConnection connection) {
         open.remove(connection);
         if (open.size() >= limits.connections()) {
-            HttpConnection silent = open.stream()
-                    .filter(other -> !other.isAnswering())
-                    .findFirst()
-                    .orElseGet(() -> open.iterator().next());
+            HttpConnection silent = toEvict();
             open.remove(silent);
             silent.evict();
         }
         open.add(connection);
         count = open.size();
+    }
+
+    /** Of the identity with the most connections, returns the one that has been silent for longest. */
+    private HttpConnection toEvict() {
+        List<HttpConnection> most = Collections.max(
+                open.stream()
+                        .collect(Collectors.groupingBy(HttpConnection::owner))
+                        .values(),
+                Comparator.comparingInt(List::size));
+        return most.stream().filter(other -> !other.isAnswering()).findFirst().orElse(most.get(0));
     }
 
     /** Forgets a connection that has closed. */

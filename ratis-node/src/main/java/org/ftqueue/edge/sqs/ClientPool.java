@@ -19,10 +19,12 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.binary.ItemAwaits;
 import org.ftqueue.edge.sqs.action.SqsBackend;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of one port. All connections of a caller share two, each with a pipelined session; a further one is opened only when
+ * The clients of one port. All connections of a caller share three, each with a pipelined session; a further one is opened only when
  * one has as many requests as a client may have waits. Thread-safe: its state is confined to the port's thread.
  */
 final class ClientPool {
@@ -36,31 +38,30 @@ final class ClientPool {
 
     private final SqsCallers callers;
     private final EventThread thread;
-    private final Map<Slot, Shared> clients = new HashMap<>();
+    private final Map<Slot, SharedClient> clients = new HashMap<>();
 
     /** Each ends one long poll. */
     private final Set<Runnable> waits = new HashSet<>();
 
     private boolean stopping;
 
-    /** A session executes in order. Receives have their own, since they can wait for the disk or for space for their answers. */
-    private record Lane(Identity caller, boolean receives) {}
+    /** A session executes in order. Sends can wait for free space and receives for the disk; deletes must wait for neither. */
+    private enum Kind {
+        ADDS,
+        RECEIVES,
+        OTHER;
 
-    private record Slot(Lane lane, int number) {}
-
-    private static final class Shared {
-        private final FtqClient client;
-        private int requests;
-        private boolean used;
-
-        Shared(FtqClient client) {
-            this.client = client;
-        }
-
-        CompletableFuture<Void> close() {
-            return client.closeSession().thenRun(client::close);
+        static Kind of(QueueCommand command) {
+            if (command instanceof SqsReceive) {
+                return RECEIVES;
+            }
+            return QueueOps.growth(command).kind() == Growth.Kind.ADDS ? ADDS : OTHER;
         }
     }
+
+    private record Lane(Identity caller, Kind kind) {}
+
+    private record Slot(Lane lane, int number) {}
 
     /** Creates an empty pool on the port's thread. */
     ClientPool(SqsCallers callers, EventThread thread) {
@@ -73,12 +74,12 @@ final class ClientPool {
         return new SqsBackend() {
             @Override
             public CompletableFuture<Outcome> submit(QueueCommand command) {
-                return call(new Lane(caller, command instanceof SqsReceive), client -> client.submit(command));
+                return call(new Lane(caller, Kind.of(command)), client -> client.submit(command));
             }
 
             @Override
             public CompletableFuture<Outcome> query(QueueCommand.Query query) {
-                return call(new Lane(caller, false), client -> client.read(query));
+                return call(new Lane(caller, Kind.OTHER), client -> client.read(query));
             }
 
             @Override
@@ -86,7 +87,7 @@ final class ClientPool {
                     QueueCommand command, QueueRef queue, long waitMillis, CompletableFuture<Void> cancelled) {
                 CompletableFuture<Void> ended = cancelled.copy();
                 Runnable end = () -> ended.complete(null);
-                return call(new Lane(caller, true), client -> {
+                return call(new Lane(caller, Kind.RECEIVES), client -> {
                             waits.add(end);
                             return client.submitWaiting(
                                     command, List.of(queue), Duration.ofMillis(stopping ? 0 : waitMillis), ended);
@@ -100,19 +101,11 @@ final class ClientPool {
         if (!thread.isCurrent()) {
             return CompletableFuture.completedFuture(request).thenComposeAsync(same -> call(lane, same), thread);
         }
-        Shared shared = clientOf(lane);
+        SharedClient shared = clientOf(lane);
         if (shared == null) {
             return CompletableFuture.completedFuture(TOO_MANY);
         }
-        CompletableFuture<Answer> answered = request.apply(shared.client);
-        shared.requests++;
-        return answered.thenApplyAsync(
-                answer -> {
-                    shared.requests--;
-                    shared.used = true;
-                    return answer.outcome();
-                },
-                thread);
+        return shared.call(request);
     }
 
     private void onThread(Runnable task) {
@@ -124,25 +117,25 @@ final class ClientPool {
     }
 
     /** Null if there are too many. */
-    private @Nullable Shared clientOf(Lane lane) {
+    private @Nullable SharedClient clientOf(Lane lane) {
         for (int number = 0; ; number++) {
             Slot slot = new Slot(lane, number);
-            Shared shared = clients.get(slot);
+            SharedClient shared = clients.get(slot);
             if (shared == null && clients.size() < MAX_CLIENTS) {
-                shared = new Shared(callers.connect(lane.caller(), thread));
+                shared = new SharedClient(callers.connect(lane.caller(), thread), thread);
                 clients.put(slot, shared);
                 closeWhenIdle(slot, shared);
             }
-            if (shared == null || shared.requests < ItemAwaits.MAX_AWAITS) {
+            if (shared == null || shared.requests() < ItemAwaits.MAX_AWAITS) {
                 return shared;
             }
         }
     }
 
-    private void closeWhenIdle(Slot slot, Shared shared) {
-        shared.used = false;
+    private void closeWhenIdle(Slot slot, SharedClient shared) {
+
         thread.schedule(IDLE_MILLIS, () -> {
-            if (shared.used || shared.requests > 0) {
+            if (!shared.stayedIdle()) {
                 closeWhenIdle(slot, shared);
             } else {
                 clients.remove(slot);
@@ -160,6 +153,6 @@ final class ClientPool {
     /** Closes all sessions and clients; completes when the cluster has answered or the deadline has passed. Port's thread only. */
     CompletableFuture<Void> close() {
         return CompletableFuture.allOf(
-                clients.values().stream().map(Shared::close).toArray(CompletableFuture<?>[]::new));
+                clients.values().stream().map(SharedClient::close).toArray(CompletableFuture<?>[]::new));
     }
 }

@@ -40,8 +40,8 @@ final class SqsExchange {
         this.answer = answer;
     }
 
-    /** Starts to answer. The bytes of the request are kept only until it is decoded. */
-    void start(HttpRequest request) {
+    /** Starts to answer, and tells who the caller is. The bytes of the request are kept only until it is decoded. */
+    void start(HttpRequest request, Consumer<Identity> known) {
         orFail(() -> {
             port.browsers().check(request, connection.caller());
             if (!request.method().equals("POST") && !request.method().equals("GET")) {
@@ -53,6 +53,7 @@ final class SqsExchange {
             }
             after(caller, identity -> {
                 identified = true;
+                known.accept(identity);
                 run(decode(request), identity, SqsCallers.DEADLINE.toMillis());
             });
         });

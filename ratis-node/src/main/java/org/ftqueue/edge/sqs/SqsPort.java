@@ -28,6 +28,12 @@ record SqsPort(
     HttpConnections.Responder responder() {
         return new HttpConnections.Responder() {
             private @Nullable SqsExchange current;
+            private String owner = "";
+
+            @Override
+            public String owner() {
+                return owner;
+            }
 
             @Override
             public void respond(HttpRequest request, Connection connection, Consumer<HttpResponse> answer) {
@@ -35,7 +41,7 @@ record SqsPort(
                     current = null;
                     answer.accept(response);
                 });
-                current.start(request);
+                current.start(request, caller -> owner = caller.name());
             }
 
             @Override

@@ -133,6 +133,43 @@ class ClientPoolTest {
     }
 
     @Test
+    void aSendThatWaitsForSpaceDelaysNoOtherCommand() {
+        node.beforeTheLog = envelope -> QueueOps.PUSH.begins(envelope.command())
+                ? Optional.of(Outcome.rejected(Reason.BUSY, "spilling"))
+                : Optional.empty();
+
+        assertThat(soon(pool.backend(ADMIN).submit(PUSH))).isNull();
+        assertThat(soon(pool.backend(ADMIN).submit(new QueueCommand.Purge(EMPTY))))
+                .isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void aSessionWithAnUnknownOutcomeIsClosedWhenTheClusterIsBack() {
+        soon(pool.backend(ADMIN).submit(PUSH));
+        node.beforeTheLog = envelope -> Optional.of(new Outcome.Unknown("lost"));
+        CompletableFuture<Outcome> pushed = pool.backend(ADMIN).submit(PUSH);
+        time.pass(Duration.ofMillis(3 * ClientPool.IDLE_MILLIS));
+        node.beforeTheLog = envelope -> Optional.empty();
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(pushed.getNow(null)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(ordered).endsWith(Envelope.Kind.CLOSE);
+    }
+
+    @Test
+    void aLargeAnswerIsAcknowledgedWithoutAFurtherRequest() {
+        soon(pool.backend(ADMIN).submit(new QueueCommand.Push(EMPTY, List.of(new byte[1 << 20]))));
+        List<Long> acknowledged = new ArrayList<>();
+        node.afterTheLog = (envelope, outcome) -> {
+            acknowledged.add(envelope.acknowledgedThrough());
+            return outcome;
+        };
+        soon(poll(EMPTY, new CompletableFuture<>()));
+
+        assertThat(acknowledged).containsExactly(0L, 0L, 1L);
+    }
+
+    @Test
     void morePollsThanOneClientMayHaveAreStillWoken() {
         List<CompletableFuture<Outcome>> others = Stream.generate(() -> poll(QueueRef.of(3), new CompletableFuture<>()))
                 .limit(ItemAwaits.MAX_AWAITS)

@@ -94,6 +94,9 @@ final class Receive {
     private Map<String, Object> answer(Outcome outcome) {
         if (isEmpty(outcome)) {
             return Map.of();
+        } else if (outcome instanceof Outcome.Rejected rejected && rejected.reason() == Reason.NO_SPACE) {
+            // It ends when other consumers have finished, so SDKs should retry.
+            throw SqsError.SERVICE_UNAVAILABLE.because(rejected.hint());
         }
         Received received = SqsOps.RECEIVE.decodeReply(Call.reply(outcome));
         List<Change> undo = new ArrayList<>();
