@@ -52,6 +52,7 @@ class Dispatcher:
         #: By correlation, oldest attempt first.
         self._in_flight: dict[int, Request] = {}
         self._awaits: dict[int, Callable[[int], None]] = {}
+        self._checks: dict[int, Callable[[bytes], None]] = {}
         self._correlations = count(1)
         self._why_unsent = Refusal(Reason.NO_LEADER, "no node answered in time; tried " + ", ".join(settings.addresses))
         self._opening = self._retrying = self._ticking = self.closed = False
@@ -140,7 +141,14 @@ class Dispatcher:
         self._route.send(_wire.await_item(correlation, after_index, ticket, queue))
         return correlation
 
+    def check_await(self, correlation: int, answered: Callable[[bytes], None]) -> None:
+        """Has `answered` called with the state of the wait, unless the node is silent or of release 0.2.0."""
+        if correlation in self._awaits and self._route.newest_level >= 3:
+            self._checks[correlation] = answered
+            self._route.send(_wire.check_await(correlation))
+
     def cancel_await(self, correlation: int) -> None:
+        self._checks.pop(correlation, None)
         if self._awaits.pop(correlation, None):
             self._route.send(_wire.cancel_await(correlation))
 
@@ -278,6 +286,8 @@ class Dispatcher:
     def answered(self, correlation: int, status: int, position: bytes, reply: bytes) -> None:
         rejection = _wire.read_rejection(reply) if status == _wire.REJECTED else None
         request = self._in_flight.pop(correlation, None)
+        if request is None and correlation in self._checks:
+            self._checks.pop(correlation)(reply)
         if request is None or request.abandoned:
             return
         request.in_flight = False

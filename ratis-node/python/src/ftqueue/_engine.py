@@ -13,7 +13,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any, TypeVar
 
-from . import commands
+from . import _wire, commands
 from ._dispatcher import Dispatcher
 from ._link import ClientLoop
 from ._session import Callback, Request
@@ -27,8 +27,8 @@ Execute = Callable[[Command[Any]], Awaitable[Any]]
 Attempt = Callable[[Execute], Awaitable[list[Any]]]
 
 _CLOSE_SECONDS = 5
-#: A node's READY can get lost with the node.
-_LONGEST_WAIT_SECONDS = 2
+#: A node's READY can get lost with the node, so a wait is checked this often. That adds nothing to the log.
+_CHECK_SECONDS = 1
 
 
 class Mailbox:
@@ -260,8 +260,10 @@ _THROTTLED = re.compile(
 class ItemWait:
     """Waits between two attempts to pop or take, until the node reports an item. Confined to the engine's thread."""
 
-    def __init__(self, engine: Engine, queues: list[Queue]) -> None:
-        self._engine, self._queues = engine, queues
+    def __init__(self, engine: Engine, queues: list[Queue], only_while_throttled: bool = False) -> None:
+        self._engine, self._queues, self._only_while_throttled = engine, queues, only_while_throttled
+        #: The answers to the last check.
+        self._states: list[bytes] = []
         self._awaits: list[int] = []
         self._ticket = 0
         self._woken: asyncio.Future[None] | None = None
@@ -282,9 +284,9 @@ class ItemWait:
                 empty_at, self.throttled = error.log_index, bool(_THROTTLED.search(error.hint))
             finally:
                 self._leave_line()
-            if self._cancelled or loop.time() >= deadline:
+            if self._cancelled or loop.time() >= deadline or (self._only_while_throttled and not self.throttled):
                 return []
-            await self._sleep(empty_at, deadline - loop.time())
+            await self._sleep(empty_at, deadline)
             if self._cancelled:
                 self._leave_line()
                 return []
@@ -294,13 +296,26 @@ class ItemWait:
         self._cancelled = True
         self._wake(0)
 
-    async def _sleep(self, empty_at: int, seconds: float) -> None:
+    async def _sleep(self, empty_at: int, deadline: float) -> None:
         engine = self._engine
         self._woken = engine.loop.create_future()
         references = map(commands._reference, self._queues)
         self._awaits = [engine.dispatcher.await_item(each, empty_at, self._ticket, self._wake) for each in references]
-        engine.flush_soon()
-        await asyncio.wait([self._woken], timeout=min(seconds, _LONGEST_WAIT_SECONDS if all(self._awaits) else 0.05))
+        linked, asked, self._states = all(self._awaits), 0, []
+        while True:
+            engine.flush_soon()
+            await asyncio.wait([self._woken], timeout=min(deadline - engine.loop.time(), _CHECK_SECONDS if linked else 0.05))
+            if self._woken.done() or not linked or len(self._states) < asked or engine.loop.time() >= deadline:
+                return
+            asked, self._states = len(self._awaits), []
+            for each in self._awaits:
+                engine.dispatcher.check_await(each, self._checked)
+
+    def _checked(self, state: bytes) -> None:
+        self._states.append(state)
+        all_empty = self._states.count(_wire.EMPTY) == len(self._awaits)
+        if state not in (_wire.EMPTY, _wire.THROTTLED) or (all_empty and self._only_while_throttled):
+            self._wake(0)
 
     def _wake(self, ticket: int) -> None:
         self._ticket = ticket or self._ticket

@@ -10,6 +10,8 @@ from .errors import Reason
 WELCOME, ANSWER, LEADER, READY, GOODBYE = range(0x81, 0x86)
 OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE = range(1, 6)
 APPLIED, REJECTED, UNKNOWN = range(1, 4)
+#: The replies to CHECK_AWAIT after which a waiter can go on waiting.
+EMPTY, THROTTLED = b"\x01", b"\x02"
 
 NO_POSITION = bytes(12)
 POSITION = struct.Struct(">QI")
@@ -106,6 +108,10 @@ def await_item(correlation: int, after_index: int, ticket: int, queue: bytes) ->
 
 def cancel_await(correlation: int) -> bytes:
     return frame(struct.pack(">BQ", 0x06, correlation))
+
+
+def check_await(correlation: int) -> bytes:
+    return frame(struct.pack(">BQ", 0x13, correlation))
 
 
 def ask_members(correlation: int) -> bytes:

@@ -34,8 +34,6 @@ T = TypeVar("T")
 GRACE_SECONDS = 5.0
 _MOST_FAULTS_IN_A_ROW = 3
 _TICK_SECONDS = 0.1
-#: A worker that ends with empty queues waits so long for a throttled one, and then looks whether others have emptied it.
-_THROTTLED_SECONDS = 1.0
 #: With one take at a time, handlers that become free would wait for its answer before theirs is even sent.
 _MOST_TAKES = 4
 _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
@@ -149,8 +147,6 @@ class Worker:
         self._takes: list[int] = []
         #: Whether the last take got all that it asked for.
         self._plenty = False
-        #: Whether the last take found ready items that their queue did not deliver yet.
-        self._throttled = False
         self._left = options.count
         self._blocker: object = None
         self._watched_at = self._blocked_since = self._now()
@@ -304,7 +300,8 @@ class Worker:
         count = math.ceil(free / len(queues)) if options.fair else free
         take = partial(commands.take, list(queues), count, lease=options.lease, name=options.name)
         alone = len(self._takes) == 1
-        decisive, wait, sent_at = alone and self._must_not_wait(), ItemWait(self._engine, queues), 0.0
+        decisive, sent_at = alone and self._must_not_wait(), 0.0
+        wait = ItemWait(self._engine, queues, only_while_throttled=decisive)
         if alone:
             self._wait = wait
 
@@ -313,9 +310,7 @@ class Worker:
             sent_at = self._now()
             return await self._engine.take(take, queues[0], self._insist)
 
-        seconds = _THROTTLED_SECONDS if decisive and self._throttled else 0
-        items = await wait.retry(attempt, math.inf if alone and not decisive else seconds)
-        self._throttled = wait.throttled and not items
+        items = await wait.retry(attempt, math.inf if alone else 0)
         self._left -= len(items)
         self._plenty = len(items) == count and not options.fair
         if items and options.fair:
@@ -326,7 +321,7 @@ class Worker:
         extend_at, deadline = sent_at + options.lease / 3, self._now() + options.timeout
         for item in items:
             self._begin(_Held(WorkItem(*vars(item).values()), extend_at, deadline))
-        if decisive and not items and not self._throttled:
+        if decisive and not items and not wait.throttled:
             self._found_nothing()
 
     def _must_not_wait(self) -> bool:

@@ -23,6 +23,7 @@ class FakeCluster:
         self.id, self.name, self.level = uuid.uuid4(), name, 3
         self.lock = threading.RLock()
         self.script = lambda attempt: None
+        #: Returns the bytes of a reply, or as text the hint of a QUEUE_EMPTY.
         self.reply_to = lambda command: struct.pack(">q", len(self.executed))
         self.attempts, self.executed, self.opened = [], [], 0
         #: The replies of each open session, in the order of their numbers.
@@ -59,11 +60,13 @@ class FakeCluster:
         if attempt.number > len(replies) or not replies[attempt.number - 1]:
             return rejection(Reason.OUT_OF_ORDER, 1)
         command, reply = replies[attempt.number - 1]
+        if isinstance(reply, str):
+            return rejection(Reason.QUEUE_EMPTY, 1, reply)
         return (_wire.APPLIED, 1, reply) if command == attempt.command else rejection(Reason.REQUEST_ID_REUSED, 1)
 
 
-def rejection(reason, index=0):
-    return _wire.REJECTED, index, struct.pack(">H", reason.value) + b"as the test says"
+def rejection(reason, index=0, hint="as the test says"):
+    return _wire.REJECTED, index, struct.pack(">H", reason.value) + hint.encode()
 
 
 class FakeNode:
@@ -118,6 +121,10 @@ class FakeNode:
         if body[0] == 0x0B:
             members = [b"\x01n" + bytes(5) + sized(1, node.reported.encode()) + bytes(4) for node in cluster.nodes]
             return answer(body, _wire.APPLIED, 0, bytes(26) + bytes([len(members)]) + b"".join(members))
+        if body[0] in (0x05, 0x06):
+            return b""
+        if body[0] == 0x13:
+            return answer(body, _wire.APPLIED, 0, _wire.EMPTY)
         attempt = Attempt(self.name, *struct.unpack_from(">9xBxQ4xQQ", body), body[39:])
         cluster.attempts.append(attempt)
         fault = cluster.script(attempt)

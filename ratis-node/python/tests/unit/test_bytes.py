@@ -75,6 +75,7 @@ class GoldenTest(unittest.TestCase):
             "submit-keep-alive": _wire.submit(6, _wire.KEEP_ALIVE, SESSION, 0, 0, b""),
             "await": _wire.await_item(8, 10, 0, commands._reference(1)),
             "cancel-await": _wire.cancel_await(8),
+            "check-await": _wire.check_await(8),
             "ask-members": _wire.ask_members(9),
         }
         for name, frame in examples.items():

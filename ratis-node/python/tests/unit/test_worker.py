@@ -9,12 +9,13 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import ftqueue
-from ftqueue import OutcomeUnknownError, Reason, _dispatcher, _replies, commands, worker
+from ftqueue import OutcomeUnknownError, Reason, WorkerFaultError, _dispatcher, _engine, _replies, commands, worker
 from ftqueue._wire import sized
 from tests import LIMIT, eventually
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes
 
 ACK, EXTEND, TRANSACTION, TAKE, GIVE_BACK = 0x0A, 0x0C, 0x0E, 0x12, 0x13
+AT_ITS_RATE = "queue 'q' has reached its rate, 1/s"
 
 
 class WorkerTest(WithFakeNodes):
@@ -125,3 +126,16 @@ class WorkerTest(WithFakeNodes):
         engine.execute = execute
         asyncio.run(worker.Worker(engine, worker.WorkOptions("q", print), mock.Mock())._insist(commands.pop("q")))
         self.assertEqual(ids, [None, "5-0.2", None])
+
+    def test_an_odd_first_item_of_a_paced_queue_does_not_end_the_worker(self):
+        def reply_to(command):
+            return AT_ITS_RATE if command[0] == TAKE and len(self.executed(TAKE)) == 2 else self.reply_to(command)
+
+        def handler(item):
+            if item.body == b"\x00":
+                raise WorkerFaultError("no converter")
+
+        self.fake.reply_to = reply_to
+        with mock.patch.object(_engine, "_CHECK_SECONDS", 0.01):
+            self.connect(*self.fake.nodes).work("q", handler, count=2)
+        self.assertEqual((len(self.executed(GIVE_BACK)), len(self.executed(ACK))), (1, 1))

@@ -63,6 +63,14 @@ public interface LocalView {
     interface Waiter {
         /** Ends the registration. An item that it was woken for and left in the queue wakes the next waiter. */
         void cancel();
+
+        /**
+         * Returns whether the waiter can rely on being woken. Call it about once a second: it also passes on the turn of another waiter that
+         * was woken and hangs.
+         */
+        default WaitState check() {
+            return WaitState.EMPTY;
+        }
     }
 
     /** Called on the thread that applies entries or on the one that watches; must not block. */

@@ -3,12 +3,17 @@ package org.ftqueue.statemachine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 
 /**
@@ -17,13 +22,23 @@ import org.ftqueue.statemachine.queue.QueueStateMachine;
  * waiter can take an item to its grave. Guarded by the lock of {@link Replica}.
  */
 final class ItemWaiters {
+    /** A woken waiter that has not gone after this time may be paused or cut off, and loses its turn. */
+    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** While a session is open, the leader adds an entry every second. A node without one for this long may not hear of items. */
+    private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final QueueStateMachine queues;
+    private final LongSupplier nanos;
+    private long lastEntryNanos;
 
     /** Waiters of one queue. */
     private static final class Line {
         private final TreeSet<Waiting> asleep =
                 new TreeSet<>(Comparator.comparingLong(Waiting::ticket).thenComparingLong(Waiting::serial));
-        private int woken;
+
+        /** In the order in which they were woken. */
+        private final Set<Waiting> woken = new LinkedHashSet<>();
     }
 
     /** One registration; {@code state} says where it is to be found. */
@@ -43,6 +58,7 @@ final class ItemWaiters {
         private final Runnable wake;
         private State state = State.BEHIND;
         private int queueId;
+        private long wokenNanos;
 
         private Waiting(QueueRef queue, long afterIndex, long ticket, long serial, Runnable wake) {
             this.queue = queue;
@@ -69,7 +85,9 @@ final class ItemWaiters {
     /** How many have a place in one of {@link #lines}. */
     private int count;
 
-    ItemWaiters(QueueStateMachine queues) {
+    /** @param nanos a clock that only goes forward */
+    ItemWaiters(QueueStateMachine queues, LongSupplier nanos) {
+        this.nanos = nanos;
         this.queues = queues;
     }
 
@@ -88,6 +106,7 @@ final class ItemWaiters {
 
     /** Wakes whom the entry just applied gives a reason to wake. */
     void entryApplied(long appliedIndex) {
+        lastEntryNanos = nanos.getAsLong();
         if (!behind.isEmpty()) {
             Iterator<Waiting> each = behind.iterator();
             while (each.hasNext()) {
@@ -113,10 +132,33 @@ final class ItemWaiters {
         return waiting;
     }
 
+    /** Returns whether this node has applied no entry for so long that it may be cut off, or its disk may hang. */
+    boolean isStale() {
+        return nanos.getAsLong() - lastEntryNanos > STALE_NANOS;
+    }
+
+    /** Returns the state of a wait, and ends the overdue turns in its line. */
+    WaitState check(Waiting waiting) {
+        if (waiting.state != Waiting.State.ASLEEP) {
+            return WaitState.RETRY;
+        }
+        long now = nanos.getAsLong();
+        List<Waiting> overdue = lines.get(waiting.queueId).woken.stream()
+                .takeWhile(woken -> now - woken.wokenNanos > TURN_NANOS)
+                .toList();
+        overdue.forEach(this::remove);
+        wakeFirst(waiting.queueId);
+        if (queues.sizeOf(waiting.queueId).orElse(0) > 0) {
+            // The next in the line may belong to the same paused process, but this waiter is alive.
+            return overdue.isEmpty() ? WaitState.THROTTLED : WaitState.RETRY;
+        }
+        return queues.isThrottled(waiting.queueId) ? WaitState.THROTTLED : WaitState.EMPTY;
+    }
+
     /** How many wait for the queue, those included that were woken and have not gone yet. */
     int count(int queueId) {
         Line line = lines.get(queueId);
-        return line == null ? 0 : line.asleep.size() + line.woken;
+        return line == null ? 0 : line.asleep.size() + line.woken.size();
     }
 
     /** How many wait for any queue. */
@@ -132,7 +174,7 @@ final class ItemWaiters {
             case WOKEN -> {
                 Line line = lines.get(waiting.queueId);
                 if (line != null) {
-                    line.woken--;
+                    line.woken.remove(waiting);
                     wakeFirst(waiting.queueId);
                 }
             }
@@ -140,7 +182,7 @@ final class ItemWaiters {
         }
         waiting.state = Waiting.State.GONE;
         Line line = lines.get(waiting.queueId);
-        if (line != null && line.woken == 0 && line.asleep.isEmpty()) {
+        if (line != null && line.woken.isEmpty() && line.asleep.isEmpty()) {
             lines.remove(waiting.queueId);
         }
     }
@@ -168,10 +210,11 @@ final class ItemWaiters {
         OptionalLong size = queues.sizeOf(queueId);
         // Everybody waiting for a queue that is gone is told so by their next pop.
         long items = size.orElse(Long.MAX_VALUE);
-        while (!line.asleep.isEmpty() && line.woken < items) {
+        while (!line.asleep.isEmpty() && line.woken.size() < items) {
             Waiting first = line.asleep.pollFirst();
             first.state = Waiting.State.WOKEN;
-            line.woken++;
+            first.wokenNanos = nanos.getAsLong();
+            line.woken.add(first);
             first.wake.run();
         }
     }

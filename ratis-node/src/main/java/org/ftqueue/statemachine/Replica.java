@@ -30,6 +30,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.OrderedEntry;
@@ -124,7 +125,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
                 watchers.loginEnded(login, why);
             }
         });
-        this.waiters = new ItemWaiters(queues);
+        this.waiters = new ItemWaiters(queues, nanos);
         this.host = new StateMachineHost(queues, chat, this::rememberDigest);
         this.watchers = new LoginWatchers(chat, host);
         this.backlog = new LockedBacklog(host.backlog(), this);
@@ -359,9 +360,23 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             throw new RejectedException(refusal.reason(), refusal.hint());
         }
         ItemWaiters.Waiting waiting = waiters.add(queue, afterIndex, ticket, wake, host.deliveredIndex());
-        return () -> {
-            synchronized (Replica.this) {
-                waiters.remove(waiting);
+        return new Waiter() {
+            @Override
+            public void cancel() {
+                synchronized (Replica.this) {
+                    waiters.remove(waiting);
+                }
+            }
+
+            @Override
+            public WaitState check() {
+                synchronized (Replica.this) {
+                    boolean allowed = keyRefusal(caller) == null
+                            && queues.mayTake(queue, host.access().permissions(Optional.of(caller)));
+                    return !allowed || (waiters.isStale() && host.needsTime())
+                            ? WaitState.RETRY
+                            : waiters.check(waiting);
+                }
             }
         };
     }

@@ -1,6 +1,8 @@
 package org.ftqueue.client;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +12,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -38,11 +41,13 @@ final class UnreliableCluster implements EventThread {
 
     private final Random chance;
     private final EventQueue events = new EventQueue();
-    private final Replica replica = new Replica(Runnable::run);
+    private final Replica replica = new Replica(Runnable::run, events::nowNanos);
     private long index;
     private long outageEndsNanos;
     private boolean reliable;
     private Lost lost = Lost.NOTHING;
+    private boolean announcing;
+    private long submitted;
     private long connections;
     private long silentConnections;
     private Level level = Level.FIRST;
@@ -103,6 +108,18 @@ final class UnreliableCluster implements EventThread {
     /** From now on all clients have this name. */
     void identify(String name) {
         caller = Optional.of(Identity.client(name));
+    }
+
+    /** From now on nodes wake waiters, and the leader adds an entry every second, as with Raft. */
+    void announceItems() {
+        announcing = true;
+        Rig.deliver(replica, new OrderedEntry(++index, events.nowNanos(), List.of(), 0));
+        schedule(1_000, this::announceItems);
+    }
+
+    /** Returns how many requests clients have sent for the log. */
+    long submitted() {
+        return submitted;
     }
 
     void lose(Lost what) {
@@ -185,6 +202,7 @@ final class UnreliableCluster implements EventThread {
         private static final long LATE_MILLIS = 2_000;
 
         private final Listener listener;
+        private final Map<Long, LocalView.Waiter> waiters = new HashMap<>();
         private boolean closed;
 
         /** Of the connection, 0 while there is none. */
@@ -205,9 +223,42 @@ final class UnreliableCluster implements EventThread {
         }
 
         @Override
+        public boolean announcesItems() {
+            return announcing;
+        }
+
+        @Override
+        public boolean checksAwaits() {
+            return true;
+        }
+
+        @Override
         public void send(ClientFrame frame) {
+            if (frame instanceof ClientFrame.Await await) {
+                Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));
+                waiters.put(
+                        await.correlation(),
+                        replica.forCaller(caller.orElse(Identity.UNKNOWN))
+                                .awaitItem(await.queue(), await.afterIndex(), replica.nextTicket(), wake));
+            } else if (frame instanceof ClientFrame.CheckAwait check) {
+                Outcome state = waiters.get(check.correlation()).check().answer();
+                tell(() -> listener.answered(check.correlation(), state));
+            } else if (frame instanceof ClientFrame.CancelAwait cancel) {
+                waiters.remove(cancel.correlation()).cancel();
+            } else {
+                submit((ClientFrame.Submit) frame);
+            }
+        }
+
+        private void tell(Runnable frame) {
+            if (serial > silentConnections) {
+                execute(frame);
+            }
+        }
+
+        private void submit(ClientFrame.Submit submit) {
             long connection = serial;
-            ClientFrame.Submit submit = (ClientFrame.Submit) frame;
+            submitted++;
             if (happens(0.02)) {
                 events.after(nanos(ROUND_TRIP_MILLIS), () -> lose(connection));
             }

@@ -26,6 +26,7 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.observe.RequestMetrics;
@@ -58,6 +59,9 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
 
     /** Answers a query from what this node is said to have. */
     public volatile Function<byte[], Outcome> stale;
+
+    /** What a check of any wait finds. */
+    public volatile WaitState waitState = WaitState.EMPTY;
 
     private final AtomicLong tickets = new AtomicLong();
 
@@ -94,7 +98,17 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
     public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
         Waiting each = new Waiting(afterIndex, ticket, wake, new AtomicBoolean());
         waiting.add(each);
-        return () -> each.cancelled().set(true);
+        return new Waiter() {
+            @Override
+            public void cancel() {
+                each.cancelled().set(true);
+            }
+
+            @Override
+            public WaitState check() {
+                return waitState;
+            }
+        };
     }
 
     @Override

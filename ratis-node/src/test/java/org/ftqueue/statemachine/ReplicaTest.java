@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
@@ -21,6 +22,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +96,31 @@ class ReplicaTest extends ReplicaRig {
         await("d");
         apply(push(9));
         assertThat(woken).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void waitersThatHangDoNotKeepAnItemFromOneThatChecks() {
+        LocalView.Waiter hanging = await("a");
+        await("b");
+        LocalView.Waiter alive = await("c");
+        apply(push(1));
+        assertThat(alive.check()).isEqualTo(WaitState.THROTTLED);
+
+        nanos += TimeUnit.MILLISECONDS.toNanos(1_001);
+        assertThat(alive.check()).isEqualTo(WaitState.RETRY);
+        hanging.cancel();
+        assertThat(woken).containsExactly("a", "b");
+    }
+
+    @Test
+    void aNodeThatIsBehindOrGetsNoEntriesAdvisesARetry() {
+        assertThat(await("ahead", index() + 1, 1).check()).isEqualTo(WaitState.RETRY);
+        LocalView.Waiter waiter = await("a");
+        nanos += TimeUnit.SECONDS.toNanos(3);
+        assertThat(waiter.check()).isEqualTo(WaitState.RETRY);
+
+        deliver();
+        assertThat(waiter.check()).isEqualTo(WaitState.EMPTY);
     }
 
     @Test

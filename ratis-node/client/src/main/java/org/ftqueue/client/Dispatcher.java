@@ -237,6 +237,7 @@ final class Dispatcher {
     private void answered(long correlation, Outcome outcome) {
         Operation operation = inFlight.remove(correlation);
         if (operation == null) {
+            awaits.answered(correlation, outcome);
             inboxes.refused(correlation);
             return;
         }

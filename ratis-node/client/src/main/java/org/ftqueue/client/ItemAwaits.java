@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.wire.ClientFrame;
 
 /** What the connected node is to say of queues that were empty. Gone with the connection. Confined to the client's thread. */
@@ -14,6 +17,7 @@ final class ItemAwaits {
     private final Route route;
     private final LongSupplier correlations;
     private final Map<Long, LongConsumer> waiting = new HashMap<>();
+    private final Map<Long, Consumer<WaitState>> checks = new HashMap<>();
 
     ItemAwaits(Route route, LongSupplier correlations) {
         this.route = route;
@@ -37,7 +41,25 @@ final class ItemAwaits {
         return correlation;
     }
 
+    /** Asks the node for the state of an await. {@code answered} is called at most once, and never if the node cannot tell. */
+    void check(long correlation, Consumer<WaitState> answered) {
+        if (route.isReady() && route.checksAwaits()) {
+            checks.put(correlation, answered);
+            route.send(new ClientFrame.CheckAwait(correlation));
+            route.flush();
+        }
+    }
+
+    /** Takes an answer that belongs to no operation. */
+    void answered(long correlation, Outcome outcome) {
+        Consumer<WaitState> check = checks.remove(correlation);
+        if (check != null && outcome instanceof Outcome.Applied applied) {
+            check.accept(WaitState.of(applied));
+        }
+    }
+
     void cancel(long correlation) {
+        checks.remove(correlation);
         waiting.remove(correlation);
         if (route.isReady()) {
             route.send(new ClientFrame.CancelAwait(correlation));
@@ -56,6 +78,7 @@ final class ItemAwaits {
     void lost() {
         List<LongConsumer> told = new ArrayList<>(waiting.values());
         waiting.clear();
+        checks.clear();
         told.forEach(ready -> ready.accept(0));
     }
 }

@@ -1,23 +1,30 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.WaitState;
+import org.ftqueue.env.EventThread;
 
 /**
  * A pop or take that waits: send it; on an empty queue ask the connected node to say when it is not, or where no node says so let
  * a little time pass; send it again under the next number, until the time is up. No waiter is ever in the log, so none can
- * take an item to its grave. Confined to the client's thread.
+ * take an item to its grave.
+ *
+ * <p>The node's word can get lost with the node. So the wait is checked with the node, which adds nothing to the log, and the command
+ * is sent again only if the node advises that or does not answer. Confined to the client's thread.
  */
 final class ItemWait {
-    /** The node's word may get lost with the node; ask again at least this often. */
-    private static final long LONGEST_SILENCE_MILLIS = 2_000;
+    /** Between two checks, and so the timeout of one. */
+    private static final long CHECK_MILLIS = 1_000;
 
     private static final long WITHOUT_LINK_MILLIS = 50;
     private static final long FIRST_POLL_MILLIS = 5;
@@ -34,6 +41,9 @@ final class ItemWait {
     private Optional<Answer> last = Optional.empty();
 
     private List<Long> awaits = List.of();
+    private EventThread.Timer timer = () -> {};
+    private int unansweredChecks;
+    private boolean onlyWhileThrottled;
     private long ticket;
     private long round;
     private long pollMillis = FIRST_POLL_MILLIS;
@@ -61,6 +71,12 @@ final class ItemWait {
         return result;
     }
 
+    /** As {@link #start}, but waits only while a queue has ready items that it does not deliver yet. */
+    CompletableFuture<Answer> startWhileThrottled() {
+        onlyWhileThrottled = true;
+        return start();
+    }
+
     /** Waits no longer. If an attempt is under way, it still decides. */
     void cancel() {
         untilNanos = dispatcher.nowNanos();
@@ -80,28 +96,62 @@ final class ItemWait {
     private void answered(long ofRound, Answer answer) {
         forgetAwaits();
         Optional<Position> emptyAt = emptyAt(answer.outcome());
-        long leftMillis = (untilNanos - dispatcher.nowNanos()) / 1_000_000;
-        if (emptyAt.isEmpty() || leftMillis <= 0) {
+        if (emptyAt.isEmpty() || leftMillis() <= 0 || (onlyWhileThrottled && !Throttling.explains(answer.outcome()))) {
             result.complete(answer);
             return;
         }
         last = Optional.of(answer);
         long pause = dispatcher.route().announcesItems() ? awaitItem(ofRound, emptyAt.get()) : nextPoll();
-        dispatcher.thread().schedule(Math.min(leftMillis, pause), () -> woken(ofRound, ticket));
+        checkAfter(ofRound, pause);
+    }
+
+    private long leftMillis() {
+        return (untilNanos - dispatcher.nowNanos()) / 1_000_000;
+    }
+
+    private void checkAfter(long ofRound, long millis) {
+        timer = dispatcher.thread().schedule(Math.min(leftMillis(), millis), () -> check(ofRound));
+    }
+
+    private void check(long ofRound) {
+        if (ofRound != round) {
+            return;
+        }
+        if (awaits.isEmpty() || unansweredChecks > 0 || leftMillis() <= 0) {
+            attempt();
+            return;
+        }
+        Set<WaitState> states = EnumSet.noneOf(WaitState.class);
+        unansweredChecks = awaits.size();
+        for (long await : awaits) {
+            dispatcher.awaits().check(await, state -> {
+                states.add(state);
+                if (--unansweredChecks == 0 && needsAttempt(states)) {
+                    woken(ofRound, ticket);
+                }
+            });
+        }
+        checkAfter(ofRound, CHECK_MILLIS);
+    }
+
+    private boolean needsAttempt(Set<WaitState> states) {
+        return states.contains(WaitState.RETRY) || (onlyWhileThrottled && !states.contains(WaitState.THROTTLED));
     }
 
     private void forgetAwaits() {
+        timer.cancel();
+        unansweredChecks = 0;
         awaits.forEach(dispatcher.awaits()::cancel);
         awaits = List.of();
     }
 
-    /** Milliseconds after which to ask again although no node said that there is an item. */
+    /** Returns the milliseconds until the first check. */
     private long awaitItem(long ofRound, Position emptyAt) {
         awaits = queues.stream()
                 .map(queue -> dispatcher.awaits().await(queue, emptyAt.index(), ticket, given -> woken(ofRound, given)))
                 .filter(await -> await != 0)
                 .toList();
-        return awaits.isEmpty() ? WITHOUT_LINK_MILLIS : LONGEST_SILENCE_MILLIS;
+        return awaits.isEmpty() ? WITHOUT_LINK_MILLIS : CHECK_MILLIS;
     }
 
     private long nextPoll() {

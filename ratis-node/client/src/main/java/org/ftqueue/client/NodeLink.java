@@ -141,7 +141,8 @@ final class NodeLink implements Connection.Handler {
             answer(
                     change.correlation(),
                     Outcome.rejected(Reason.NOT_YET, earlierVersion() + "; upgrade every node first"));
-        } else {
+        } else if (!(frame instanceof ClientFrame.CheckAwait) || levels.node().isAbove(Level.SECOND)) {
+            // For an older node a check stays unanswered, so the waiter pops or takes again.
             FrameCodec.encode(out, frame);
         }
     }

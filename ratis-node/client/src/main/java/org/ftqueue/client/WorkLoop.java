@@ -36,9 +36,6 @@ final class WorkLoop {
 
     private static final Duration ANY_TIME = Duration.ofDays(1);
 
-    /** A worker that ends with empty queues waits so long for a throttled one, and then looks whether others have emptied it. */
-    private static final Duration WHILE_THROTTLED = Duration.ofSeconds(1);
-
     private final FtqClient client;
     private final EventThread thread;
     private final WorkOptions options;
@@ -66,9 +63,6 @@ final class WorkLoop {
     private long left;
     private ItemWait wait;
     private boolean taking;
-
-    /** The last take found ready items that their queue did not deliver yet. */
-    private boolean throttled;
 
     /** Takes nothing any more, for whatever reason. */
     private boolean stopping;
@@ -175,22 +169,20 @@ final class WorkLoop {
         taking = true;
         boolean last = mustNotWait();
         QueueCommand take = requests.take((int) Math.min(left - exchanging, free()));
-        Duration ifLast = throttled ? WHILE_THROTTLED : Duration.ZERO;
         wait = new ItemWait(
                 client,
                 client.dispatcher(),
                 take,
                 options.queues(),
-                last ? ifLast : ANY_TIME,
+                ANY_TIME,
                 client.dispatcher().nowNanos());
-        wait.start()
+        (last ? wait.startWhileThrottled() : wait.start())
                 .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
                 .thenAcceptAsync(outcome -> taken(take, outcome, last), thread);
     }
 
     /** @param last nothing else was under way here that could have filled the queues */
     private void taken(QueueCommand take, Outcome outcome, boolean last) {
-        throttled = Throttling.explains(outcome);
         if (outcome instanceof Outcome.Applied applied) {
             requests.items(take, applied.reply()).thenAccept(items -> {
                 begin(items);
@@ -205,7 +197,7 @@ final class WorkLoop {
             return;
         }
         if (isRefused(outcome, Reason.QUEUE_EMPTY)) {
-            if (last && !throttled) {
+            if (last && !Throttling.explains(outcome)) {
                 foundNothing();
             }
         } else if (!requests.fallsBack(take, outcome)) {

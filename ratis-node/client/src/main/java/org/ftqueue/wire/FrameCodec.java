@@ -50,6 +50,7 @@ public final class FrameCodec {
     private static final int ASK_COPY = 0x10;
     private static final int READ_COPY = 0x11;
     private static final int RELAY = 0x12;
+    private static final int CHECK_AWAIT = 0x13;
     private static final int ASK_STATUS_SQS = 0x14;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
@@ -93,6 +94,8 @@ public final class FrameCodec {
             QueueFields.ref(out, await.queue());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             header(out, CANCEL_AWAIT).u64(cancel.correlation());
+        } else if (frame instanceof ClientFrame.CheckAwait check) {
+            header(out, CHECK_AWAIT).u64(check.correlation());
         } else if (frame instanceof ClientFrame.AskStatus ask) {
             header(out, ask.withSqs() ? ASK_STATUS_SQS : ASK_STATUS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskMembers ask) {
@@ -133,6 +136,7 @@ public final class FrameCodec {
             case STALE_READ -> new ClientFrame.StaleRead(in.i64("correlation"), EnvelopeCodec.machine(in), in.rest());
             case AWAIT -> await(in);
             case CANCEL_AWAIT -> new ClientFrame.CancelAwait(in.i64("correlation"));
+            case CHECK_AWAIT -> new ClientFrame.CheckAwait(in.i64("correlation"));
             case ASK_STATUS -> new ClientFrame.AskStatus(in.i64("correlation"));
             case ASK_STATUS_SQS -> new ClientFrame.AskStatus(in.i64("correlation"), true);
             case ASK_MEMBERS -> new ClientFrame.AskMembers(in.i64("correlation"));

@@ -213,6 +213,8 @@ final class BinaryConnection implements Connection.Handler {
             staleRead(read);
         } else if (frame instanceof ClientFrame.Await await) {
             await(await);
+        } else if (frame instanceof ClientFrame.CheckAwait check) {
+            reply(check.correlation(), awaits.check(check.correlation()).answer());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             awaits.cancel(cancel.correlation());
         } else if (frame instanceof ClientFrame.Watch watch) {

@@ -8,6 +8,7 @@ import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.wire.ClientFrame;
 
 /** The waits of one connection for items of queues. Confined to the connection's thread. */
@@ -47,6 +48,12 @@ public final class ItemAwaits {
             before.cancel();
         }
         return Optional.empty();
+    }
+
+    /** Returns the state of a wait; {@link WaitState#RETRY} if it was refused, or never started. */
+    public WaitState check(long correlation) {
+        LocalView.Waiter waiter = waiters.get(correlation);
+        return waiter == null ? WaitState.RETRY : waiter.check();
     }
 
     /** Ends one wait, if it exists. */

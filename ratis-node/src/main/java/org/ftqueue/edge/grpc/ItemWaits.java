@@ -4,10 +4,12 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
@@ -15,6 +17,8 @@ import org.ftqueue.grpc.v1.AwaitItemResponse;
 
 /** The calls of this node that wait for an item. Thread-safe. */
 final class ItemWaits {
+    private static final long CHECK_MILLIS = 1_000;
+
     private final LocalView local;
     private final OpenRequests requests;
     private final Set<Wait> open = ConcurrentHashMap.newKeySet();
@@ -40,9 +44,15 @@ final class ItemWaits {
                 AwaitItemResponse.newBuilder().setTicket(ticket).build();
         Origin origin = CallOrigin.current();
         LocalView view = local.forCaller(origin.identity());
+        AtomicBoolean woken = new AtomicBoolean();
+        Runnable wake = () -> {
+            if (!woken.getAndSet(true)) {
+                thread.execute(() -> call.onNext(ready));
+            }
+        };
         LocalView.Waiter waiter;
         try {
-            waiter = view.awaitItem(queue, afterIndex, ticket, () -> thread.execute(() -> call.onNext(ready)));
+            waiter = view.awaitItem(queue, afterIndex, ticket, wake);
         } catch (RejectedException refusal) {
             requests.refusedIfDenied(origin, "wait", Outcome.rejected(refusal.reason(), refusal.getMessage()));
             // A key may end while its call begins: that is told as it is at any other time.
@@ -54,9 +64,24 @@ final class ItemWaits {
         Wait wait = new Wait(call, thread, waiter);
         open.add(wait);
         call.setOnCancelHandler(() -> end(wait));
+        checkLater(wait, wake);
         if (ending != null) {
             endAll(ending);
         }
+    }
+
+    /** Checks the wait on behalf of its client, which so has no need to poll. */
+    private void checkLater(Wait wait, Runnable wake) {
+        wait.thread().schedule(CHECK_MILLIS, () -> {
+            if (!open.contains(wait)) {
+                return;
+            }
+            if (wait.waiter().check() == WaitState.RETRY) {
+                wake.run();
+            } else {
+                checkLater(wait, wake);
+            }
+        });
     }
 
     /** Returns whether it was open until now. */

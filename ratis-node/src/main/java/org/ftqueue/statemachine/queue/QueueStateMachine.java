@@ -22,6 +22,7 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkList;
@@ -365,6 +366,17 @@ public final class QueueStateMachine implements StateMachine {
     public Outcome waitRefusal(Position at, QueueRef queue, Permissions caller) {
         QueueAccess access = new QueueAccess(queues, caller);
         return outcomeOrNull(at, access.denial(access.needsTakeOrRead(queue)));
+    }
+
+    /** Returns whether the caller has the right to pop or take from the queue. */
+    public boolean mayTake(QueueRef queue, Permissions caller) {
+        return new QueueAccess(queues, caller).needs(Right.TAKE, queue) == null;
+    }
+
+    /** Returns whether only its pace or an unfinished search keeps a queue from delivering its ready items. */
+    public boolean isThrottled(int queueId) {
+        Queue queue = queues.read(queueId);
+        return queue != null && NextItem.isThrottled(queue, nowNanos);
     }
 
     /** The id behind a reference, if there is such a queue. */

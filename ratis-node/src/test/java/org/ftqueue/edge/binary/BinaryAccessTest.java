@@ -54,7 +54,7 @@ class BinaryAccessTest {
 
     /** How requests travel, which have rows of their own, and how they are given up. */
     private static final Set<String> ENVELOPES =
-            Set.of("HELLO", "RELAY", "SUBMIT", "FORWARD", "STALE_READ", "CANCEL_AWAIT", "CANCEL_WATCH");
+            Set.of("HELLO", "RELAY", "SUBMIT", "FORWARD", "STALE_READ", "CHECK_AWAIT", "CANCEL_AWAIT", "CANCEL_WATCH");
 
     private static final EveryRequest CREATE =
             new EveryRequest(Machine.QUEUE, false, QueueOps.encode(new QueueCommand.Create(Label.of("new"))));

@@ -21,6 +21,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.FakeEngine;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.grpc.v1.AwaitItemRequest;
@@ -193,6 +194,17 @@ class GrpcStreamsTest {
                         .build(),
                 wakes);
         return wakes;
+    }
+
+    @Test
+    void aWaiterIsWokenOnceIfItsNodeMayMissItems() throws Exception {
+        server.node.waitState = WaitState.RETRY;
+        Collected<AwaitItemRequest, AwaitItemResponse> wakes = awaitItem(0);
+        GrpcTestServer.await().until(() -> wakes.responses.size() == 1);
+
+        server.node.waiting.get(0).wake().run();
+        goToAndFro(20);
+        assertThat(wakes.responses).hasSize(1);
     }
 
     @Test
