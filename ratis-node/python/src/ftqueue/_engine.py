@@ -86,7 +86,7 @@ class Engine:
     """Any thread may call `submit`, `spawn`, `wait_for_items`, `post` and the two closes. The rest is for its own thread."""
 
     def __init__(self, settings: Settings) -> None:
-        self.pid = os.getpid()
+        self.pid, self.tls = os.getpid(), settings.tls
         # Not epoll: a forked child would share its state with the parent.
         self.loop = ClientLoop(selectors.PollSelector())
         self.dispatcher = Dispatcher(settings, self.loop)

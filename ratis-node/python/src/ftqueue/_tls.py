@@ -1,12 +1,14 @@
 """Certificates and access keys: who the client is, and which nodes it trusts."""
 
 import hashlib
+import math
 import os
 import re
 import ssl
 import tempfile
 from base64 import b64decode
 from contextlib import suppress
+from datetime import datetime
 from pathlib import Path
 
 ACCESS_KEY = re.compile(r"ftqkey_[0-9a-f]{8}_[0-9a-f]{64}")
@@ -39,6 +41,11 @@ class Tls:
             self._load()
         return self._context
 
+    def expiry(self) -> float:
+        """Returns when the certificate for a new connection expires, in seconds since 1970; infinity with an access key."""
+        self.context()
+        return self._expiry
+
     def objection(self, node_certificate: bytes) -> str | None:
         """Says why a verified certificate is not that of a node of this client's cluster; None if it is."""
         cluster, unit = _subject(node_certificate)
@@ -68,6 +75,7 @@ class Tls:
             context.load_verify_locations(cadata=b"".join(_certificates(trusted)))
             if not self.access_key:
                 self._load_identity(context, own, key)
+            self._expiry = math.inf if self.access_key else _expiry(_certificates(own))
         except (ssl.SSLError, ValueError, IndexError) as error:
             raise ValueError(f"the certificate, private key or authority cannot be used: {error}") from None
         self._context, self._loaded = context, (own, key, trusted)
@@ -113,10 +121,31 @@ def _tag(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:8]
 
 
-def _subject(certificate: bytes) -> tuple[str, str]:
-    """Returns O and OU of a certificate in DER (RFC 5280, 4.1). The ssl module can only decode that of the peer."""
+def _expiry(certificates: list[bytes]) -> float:
+    """Returns when the first certificate or one of its issuers expires. A file can also hold unrelated and replaced CAs."""
+    own, *others = map(_names_and_validity, certificates)
+    issuers = {each[2]: each for each in sorted(others, key=lambda each: _not_after(each[1]))}
+    chain = [own]
+    while issuer := issuers.pop(chain[-1][0], None):
+        if issuer[0] != issuer[2]:  # Nodes have their own copy of a root.
+            chain.append(issuer)
+    return min(_not_after(each[1]) for each in chain)
+
+
+def _not_after(validity: bytes) -> float:
+    text = _elements(validity)[1].decode()
+    return datetime.strptime(text, "%y%m%d%H%M%S%z" if len(text) == 13 else "%Y%m%d%H%M%S%z").timestamp()
+
+
+def _names_and_validity(certificate: bytes) -> list[bytes]:
+    """Returns issuer, validity and subject of a certificate in DER (RFC 5280, 4.1). The ssl module only decodes the peer's."""
     fields = _elements(_elements(_elements(certificate)[0])[0])
-    subject = fields[5 if len(fields[0]) == 3 and fields[0][0] == 2 else 4]  # The version is optional.
+    return fields[3:6] if len(fields[0]) == 3 and fields[0][0] == 2 else fields[2:5]  # The version is optional.
+
+
+def _subject(certificate: bytes) -> tuple[str, str]:
+    """Returns O and OU of a certificate in DER."""
+    subject = _names_and_validity(certificate)[2]
     names = {pair[0]: pair[1] for group in _elements(subject) for pair in map(_elements, _elements(group))}
     return names.get(_ORGANIZATION, b"").decode(errors="replace"), names.get(_UNIT, b"").decode(errors="replace")
 

@@ -5,6 +5,7 @@ import logging
 import math
 import random
 import re
+import time
 import traceback
 from collections.abc import Callable, Coroutine
 from contextlib import suppress
@@ -34,6 +35,8 @@ T = TypeVar("T")
 GRACE_SECONDS = 5.0
 _MOST_FAULTS_IN_A_ROW = 3
 _TICK_SECONDS = 0.1
+#: So long before its certificate expires a worker takes no more items, and then interrupts its handlers.
+_EXPIRY_STOP_SECONDS, _EXPIRY_INTERRUPT_SECONDS = 30, 15
 #: With one take at a time, handlers that become free would wait for its answer before theirs is even sent.
 _MOST_TAKES = 4
 _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
@@ -182,7 +185,11 @@ class Worker:
     async def run(self) -> None:
         """Works until it is stopped, or raises why it cannot go on."""
         working = self._spawn(self._take_items())
+        checked_at = -math.inf
         while not working.done():
+            if self._now() > checked_at + 1:
+                checked_at = self._now()
+                self._check_certificate()
             await asyncio.wait([working], timeout=_TICK_SECONDS)
             now = self._now()
             self._watch(now)
@@ -203,6 +210,16 @@ class Worker:
     def _fail(self, why: Exception) -> None:
         self._failure = self._failure or why
         self.stop()
+
+    def _check_certificate(self) -> None:
+        """Ends the worker while it can still connect to give its items back."""
+        expiry = self._engine.tls.expiry() if self._engine.tls else math.inf
+        if expiry - time.time() <= _EXPIRY_STOP_SECONDS:
+            until = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(expiry))
+            hint = f"the worker's certificate is valid only until {until}; renew it, and start the worker again"
+            self._fail(RejectedError(Reason.ACCESS_DENIED, hint))
+        if expiry - time.time() <= _EXPIRY_INTERRUPT_SECONDS:
+            self.stop_now()
 
     def _spawn(self, coroutine: Coroutine[Any, Any, None]) -> "asyncio.Task[None]":
         task = self._engine.loop.create_task(coroutine)

@@ -2,9 +2,11 @@
 
 import shutil
 import threading
+import time
 from pathlib import Path
+from unittest import mock
 
-from ftqueue import RejectedError
+from ftqueue import RejectedError, worker
 from ftqueue._settings import resolve
 from ftqueue._tls import _certificates
 from tests import LIMIT, eventually
@@ -97,4 +99,18 @@ class TlsTest(WithNodes):
         started.wait(LIMIT)
         ftq("access", "revoke", "cy", "take", self.jobs)
         self.assertRegex(str(ended.exception(LIMIT)), "ACCESS_DENIED")
+        self.assertEqual([listed(self.jobs)["a"][name] for name in ("state", "deliveries")], ["ready", 0])
+
+    def test_a_worker_gives_its_item_back_uncounted_before_its_certificate_expires(self):
+        expiry = resolve().tls.expiry()
+        self.assertAlmostEqual((resolve(self.address, certificate=self.certs / "ann.pem").tls.expiry() - time.time()) / 86400, 365, 0)
+        self.client.push(self.jobs, "a")
+
+        def handler(item):
+            clock.time.return_value = expiry - 15
+            eventually(lambda: item.interrupted)
+            raise InterruptedError
+
+        with mock.patch.object(worker, "time", wraps=time) as clock:
+            self.assertRaisesRegex(RejectedError, "valid only until", self.client.work, self.jobs, handler, count=1)
         self.assertEqual([listed(self.jobs)["a"][name] for name in ("state", "deliveries")], ["ready", 0])

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.statemachine.Replica;
@@ -79,8 +81,23 @@ final class UnreliableCluster implements EventThread {
     }
 
     FtqClient client(ClientOptions options) {
-        return new FtqClient(
-                new Dispatcher(options, events::nowNanos, this, (same, thread, listener) -> new Link(listener)));
+        return client(options, Instant.EPOCH);
+    }
+
+    /** @param start the client's time of day when virtual time began */
+    FtqClient client(ClientOptions options, Instant start) {
+        Clock clock = new Clock() {
+            @Override
+            public long monotonicNanos() {
+                return events.nowNanos();
+            }
+
+            @Override
+            public long timeOfDayMillis() {
+                return start.plusNanos(events.nowNanos()).toEpochMilli();
+            }
+        };
+        return new FtqClient(new Dispatcher(options, clock, this, (same, thread, listener) -> new Link(listener)));
     }
 
     /** Lets so much time pass. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.UnreliableCluster.QUEUE;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,11 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.tls.TestIdentities;
+import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -418,5 +422,38 @@ class WorkerFailuresTest extends WorkerFixture {
         cluster.pass(5 * SECOND);
         assertThat(loop.ended()).isCompletedExceptionally();
         assertUntouched("good", "bad");
+    }
+
+    /** Starts a worker for items that take ten minutes, with a certificate that is valid for one more minute. */
+    private WorkLoop workBeforeExpiry(Path certificate) throws IOException {
+        Tls tls = Tls.ofClient(TestIdentities.EXPIRED.at(certificate));
+        return work(
+                cluster.client(OPTIONS.withIdentity(tls), tls.identity().end().minusSeconds(60)),
+                JOBS,
+                10 * MINUTE,
+                this::note);
+    }
+
+    @Test
+    void aWorkerGivesItsItemsBackBeforeItsCertificateExpires(@TempDir Path directory) throws IOException {
+        push("a", "b");
+        WorkLoop loop = workBeforeExpiry(directory.resolve("worker.pem"));
+        cluster.pass(55 * SECOND);
+
+        assertThat(heard).containsExactly("returned a 0");
+        assertThat(endOf(loop)).hasMessageContaining("valid only until 2021-01-01");
+        assertUntouched("a", "b");
+    }
+
+    @Test
+    void aWorkerWhoseCertificateIsRenewedInTimeGoesOn(@TempDir Path directory) throws IOException {
+        push("a");
+        WorkLoop loop = workBeforeExpiry(directory.resolve("worker.pem"));
+        cluster.pass(25 * SECOND);
+        TestIdentities.BILLING.at(directory.resolve("worker.pem"));
+        cluster.pass(10 * MINUTE);
+
+        assertThat(heard).containsExactly("done a");
+        assertThat(loop.ended()).isNotDone();
     }
 }

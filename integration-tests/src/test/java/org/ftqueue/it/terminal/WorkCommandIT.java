@@ -249,13 +249,13 @@ class WorkCommandIT {
 
     /** The reader pauses after each 100 kB. The good item prints nothing, and runs while the other one is a suspect. */
     @Test
-    void anItemThatPrintsWithoutEndBehindASlowReaderBecomesADeadLetter() {
+    void anItemWhoseReaderIsSlowInTwoRunsUsesUpNoDelivery() {
         allowOneDelivery();
-        ftq.run("queue", "push", "tasks", "endless", "good");
+        ftq.run("queue", "push", "tasks", "large", "good");
         workInAPipe(
-                "--count 3 --limit 3s --backoff 1s -- sh -c '[ $(cat) = good ] || exec yes'",
+                "--count 3 --limit 3s --backoff 1s -- sh -c '[ $(cat) = good ] || yes | head -c 50000000'",
                 "while [ $(head -c 100000 | wc -c) -gt 0 ]; do sleep 0.5; done");
-        assertThat(ftq.done("queue", "pop", "tasks.dead", "--count", "9")).isEqualTo("endless\n");
+        assertUncounted("the output of 'ftq work' is not read");
     }
 
     /** The reader reads nothing during both runs of the large item, and reads the output of the small one between them. */

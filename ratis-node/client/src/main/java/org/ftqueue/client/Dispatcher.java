@@ -17,6 +17,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
+import org.ftqueue.tls.Tls;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
 
@@ -118,6 +119,15 @@ final class Dispatcher {
 
     long nowNanos() {
         return clock.monotonicNanos();
+    }
+
+    long timeOfDayMillis() {
+        return clock.timeOfDayMillis();
+    }
+
+    /** Returns the client's credentials; empty without TLS. */
+    Optional<Tls> tls() {
+        return options.nodes().get(0).tls();
     }
 
     long deadlineNanos() {

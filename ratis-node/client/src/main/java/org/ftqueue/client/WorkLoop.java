@@ -105,6 +105,7 @@ final class WorkLoop {
     }
 
     void start() {
+        CertificateExpiry.watch(this, client.dispatcher());
         next();
     }
 

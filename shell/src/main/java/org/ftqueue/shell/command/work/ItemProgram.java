@@ -56,7 +56,7 @@ record ItemProgram(
         } catch (ProgramFailure failure) {
             fail(item, failure.withErrors(errors.text(program.secrets())), waits);
         } catch (InterruptedException ended) {
-            if (waits.readerStopped() || (waits.heldUpTheRun() && !oddItems.blames(item.id()))) {
+            if (waits.heldUpTheRun()) {
                 throw new WorkerFaultException(UNREAD);
             }
             throw ProgramFailure.of("it was ended").withErrors(errors.text(program.secrets()));
@@ -109,7 +109,7 @@ record ItemProgram(
         }
         // A program may have a timeout of its own, and any exit code for it.
         boolean heldUp = failure.code().isPresent() && waits.heldUpTheRun();
-        if ((heldUp || failure.isNotRunnable()) && !oddItems.blames(item.id())) {
+        if (heldUp || (failure.isNotRunnable() && !oddItems.blames(item.id()))) {
             throw new WorkerFaultException(heldUp ? UNREAD + "; " + failure : failure.toString(), failure);
         }
         signals.await(failure.isStopSignal() ? LIKELY_SIGNAL_MILLIS : SIGNAL_MILLIS);

@@ -6,7 +6,7 @@ import org.ftqueue.api.ItemId;
 
 /**
  * Finds the items that are themselves the cause of what looks like a fault of the worker, such as the only one that needs a missing
- * converter, or one that prints without end. The evidence: it happened twice for the item, and the program succeeded for another one
+ * converter. The evidence: it happened twice for the item, and the program succeeded for another one
  * in between. Thread-safe.
  */
 final class OddItems {

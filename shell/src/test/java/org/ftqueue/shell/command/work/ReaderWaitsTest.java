@@ -13,7 +13,7 @@ class ReaderWaitsTest {
     @Test
     void aProgramThatPrintsWithoutEndToAReaderThatKeepsUpIsNotHeldUp() throws InterruptedException {
         for (int i = 0; i < 1_000; i++) {
-            waits.await(() -> millis += 20);
+            waits.await(() -> millis += 9);
         }
         assertThat(waits.heldUpTheRun()).isFalse();
     }
@@ -33,19 +33,15 @@ class ReaderWaitsTest {
     }
 
     @Test
-    void aReaderHasStoppedIfASingleStallTookHalfOfTheRun() throws InterruptedException {
-        waits.await(() -> millis += 20);
-        assertThat(waits.readerStopped()).as("the cost of writing").isFalse();
-
-        millis = 0;
+    void aReaderThatIsSlowWithoutStallsExcusesARunOfAtMostTwiceItsWaits() throws InterruptedException {
         for (int i = 0; i < 10; i++) {
-            waits.await(() -> millis += 1_000);
+            assertThat(waits.heldUpTheRun()).isFalse();
+            waits.await(() -> millis += 100);
         }
-        assertThat(waits.readerStopped()).as("a slow reader").isFalse();
 
-        waits.await(() -> millis += 10_000);
-        assertThat(waits.readerStopped()).isTrue();
+        millis = 2_000;
+        assertThat(waits.heldUpTheRun()).isTrue();
         millis++;
-        assertThat(waits.readerStopped()).isFalse();
+        assertThat(waits.heldUpTheRun()).isFalse();
     }
 }
