@@ -117,6 +117,11 @@ public final class FtqNode implements AutoCloseable {
      * @throws NodeStartException with one line for the operator
      */
     public static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting) {
+        return start(config, id, startMode, waiting, Clock.system());
+    }
+
+    /** As above, with this clock for all but Ratis and TLS. */
+    static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting, Clock clock) {
         NodeConfig self = config.node(id)
                 .orElseThrow(() -> new NodeStartException("the configuration has no node " + id + "; it has "
                         + config.nodes().stream()
@@ -142,7 +147,7 @@ public final class FtqNode implements AutoCloseable {
             tls.ifPresent(own -> found.ifPresent(stored -> CertificateGuard.refuseRevoked(own, stored)));
             PeerDiscovery discovery = PeerDiscovery.of(config, id, sockets);
             StartupMembershipCheck startupCheck =
-                    new StartupMembershipCheck(config, self, discovery, discovery.ask(), Clock.system(), line -> {
+                    new StartupMembershipCheck(config, self, discovery, discovery.ask(), clock, line -> {
                         events.notice(line);
                         waiting.accept(line);
                     });
@@ -150,7 +155,7 @@ public final class FtqNode implements AutoCloseable {
                     ? startupCheck.join()
                     : NodeIdentity.founder(config.name(), id, config.nodes()));
             OwnIdentity own = new OwnIdentity(directory, identity, found.isPresent());
-            node = new FtqNode(config, self, own, lock, sockets, events);
+            node = new FtqNode(config, self, own, lock, sockets, events, clock);
             node.open(startupCheck);
             if (!identity.member()) {
                 waiting.accept(events.waitsToBeAdded(self.binaryAddress()));
@@ -184,7 +189,8 @@ public final class FtqNode implements AutoCloseable {
             OwnIdentity identity,
             DirectoryLock lock,
             ServerSockets sockets,
-            EventLog events)
+            EventLog events,
+            Clock clock)
             throws IOException {
         this.config = config;
         this.self = self;
@@ -195,7 +201,6 @@ public final class FtqNode implements AutoCloseable {
         this.timer = sockets.nextThread();
         this.events = events;
         this.storage = new Storage(directory, identity.get());
-        Clock clock = Clock.system();
         ChunkStore chunks = ChunkStore.at(storage.raftDirectory().chunks(), events, this::halt);
         Replica replica = new Replica(background, clock::monotonicNanos, chunks);
         this.metrics = new NodeMetrics(directory);

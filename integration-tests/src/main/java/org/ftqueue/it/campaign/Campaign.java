@@ -1,6 +1,7 @@
 package org.ftqueue.it.campaign;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -13,7 +14,9 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.OrderCheck;
+import org.ftqueue.it.check.ScheduleCheck;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.work.Outage;
 import org.ftqueue.it.fault.Fault;
@@ -256,12 +259,28 @@ public final class Campaign implements AutoCloseable {
     private void drain(ClientOptions options) throws InterruptedException {
         backlog.finish();
         progress.accept(backlog.checkedItems() + " items of the standing backlog were checked");
-        schedule.finish(options);
-        progress.accept(schedule.checkedItems() + " items of the schedule were checked");
+        schedule.finish(options, servedPushes());
+        progress.accept(schedule.checkedItems() + " items of the schedule were checked; " + schedule.requiredItems()
+                + " due times had no outage");
         WorkDrain.all(options, workRecorder);
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             Drain.all(client, recorder);
         }
+    }
+
+    /** Leaves out the times at which a debugger may have held the thread that runs schedules, and no other. */
+    private List<ScheduleCheck.Served> servedPushes() {
+        Instant start = Instant.now().minusNanos(recorder.now());
+        List<FaultInterval> held =
+                strikes.stream().filter(fault -> fault.kind().needsDebugger()).toList();
+        return recorder.history().events().stream()
+                .filter(event -> event.operation() instanceof Operation.Push && event.isAnswered())
+                .filter(event -> held.stream()
+                        .noneMatch(fault -> fault.begun() <= event.invoked() && event.invoked() <= fault.healed()))
+                .map(event -> new ScheduleCheck.Served(
+                        start.plusNanos(event.invoked()),
+                        start.plusNanos(event.answer().returned())))
+                .toList();
     }
 
     /** Kills all nodes and deletes what they left. */

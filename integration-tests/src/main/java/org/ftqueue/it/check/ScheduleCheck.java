@@ -5,10 +5,49 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Judges the items of one schedule with an interval. All nodes must have had the same clock, and it must not have jumped. */
 public final class ScheduleCheck {
+    /** The cluster has served throughout an interval if it executed a request within each of so many equal parts of it. */
+    private static final int PARTS = 5;
+
     private ScheduleCheck() {}
+
+    /** A push of a client that the cluster executed between these two times. */
+    public record Served(Instant invoked, Instant returned) {}
+
+    /**
+     * Returns the due times that no outage excuses, in rising order. A leader may leave one out only if it cannot order it before the
+     * next one is due. The interval must be several times the 100 ms between two looks of the leader.
+     */
+    public static List<Instant> required(List<Served> served, long intervalMillis) {
+        long partMillis = intervalMillis / PARTS;
+        Set<Long> parts = new TreeSet<>();
+        for (Served each : served) {
+            long part = each.invoked().toEpochMilli() / partMillis;
+            if (part == each.returned().toEpochMilli() / partMillis) {
+                parts.add(part);
+            }
+        }
+        return parts.stream()
+                .filter(first -> first % PARTS == 0
+                        && LongStream.range(first, first + PARTS).allMatch(parts::contains))
+                .map(first -> Instant.ofEpochMilli(first * partMillis))
+                .toList();
+    }
+
+    /** Returns one line for each of the {@link #required} due times that has no item. */
+    public static List<String> skipped(List<Pushed> items, List<Instant> required) {
+        Set<Instant> fired = items.stream().map(Pushed::due).collect(Collectors.toSet());
+        return required.stream()
+                .filter(due -> !fired.contains(due))
+                .map(due -> "a schedule skipped " + due + ", although the cluster served until the next due time")
+                .toList();
+    }
 
     /** One item that the schedule has pushed. */
     public record Pushed(String id, Instant due, Instant pushedAt) {}

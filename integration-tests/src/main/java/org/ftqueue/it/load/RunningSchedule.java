@@ -32,6 +32,8 @@ public final class RunningSchedule {
 
     private final List<ScheduleCheck.Pushed> items = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+    private Instant added = Instant.MAX;
+    private List<Instant> required = List.of();
     private boolean running;
 
     /** Creates the queue and adds the schedule. */
@@ -40,15 +42,23 @@ public final class RunningSchedule {
         creator.library()
                 .addSchedule(new ScheduleDefinition(NAME, Timetable.every(INTERVAL), LABEL, Item.of("tick")))
                 .join();
+        added = Instant.now();
         running = true;
     }
 
-    /** Waits for one more due time, removes the schedule, and empties its queue. All nodes must run. Does nothing a second time. */
-    public void finish(ClientOptions options) {
+    /**
+     * Waits for one more due time, removes the schedule, and empties its queue. All nodes must run. Does nothing a second time.
+     *
+     * @param served pushes of clients since {@link #start}, which show when the schedule could run
+     */
+    public void finish(ClientOptions options, List<ScheduleCheck.Served> served) {
         if (!running) {
             return;
         }
         running = false;
+        required = ScheduleCheck.required(served, INTERVAL.toMillis()).stream()
+                .filter(added::isBefore)
+                .toList();
         try (FtqClient client = FtqClient.connect(options)) {
             try {
                 judge(client);
@@ -79,6 +89,7 @@ public final class RunningSchedule {
         if (info.failures() > 0) {
             violations.add(info.failures() + " pushes of the schedule were rejected");
         }
+        ScheduleCheck.skipped(items, required).stream().limit(MOST_VIOLATIONS).forEach(violations::add);
         ScheduleCheck.violations(
                         items,
                         INTERVAL.toMillis(),
@@ -108,5 +119,10 @@ public final class RunningSchedule {
     /** Returns how many items {@link #finish} checked. */
     public int checkedItems() {
         return items.size();
+    }
+
+    /** Returns how many due times no outage would have excused. */
+    public int requiredItems() {
+        return required.size();
     }
 }

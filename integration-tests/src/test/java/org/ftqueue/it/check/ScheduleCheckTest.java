@@ -30,4 +30,28 @@ class ScheduleCheckTest {
         assertThat(violations(1, 2, 22)).singleElement().asString().contains("too early");
         assertThat(violations(3, 2, 4)).singleElement().asString().contains("counted 3 pushes");
     }
+
+    /** Clients push every 100 ms from second 2 to second 8, and get no answer during the outage. Second 4 has no item. */
+    private static List<String> skipped(long outageFromMillis, long outageToMillis) {
+        List<ScheduleCheck.Served> served = LongStream.iterate(2_000, at -> at < 8_000, at -> at + 100)
+                .mapToObj(at -> new ScheduleCheck.Served(
+                        Instant.ofEpochMilli(at),
+                        Instant.ofEpochMilli((at < outageFromMillis ? at : Math.max(at, outageToMillis)) + 10)))
+                .toList();
+        List<ScheduleCheck.Pushed> items = LongStream.of(2, 6)
+                .mapToObj(Instant::ofEpochSecond)
+                .map(due -> new ScheduleCheck.Pushed("1-0", due, due))
+                .toList();
+        return ScheduleCheck.skipped(items, ScheduleCheck.required(served, 2_000));
+    }
+
+    @Test
+    void aSkippedDueTimeIsFoundUnlessAnOutageExcusesIt() {
+        assertThat(skipped(0, 0)).singleElement().asString().contains("skipped 1970-01-01T00:00:04Z");
+        assertThat(skipped(3_000, 4_200)).as("a new leader had time for it").hasSize(1);
+        assertThat(skipped(4_100, 6_100))
+                .as("the leader died before its next look")
+                .isEmpty();
+        assertThat(skipped(3_000, 5_900)).as("the new leader came too late").isEmpty();
+    }
 }
