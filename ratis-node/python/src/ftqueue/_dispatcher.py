@@ -17,6 +17,8 @@ from .errors import FtqError, Reason
 _TICK_SECONDS = 0.05
 _RETRY_SECONDS = 0.01
 _SILENCE_SECONDS = 2.0
+#: After this silence other nodes are asked who leads: by default just before they can have elected one.
+_SUSPICIOUS_SECONDS = 0.2
 _SLOWEST_BYTES_PER_SECOND = 100_000
 _KEEP_ALIVE_SECONDS = 3600
 _WARN_SECONDS = 5
@@ -237,6 +239,8 @@ class Dispatcher:
         self._expire(self._loop.time())
         if self._is_silent():
             self._route.leave("the node is silent")
+        elif self._in_flight:
+            self._route.seek_newer_leader(self._quiet_seconds >= _SUSPICIOUS_SECONDS)
         self._ticking = False
         self.flush()
         if not self._ticking:

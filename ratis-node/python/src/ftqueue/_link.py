@@ -29,6 +29,8 @@ class Link(asyncio.Protocol):
         self.address = address
         #: Node id and address of the leader, as this node reported them last.
         self.leader = ("", "")
+        #: The term of the last leader that this node has named.
+        self.led_term = 0
         self.heard = self.closed = False
         self.receiver: Callable[[list[bytes]], None] = lambda bodies: None
         self.on_close: Callable[[], None] = lambda: None
@@ -107,6 +109,7 @@ class Link(asyncio.Protocol):
             self.welcome = _wire.read_welcome(body)
         elif body[0] == _wire.LEADER and hasattr(self, "welcome"):
             self.leader = _wire.read_leader(body)
+            self.led_term = _wire.read_term(body) if self.leader[0] else self.led_term
             if not self._greeting.done():
                 self._greeting.set_result(None)
         elif body[0] == _wire.GOODBYE:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from . import _wire
 from ._link import Link, LinkError
 from ._settings import Settings, split_address
+from ._standbys import Standbys
 from .errors import Reason
 
 if TYPE_CHECKING:
@@ -38,6 +39,8 @@ class Route:
         self._link: Link | None = None
         self._leader_link: Link | None = None
         self._attempts: list[asyncio.Task[None]] = []
+        self._standbys = Standbys(settings)
+        self._members: list[str] = []
         self._failures: dict[str, LinkError] = {}
         self._linked_at = self._pause = 0.0
         self._closed = False
@@ -72,6 +75,30 @@ class Route:
         """Stops connecting, since no request waits."""
         if not self._link:
             self._cancel_attempts()
+
+    def seek_newer_leader(self, silent: bool) -> None:
+        """Moves to a node that knows a newer leader, if one was found. Looks for one if the own node is `silent`."""
+        if not (link := self._link):
+            return
+        if silent:
+            self._standbys.extend(self._alternatives(link), link, max(1, len(self._members or self._addresses) // 2))
+        if newer := self._standbys.take_newer_than(link.led_term):
+            if self._leader_link:
+                newer.close()
+            else:
+                # Through a load balancer, a new link might lead to the silent node again.
+                self._leader_link = newer
+            self.leave("another node knows a newer leader")
+
+    def _alternatives(self, link: Link) -> list[str]:
+        """Returns where to look for other nodes, in order. A load balancer is worth several attempts."""
+        own = link.address
+        if self._settings.only_these or (len(self._members) > 1 and own not in self._members):
+            given = [each for each in self._settings.addresses if each != own]
+            # It may also be another name of one node, so a reported address gets an attempt too.
+            reported = [each for each in self._members if each != link.leader[1]]
+            return [*given, own, own, *reported[:1], own, own]
+        return [each for each in self._addresses if each != own]
 
     def leave(self, why: str) -> None:
         if self._link:
@@ -145,6 +172,7 @@ class Route:
     def _lost(self) -> None:
         lost, self._link = self._link, None
         self._cancel_attempts()
+        self._standbys.close()
         if lost and lost.address in self._addresses:
             self._addresses.remove(lost.address)
             self._addresses.append(lost.address)
@@ -174,6 +202,7 @@ class Route:
     def _learn(self, members: list[str]) -> None:
         for address in members:
             split_address(address)
+        self._members = members
         known = [*self._settings.addresses, *members]
         self._addresses = list(dict.fromkeys([each for each in self._addresses if each in known] + known))
 

@@ -140,6 +140,11 @@ def read_leader(body: bytes) -> tuple[str, str]:
     return reader.text(), reader.text()
 
 
+def read_term(body: bytes) -> int:
+    """Returns the term of a LEADER frame."""
+    return Reader(body, 1).number(8)
+
+
 def read_answer(body: bytes) -> tuple[int, int, bytes, bytes]:
     """Returns correlation, status, position, and the reply, rejection or cause."""
     correlation, status, position = _ANSWER.unpack_from(body)

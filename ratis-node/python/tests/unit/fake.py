@@ -76,7 +76,7 @@ class FakeNode:
         self.address = self.reported = f"127.0.0.1:{self.listener.getsockname()[1]}"
         #: Sent in place of WELCOME unless it is None; a paused node sends nothing.
         self.greeting = None
-        self.connections, self.hellos = [], 0
+        self.connections, self.hellos, self.term = [], 0, 1
         threading.Thread(target=self.accept, daemon=True).start()
 
     def accept(self):
@@ -116,7 +116,8 @@ class FakeNode:
             self.hellos += 1
             levels = (struct.pack(">H", cluster.level) + sized(1, b"0")) * 2
             welcome = b"\x81\x00\x02" + cluster.id.bytes + sized(1, self.name.encode()) + sized(1, cluster.name.encode()) + levels
-            leader = b"\x83" + bytes(8) + sized(1, cluster.leader.name.encode()) + sized(1, cluster.leader.reported.encode())
+            term = struct.pack(">Q", self.term)
+            leader = b"\x83" + term + sized(1, cluster.leader.name.encode()) + sized(1, cluster.leader.reported.encode())
             return frame(welcome) + frame(leader) if self.greeting is None else self.greeting
         if body[0] == 0x0B:
             members = [b"\x01n" + bytes(5) + sized(1, node.reported.encode()) + bytes(4) for node in cluster.nodes]

@@ -47,6 +47,17 @@ class RouteTest(WithFakeNodes):
             with self.subTest(fault), mock.patch.object(_dispatcher, "_SILENCE_SECONDS", 0.3):
                 self.assertEqual(self.serving(self.connect(self.n2, self.n3, only_these=True)), "n3")
 
+    def test_it_leaves_a_silent_leader_when_another_node_names_one_of_a_later_term(self):
+        self.fake.script = lambda attempt: SAY_NOTHING if attempt.node == "n1" and attempt.number else None
+        with mock.patch.object(_dispatcher, "_SILENCE_SECONDS", 1000):
+            pushed = self.connect(self.n1).submit(commands.push("q", "a"))
+            eventually(lambda: self.n2.hellos and self.fake.commands())
+            with self.fake.lock:
+                self.fake.leader, self.n2.term, self.n3.term = self.n3, 2, 2
+                self.n2.disconnect()
+            pushed.result(LIMIT)
+        self.assertEqual((self.fake.items(), self.n1.hellos), (["a"], 1))
+
     def test_it_stays_with_its_cluster_if_a_reported_address_leads_to_another(self):
         other = self.cluster()
         self.n1.reported = other.nodes[0].address

@@ -11,7 +11,8 @@ import org.ftqueue.tls.Tls;
  * @param nodes          binary ports of some nodes, from any of which the client finds the leader, or some members of a
  *                       sequencer group, from any of which it finds the others
  * @param deadline       how long one operation is tried before its outcome is reported unknown or the cluster unavailable
- * @param attemptTimeout how long one node may stay silent before the client goes to another; without meaning for a group
+ * @param attemptTimeout how long one node may stay silent before the client goes to another; without meaning for a group.
+ *                       After an eighth of it, the client asks another node whether there is a newer leader
  * @param maxOutstanding operations on the way at once, at most 256; more wait in the client
  * @param followLeader   move to the node that leads; otherwise stay where connected and let that node forward
  * @param name           who is there, for the node's logs

@@ -325,6 +325,8 @@ final class Dispatcher {
         }
         if (isSilent(now)) {
             route.leave("the node is silent");
+        } else if (!inFlight.isEmpty()) {
+            route.seekNewerLeader(silence.isSuspicious());
         }
         // The session may have been left, and what waits needs another one.
         sendNew();

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ final class KnownNodes {
     private final Set<NodeAddress> reached = new HashSet<>();
     private final Map<NodeAddress, NodeLink> checks = new HashMap<>();
     private List<NodeAddress> all;
+    private List<NodeAddress> reported = List.of();
 
     KnownNodes(ClientOptions options, EventThread thread, Listener listener) {
         this.options = options;
@@ -65,8 +67,25 @@ final class KnownNodes {
         return !checks.isEmpty();
     }
 
+    /** Returns where to look for other nodes than the one at this address, in order. A load balancer is worth several attempts. */
+    List<NodeAddress> alternativesTo(NodeAddress own) {
+        boolean balanced = options.onlyThese() || (reported.size() > 1 && !reported.contains(own));
+        return Stream.concat(
+                        Stream.concat(usable().stream(), balanced ? Stream.empty() : all.stream())
+                                .distinct()
+                                .filter(address -> !address.equals(own)),
+                        Collections.nCopies(balanced ? Standbys.MOST_CONNECTIONS : 0, own).stream())
+                .toList();
+    }
+
+    /** Returns how many other nodes include one of any majority that lacks the client's own. */
+    int enoughOthers() {
+        return Math.max(1, (reported.isEmpty() ? all : reported).size() / 2);
+    }
+
     /** Replaces the reported addresses. */
     void report(List<NodeAddress> members) {
+        reported = members;
         all = Stream.concat(members.stream(), options.nodes().stream())
                 .distinct()
                 .toList();
@@ -98,6 +117,7 @@ final class KnownNodes {
         checks.clear();
         open.forEach(link -> link.drop("the address is no longer of interest"));
         reached.clear();
+        reported = List.of();
         all = options.nodes();
     }
 

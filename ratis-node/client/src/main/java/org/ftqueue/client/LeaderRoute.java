@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.EventThread;
@@ -42,7 +43,16 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     private final ClusterCheck cluster;
     private final KnownNodes nodes;
 
+    private final Standbys standbys;
     private NodeLink link;
+    private NodeId node;
+
+    /** The term of the last leader that the client's own node has named. */
+    private long ledTerm;
+
+    /** The link is being dropped for a standby, so no other has to be opened. */
+    private boolean replacing;
+
     private boolean ready;
     private NodeAddress moveTo;
 
@@ -70,6 +80,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         this.thread = thread;
         this.listener = listener;
         this.nodes = new KnownNodes(options, thread, this);
+        this.standbys = new Standbys(thread, options.name());
         this.cluster = new ClusterCheck(options.nodes());
     }
 
@@ -138,6 +149,30 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     }
 
     @Override
+    public void seekNewerLeader(boolean silent) {
+        if (!ready || cluster.id().isEmpty()) {
+            return;
+        }
+        if (silent) {
+            standbys.extend(nodes.alternativesTo(link.address()), cluster.id().get(), node, nodes.enoughOthers());
+        }
+        standbys.takeNewerThan(ledTerm).ifPresent(this::replaceLink);
+    }
+
+    /** Keeps the standby's connection: through a load balancer, a new one might lead to the silent node again. */
+    private void replaceLink(Standbys.Standby standby) {
+        replacing = true;
+        link.drop("another node knows a newer leader");
+        replacing = false;
+        moveTo = null;
+        link = standby.link();
+        link.handTo(this);
+        welcomed(standby.welcome());
+        leader(standby.leader());
+        burstEnded();
+    }
+
+    @Override
     public void leave(String why) {
         if (link != null) {
             link.drop(why);
@@ -183,6 +218,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         unreachable.remove(link.address());
         nodes.served(link.address());
         leader = now;
+        ledTerm = now.leader().isPresent() ? now.term() : ledTerm;
         explore();
         listener.ready();
     }
@@ -222,12 +258,14 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     }
 
     private void welcomed(NodeFrame.Welcome welcome) {
+        node = welcome.node();
         Optional<UUID> before = cluster.id();
         cluster.refusal(link.address(), welcome, nodes.all()).ifPresent(link::drop);
         if (!cluster.id().equals(before)) {
             // Members and terms of one cluster mean nothing in another.
             nodes.forget();
             leader = null;
+            ledTerm = 0;
             before.ifPresent(former -> listener.replaced());
         }
     }
@@ -305,7 +343,8 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     @Override
     public void down(String why) {
         NodeAddress address = link.address();
-        boolean failed = moveTo == null;
+        boolean failed = moveTo == null && !replacing;
+        standbys.close();
         if (failed) {
             nodes.failed(address);
         }
@@ -318,7 +357,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         ready = false;
         askingForId = false;
         listener.lost();
-        if (closed) {
+        if (closed || replacing) {
             return;
         }
         long pause = failures == 0 ? 0 : Math.min(FIRST_PAUSE_MILLIS << Math.min(failures, 6), LONGEST_PAUSE_MILLIS);

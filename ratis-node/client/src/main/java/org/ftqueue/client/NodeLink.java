@@ -51,7 +51,7 @@ final class NodeLink implements Connection.Handler {
     private final EventThread thread;
     private final NodeAddress address;
     private final String name;
-    private final Listener listener;
+    private Listener listener;
     private final FrameAssembler assembler = new FrameAssembler();
     private final WireWriter out = new WireWriter(0);
     private Connection connection;
@@ -124,6 +124,11 @@ final class NodeLink implements Connection.Handler {
                         }
                     }
                 }));
+    }
+
+    /** Reports all further events to this listener instead. */
+    void handTo(Listener next) {
+        listener = next;
     }
 
     NodeAddress address() {

@@ -107,6 +107,13 @@ interface Route {
 
     void flush();
 
+    /**
+     * Moves to a node that knows a newer leader, if the route has found one. Called again and again while requests lack answers.
+     *
+     * @param silent whether the node has said nothing for so long that other nodes should be asked
+     */
+    default void seekNewerLeader(boolean silent) {}
+
     /** What was sent is refused or not answered: a route that depends on one node tries another. */
     void leave(String why);
 

@@ -17,6 +17,9 @@ final class SilenceTimeout {
     /** What is longer between two looks is a pause of this process, in which much may have come that it has not read. */
     private static final long LISTENED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** After this part of the timeout other nodes are asked: by default just before they can have elected a leader. */
+    private static final int SUSPICIOUS_PART = 8;
+
     private final long patienceNanos;
     private long lookNanos;
     private long quietNanos;
@@ -38,5 +41,10 @@ final class SilenceTimeout {
         quietNanos = heard ? 0 : Math.min(quietNanos + listened, nowNanos - sinceNanos);
         long sending = sentBytes * TimeUnit.SECONDS.toNanos(1) / BYTES_PER_SECOND;
         return quietNanos > patienceNanos + sending || nowNanos - sinceNanos > STUCK * patienceNanos + sending;
+    }
+
+    /** Returns whether, at the last look, the node had been silent for long enough to ask others who leads. */
+    boolean isSuspicious() {
+        return quietNanos >= patienceNanos / SUSPICIOUS_PART;
     }
 }

@@ -3,10 +3,12 @@ package org.ftqueue.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.wire.ClientFrame;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,7 +31,34 @@ class DispatcherTest {
         assertThat(thread.scheduled()).isZero();
     }
 
-    private static final class NoRoute implements Route {
+    @Test
+    void otherNodesAreAskedAfterAnEighthOfTheTimeout() {
+        VirtualClock clock = new VirtualClock();
+        VirtualThread thread = new VirtualThread(clock);
+        List<Boolean> silences = new ArrayList<>();
+        Route route = new NoRoute() {
+            @Override
+            public boolean isReady() {
+                return true;
+            }
+
+            @Override
+            public void send(ClientFrame frame) {}
+
+            @Override
+            public void seekNewerLeader(boolean silent) {
+                silences.add(silent);
+            }
+        };
+        new Dispatcher(ClientOptions.of(List.of(NODE)), clock, thread, (options, on, events) -> route)
+                .openSession(answer -> {});
+
+        thread.pass(Duration.ofMillis(250));
+
+        assertThat(silences).containsExactly(false, false, false, false, true);
+    }
+
+    private static class NoRoute implements Route {
         @Override
         public void open() {}
 

@@ -65,6 +65,7 @@ final class FakeNode implements AutoCloseable {
             () -> new Outcome.Applied(Position.NONE, LevelCodec.encode(Level.NEWEST));
     private volatile Client latest;
     private volatile String denial;
+    private volatile long term = 1;
     private final List<ClusterChange> changes = new CopyOnWriteArrayList<>();
     private final AtomicInteger greeted = new AtomicInteger();
     private volatile NodeId id = LEADER;
@@ -109,6 +110,11 @@ final class FakeNode implements AutoCloseable {
     /** From now on it has this id; n1 leads. */
     void beNode(NodeId newId) {
         id = newId;
+    }
+
+    /** From now on it greets with this term. */
+    void beInTerm(long newTerm) {
+        term = newTerm;
     }
 
     /** From now on it says that n1, n2 and so on are at these addresses. */
@@ -251,7 +257,7 @@ final class FakeNode implements AutoCloseable {
                 refused(connection, denial);
             } else if (frame instanceof ClientFrame.Hello) {
                 send(new NodeFrame.Welcome(FrameCodec.VERSION, id, clusterId, cluster, levels));
-                send(new NodeFrame.Leader(1, Optional.of(new NodeId("n1")), leaderAddress));
+                send(new NodeFrame.Leader(term, Optional.of(new NodeId("n1")), leaderAddress));
                 greeted.incrementAndGet();
             } else if (frame instanceof ClientFrame.AskStatus ask) {
                 reply(ask.correlation(), StatusCodec.encode(status(), FrameCodec.VERSION, ask.withSqs()));
