@@ -42,7 +42,10 @@ class AnotherClusterTest extends ClientFixture {
     }
 
     private FtqClient client(FakeNode node) {
-        return connect(ClientOptions.of(List.of(node.address())).withDeadline(TIMEOUT));
+        // The tests count connections, and a short silence would add one.
+        return connect(ClientOptions.of(List.of(node.address()))
+                .withDeadline(TIMEOUT)
+                .withAttemptTimeout(Duration.ofHours(1)));
     }
 
     @Test
