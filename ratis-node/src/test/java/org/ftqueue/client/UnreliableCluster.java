@@ -245,11 +245,6 @@ final class UnreliableCluster implements EventThread {
         }
 
         @Override
-        public boolean checksAwaits() {
-            return true;
-        }
-
-        @Override
         public void send(ClientFrame frame) {
             if (frame instanceof ClientFrame.Await await) {
                 Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));

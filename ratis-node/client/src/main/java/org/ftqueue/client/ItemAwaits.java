@@ -43,7 +43,7 @@ final class ItemAwaits {
 
     /** Asks the node for the state of an await. {@code answered} is called at most once, and never if the node cannot tell. */
     void check(long correlation, Consumer<WaitState> answered) {
-        if (route.isReady() && route.checksAwaits()) {
+        if (route.isReady()) {
             checks.put(correlation, answered);
             route.send(new ClientFrame.CheckAwait(correlation));
             route.flush();

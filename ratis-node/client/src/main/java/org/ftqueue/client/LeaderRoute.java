@@ -132,11 +132,6 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     }
 
     @Override
-    public boolean checksAwaits() {
-        return true;
-    }
-
-    @Override
     public void send(ClientFrame frame) {
         link.send(frame);
     }

@@ -86,11 +86,6 @@ interface Route {
         return false;
     }
 
-    /** Whether {@link ClientFrame.CheckAwait} may be sent; otherwise a waiter asks again every two seconds. */
-    default boolean checksAwaits() {
-        return false;
-    }
-
     /** The longest command that can be carried. Only while {@link #isReady}. */
     default int maxCommandBytes() {
         return Envelope.MAX_COMMAND_BYTES;

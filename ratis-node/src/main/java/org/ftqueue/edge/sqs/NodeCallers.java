@@ -109,6 +109,9 @@ public final class NodeCallers implements SqsCallers {
             } else if (frame instanceof ClientFrame.Await await) {
                 awaits.start(await, ticket -> replies.accept(new NodeFrame.Ready(await.correlation(), ticket)))
                         .ifPresent(refusal -> replies.accept(new NodeFrame.Answer(await.correlation(), refusal)));
+            } else if (frame instanceof ClientFrame.CheckAwait check) {
+                replies.accept(new NodeFrame.Answer(
+                        check.correlation(), awaits.check(check.correlation()).answer()));
             } else if (frame instanceof ClientFrame.CancelAwait cancel) {
                 awaits.cancel(cancel.correlation());
             } else {
