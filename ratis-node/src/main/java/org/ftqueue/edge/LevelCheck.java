@@ -27,8 +27,7 @@ final class LevelCheck {
     /** Null if it may be ordered. Any thread; does not block. */
     Outcome refusal(Envelope envelope) {
         int begins = CommandLevels.of(envelope);
-        if (begins <= Level.FIRST.number()
-                || (envelope.kind() == Envelope.Kind.COMMAND && SessionCodec.isAcknowledgement(envelope))) {
+        if (begins <= Level.FIRST.number() || SessionCodec.isAcknowledgement(envelope)) {
             return null;
         }
         Optional<Level> now = level.get();

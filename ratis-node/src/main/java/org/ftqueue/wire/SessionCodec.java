@@ -34,7 +34,10 @@ public final class SessionCodec {
 
     /** Returns whether {@link #acknowledgementOf} made this command. */
     public static boolean isAcknowledgement(Envelope command) {
-        return command.number() == Long.MAX_VALUE && command.command().length == 0;
+        return command.kind() == Envelope.Kind.COMMAND
+                && command.machine() == Machine.QUEUE
+                && command.number() == Long.MAX_VALUE
+                && command.command().length == 0;
     }
 
     /** Returns whether this OPEN or CLOSE has the mark. */
