@@ -75,9 +75,8 @@ class PausedLeaderIT {
 
     /** A client that stays where it is, however long the node is silent, and whoever leads. */
     private RecordingClient staying(NodeAddress... nodes) {
-        ClientOptions options = SCENARIO.options(nodes)
-                .withAttemptTimeout(Duration.ofSeconds(30))
-                .withFollowLeader(false);
+        ClientOptions options =
+                SCENARIO.options(nodes).withAttemptTimeout(Duration.ofHours(1)).withFollowLeader(false);
         return SCENARIO.recordingClient(options);
     }
 

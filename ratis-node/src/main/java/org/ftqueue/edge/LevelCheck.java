@@ -6,7 +6,6 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
-import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.level.CommandLevels;
 
 /**
@@ -27,7 +26,7 @@ final class LevelCheck {
     /** Null if it may be ordered. Any thread; does not block. */
     Outcome refusal(Envelope envelope) {
         int begins = CommandLevels.of(envelope);
-        if (begins <= Level.FIRST.number() || SessionCodec.isAcknowledgement(envelope)) {
+        if (begins <= Level.FIRST.number() || envelope.isAcknowledgement()) {
             return null;
         }
         Optional<Level> now = level.get();

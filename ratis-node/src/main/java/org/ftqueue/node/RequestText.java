@@ -38,7 +38,7 @@ final class RequestText {
     }
 
     private static String what(Envelope envelope, boolean payload) {
-        if (SessionCodec.isAcknowledgement(envelope)) {
+        if (envelope.isAcknowledgement()) {
             return "acknowledge answers through " + envelope.acknowledgedThrough();
         }
         try {

@@ -47,9 +47,9 @@ public interface Backlog {
             this(queueId, count, ids, -1);
         }
 
-        /** Returns whether a request waits. */
+        /** Returns whether a request or a task waits. */
         public boolean isUrgent() {
-            return count > 0 || !ids.isEmpty();
+            return count != 0 || !ids.isEmpty();
         }
     }
 

@@ -25,12 +25,11 @@ final class ItemWaiters {
     /** A woken waiter that has not gone after this time may be paused or cut off, and loses its turn. */
     private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** While a session is open, the leader adds an entry every second. A node without one for this long may not hear of items. */
+    /** While a session is open, the leader adds an entry every second. A node that lags by more may hear of items late. */
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final QueueStateMachine queues;
     private final LongSupplier nanos;
-    private long lastEntryNanos;
 
     /** Waiters of one queue. */
     private static final class Line {
@@ -39,6 +38,9 @@ final class ItemWaiters {
 
         /** In the order in which they were woken. */
         private final Set<Waiting> woken = new LinkedHashSet<>();
+
+        /** Whether a turn was overdue, and no check has found the queue empty since. */
+        private boolean hangs;
     }
 
     /** One registration; {@code state} says where it is to be found. */
@@ -106,7 +108,7 @@ final class ItemWaiters {
 
     /** Wakes whom the entry just applied gives a reason to wake. */
     void entryApplied(long appliedIndex) {
-        lastEntryNanos = nanos.getAsLong();
+
         if (!behind.isEmpty()) {
             Iterator<Waiting> each = behind.iterator();
             while (each.hasNext()) {
@@ -132,9 +134,14 @@ final class ItemWaiters {
         return waiting;
     }
 
-    /** Returns whether this node has applied no entry for so long that it may be cut off, or its disk may hang. */
-    boolean isStale() {
-        return nanos.getAsLong() - lastEntryNanos > STALE_NANOS;
+    /** Returns by how much the local clock is ahead of this replicated time. Only a change of that means anything. */
+    long lagNanos(long stampNanos) {
+        return nanos.getAsLong() - stampNanos;
+    }
+
+    /** Returns whether this node has fallen behind since it had that lag: it may be cut off, or its disk may be slow. */
+    boolean isStale(long earlierLagNanos, long stampNanos) {
+        return lagNanos(stampNanos) - earlierLagNanos > STALE_NANOS;
     }
 
     /** Returns the state of a wait, and ends the overdue turns in its line. */
@@ -143,14 +150,17 @@ final class ItemWaiters {
             return WaitState.RETRY;
         }
         long now = nanos.getAsLong();
-        List<Waiting> overdue = lines.get(waiting.queueId).woken.stream()
+        Line line = lines.get(waiting.queueId);
+        List<Waiting> overdue = line.woken.stream()
                 .takeWhile(woken -> now - woken.wokenNanos > TURN_NANOS)
                 .toList();
         overdue.forEach(this::remove);
         wakeFirst(waiting.queueId);
-        if (queues.sizeOf(waiting.queueId).orElse(0) > 0) {
-            // The next in the line may belong to the same paused process, but this waiter is alive.
-            return overdue.isEmpty() ? WaitState.THROTTLED : WaitState.RETRY;
+        boolean hasItems = queues.sizeOf(waiting.queueId).orElse(0) > 0;
+        line.hangs = hasItems && (line.hangs || !overdue.isEmpty());
+        if (hasItems) {
+            // Many waiters may belong to one paused process, so all get a try.
+            return line.hangs ? WaitState.RETRY : WaitState.THROTTLED;
         }
         return queues.isThrottled(waiting.queueId) ? WaitState.THROTTLED : WaitState.EMPTY;
     }

@@ -360,6 +360,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             throw new RejectedException(refusal.reason(), refusal.hint());
         }
         ItemWaiters.Waiting waiting = waiters.add(queue, afterIndex, ticket, wake, host.deliveredIndex());
+        long lagNanos = waiters.lagNanos(host.stampNanos());
+        boolean onlyReads = !queues.mayTake(queue, host.access().permissions(Optional.of(caller)));
         return new Waiter() {
             @Override
             public void cancel() {
@@ -372,8 +374,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             public WaitState check() {
                 synchronized (Replica.this) {
                     boolean allowed = keyRefusal(caller) == null
-                            && queues.mayTake(queue, host.access().permissions(Optional.of(caller)));
-                    return !allowed || (waiters.isStale() && host.needsTime())
+                            && (onlyReads || queues.mayTake(queue, host.access().permissions(Optional.of(caller))));
+                    return !allowed || (waiters.isStale(lagNanos, host.stampNanos()) && host.needsTime())
                             ? WaitState.RETRY
                             : waiters.check(waiting);
                 }

@@ -32,14 +32,6 @@ public final class SessionCodec {
                 .by(command.caller());
     }
 
-    /** Returns whether {@link #acknowledgementOf} made this command. */
-    public static boolean isAcknowledgement(Envelope command) {
-        return command.kind() == Envelope.Kind.COMMAND
-                && command.machine() == Machine.QUEUE
-                && command.number() == Long.MAX_VALUE
-                && command.command().length == 0;
-    }
-
     /** Returns whether this OPEN or CLOSE has the mark. */
     public static boolean isMarked(Envelope envelope) {
         return envelope.command().length == 1 && envelope.command()[0] == HEAP_SHORT;

@@ -108,6 +108,7 @@ class ReplicaTest extends ReplicaRig {
 
         nanos += TimeUnit.MILLISECONDS.toNanos(1_001);
         assertThat(alive.check()).isEqualTo(WaitState.RETRY);
+        assertThat(await("d").check()).isEqualTo(WaitState.RETRY);
         hanging.cancel();
         assertThat(woken).containsExactly("a", "b");
     }
@@ -119,8 +120,10 @@ class ReplicaTest extends ReplicaRig {
         nanos += TimeUnit.SECONDS.toNanos(3);
         assertThat(waiter.check()).isEqualTo(WaitState.RETRY);
 
+        // An entry from long ago shows only that the node is behind.
         deliver();
-        assertThat(waiter.check()).isEqualTo(WaitState.EMPTY);
+        assertThat(waiter.check()).isEqualTo(WaitState.RETRY);
+        assertThat(await("again").check()).isEqualTo(WaitState.EMPTY);
     }
 
     @Test

@@ -180,6 +180,11 @@ public record Envelope(
         return command(Machine.QUEUE, new RequestId(session, Long.MAX_VALUE), through, EMPTY);
     }
 
+    /** Returns whether {@link #acknowledgement} made it. */
+    public boolean isAcknowledgement() {
+        return kind == Kind.COMMAND && machine == Machine.QUEUE && number == Long.MAX_VALUE && command.length == 0;
+    }
+
     /** Returns it with other bytes as its command. The fingerprint stays, so that a retry finds the first answer. */
     public Envelope withCommand(byte[] other) {
         return new Envelope(kind, machine, session, number, acknowledgedThrough, fingerprint, other, caller);

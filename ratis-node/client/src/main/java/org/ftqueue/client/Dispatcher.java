@@ -63,6 +63,7 @@ final class Dispatcher {
 
     private boolean retrying;
     private boolean ticking;
+    private boolean overdue;
     private boolean closed;
 
     private record Incoming(Operation operation, boolean numbered) {}
@@ -333,6 +334,11 @@ final class Dispatcher {
         tickWhileBusy();
     }
 
+    /** Returns whether a request has been in flight for half of the attempt timeout. Own thread. */
+    boolean hasOverdueRequest() {
+        return overdue;
+    }
+
     private boolean isSilent(long now) {
         long oldest = now;
         long bytes = 0;
@@ -340,6 +346,7 @@ final class Dispatcher {
             oldest = operation.attemptNanos() - oldest < 0 ? operation.attemptNanos() : oldest;
             bytes += operation.commandBytes();
         }
+        overdue = now - oldest > options.attemptTimeout().toNanos() / 2;
         return silence.isTooLong(now, route.takeHeard(), oldest, bytes);
     }
 

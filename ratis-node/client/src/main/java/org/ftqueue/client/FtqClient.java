@@ -288,9 +288,16 @@ public final class FtqClient implements AutoCloseable {
         return result;
     }
 
-    /** Closes a session that this client has left after an unknown outcome. That outcome can then no longer be asked for. */
+    /**
+     * Closes a session that this client has left after an unknown outcome, which can then no longer be asked for. Answers {@link
+     * Reason#BUSY} while other requests of that session wait for their answers.
+     */
     public CompletableFuture<Answer> closeLeftSession(SessionId id) {
-        return unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id)));
+        Answer inUse = new Answer(Optional.empty(), Outcome.rejected(Reason.BUSY, "the session is still in use"));
+        return CompletableFuture.supplyAsync(() -> dispatcher.session().id(), dispatcher.thread())
+                .thenCompose(current -> current.equals(Optional.of(id))
+                        ? CompletableFuture.completedFuture(inUse)
+                        : unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id))));
     }
 
     /** Lets the cluster forget the answers that have arrived, as the next command would. Does not block. */

@@ -121,6 +121,11 @@ final class ItemWait {
             attempt();
             return;
         }
+        if (dispatcher.hasOverdueRequest()) {
+            // Answers to checks would hide that the node answers no request.
+            checkAfter(ofRound, CHECK_MILLIS);
+            return;
+        }
         Set<WaitState> states = EnumSet.noneOf(WaitState.class);
         unansweredChecks = awaits.size();
         for (long await : awaits) {

@@ -138,6 +138,7 @@ final class NodeLink implements Connection.Handler {
     /** Collects a frame; {@link #flush} sends what was collected. */
     void send(ClientFrame frame) {
         if (frame instanceof ClientFrame.Submit submit
+                && !submit.envelope().isAcknowledgement()
                 && CommandLevels.of(submit.envelope()) > levels.node().number()) {
             answer(submit.correlation(), CommandLevels.notYet(submit.envelope(), earlierVersion()));
         } else if (frame instanceof ClientFrame.Change change

@@ -220,7 +220,7 @@ final class AdmissionControl implements EntryBatcher.Admission {
         }
 
         private static boolean acknowledgesAll(Envelope command) {
-            return command.acknowledgedThrough() == command.number() - 1 || SessionCodec.isAcknowledgement(command);
+            return command.acknowledgedThrough() == command.number() - 1 || command.isAcknowledgement();
         }
 
         /** Each session counts with one small answer, since that is never refused. */

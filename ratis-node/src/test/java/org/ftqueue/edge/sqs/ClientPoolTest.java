@@ -157,6 +157,19 @@ class ClientPoolTest {
     }
 
     @Test
+    void aYoungerRequestOfSuchASessionStillGetsItsAnswer() {
+        soon(pool.backend(ADMIN).submit(PUSH));
+        node.afterTheLog = (envelope, outcome) -> new Outcome.Unknown("lost");
+        soon(pool.backend(ADMIN).submit(PUSH));
+        time.pass(Duration.ofSeconds(7));
+        CompletableFuture<Outcome> younger = pool.backend(ADMIN).submit(PUSH);
+        time.pass(Duration.ofSeconds(7));
+        node.afterTheLog = (envelope, outcome) -> outcome;
+
+        assertThat(soon(younger)).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
     void aLargeAnswerIsAcknowledgedWithoutAFurtherRequest() {
         soon(pool.backend(ADMIN).submit(new QueueCommand.Push(EMPTY, List.of(new byte[1 << 20]))));
         List<Long> acknowledged = new ArrayList<>();
