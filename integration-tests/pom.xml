@@ -15,7 +15,22 @@
   <properties>
     <!-- These unit tests compute, and each JVM has to warm up. -->
     <test.jvms>2</test.jvms>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <spring-cloud-aws.version>4.1.0</spring-cloud-aws.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <!-- Spring Cloud AWS would bring parts of another version. -->
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -107,6 +122,32 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Real clients of the SQS port. The SDK's async client runs on our version of Netty. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sqs</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Spring Cloud AWS needs it, and does not bring it. -->
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>3.3.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.awspring.cloud</groupId>
+      <artifactId>spring-cloud-aws-sqs</artifactId>
+      <version>${spring-cloud-aws.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- The node brings a newer one. -->
+        <exclusion>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-observation</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -138,6 +179,9 @@
             <ftq.size>${ftq.size}</ftq.size>
             <ftq.classes>true</ftq.classes>
           </systemPropertyVariables>
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
         </configuration>
         <executions>
           <execution>

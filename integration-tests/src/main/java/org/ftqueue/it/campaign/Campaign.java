@@ -31,6 +31,7 @@ import org.ftqueue.it.load.StandingBacklog;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatRecorder;
+import org.ftqueue.it.load.sqs.SqsTraffic;
 import org.ftqueue.it.load.work.Opcodes;
 import org.ftqueue.it.load.work.WorkDrain;
 import org.ftqueue.it.load.work.WorkLoad;
@@ -70,6 +71,7 @@ public final class Campaign implements AutoCloseable {
     private final List<String> violations = new ArrayList<>();
     private final TestCluster cluster;
     private final StandingBacklog backlog;
+    private final SqsTraffic sqs;
     private final RunningSchedule schedule = new RunningSchedule();
 
     /**
@@ -82,7 +84,7 @@ public final class Campaign implements AutoCloseable {
         this.progress = progress;
         RaftConfig raft = (plan.nodes() < 5 ? ClusterSpec.ofThree() : ClusterSpec.ofFive()).raft();
         boolean disks = plan.kinds().stream().anyMatch(FaultKind::needsDisks);
-        Set<Own> own = EnumSet.of(Own.LINKS);
+        Set<Own> own = EnumSet.of(Own.LINKS, Own.SQS_PORT);
         if (disks) {
             own.add(Own.DISK);
         }
@@ -106,6 +108,8 @@ public final class Campaign implements AutoCloseable {
                 plan.heapMebibytes() == 0
                         ? StandingBacklog.Size.SMALL
                         : StandingBacklog.Size.beyond(plan.heapMebibytes()));
+        this.sqs =
+                new SqsTraffic(cluster.nodes().stream().map(cluster::sqsAddress).toList());
         this.recorder = new Recorder();
         this.chatRecorder = new ChatRecorder(recorder::now);
         this.workRecorder = new WorkRecorder(recorder::now);
@@ -125,6 +129,7 @@ public final class Campaign implements AutoCloseable {
         try (RecordingClient creator = new RecordingClient(options, recorder)) {
             backlog.start(creator);
             schedule.start(creator);
+            sqs.start(creator, plan.seed());
         }
         SplittableRandom random = new SplittableRandom(plan.seed());
         Workload workload = new Workload(plan.clients(), OUTSTANDING, PAUSE_MILLIS, QUEUES, random.nextLong());
@@ -134,7 +139,8 @@ public final class Campaign implements AutoCloseable {
                         ChatCrowd.of(plan.users(), cluster.addresses(), options, chatRecorder, random.split());
                 WorkLoad work = WorkLoad.start(
                         plan.workers(), Opcodes.ALL, options, workRecorder, recorder, random.nextLong())) {
-            List<Consumer<Boolean>> idlers = List.of(load::setIdle, crowd::setIdle, work::setIdle, backlog::setIdle);
+            List<Consumer<Boolean>> idlers =
+                    List.of(load::setIdle, crowd::setIdle, work::setIdle, backlog::setIdle, sqs::setIdle);
             awaitSnapshots();
             ChunkList atFirst = listedChunks();
             for (Plan.Step step : plan.steps()) {
@@ -244,6 +250,7 @@ public final class Campaign implements AutoCloseable {
         List<String> incidents = new ArrayList<>(violations);
         backlog.violation().ifPresent(incidents::add);
         incidents.addAll(schedule.violations());
+        incidents.addAll(sqs.violations());
         incidents.addAll(cluster.incidents());
         return new Recorded(
                 plan,
@@ -262,6 +269,8 @@ public final class Campaign implements AutoCloseable {
         schedule.finish(options, servedPushes());
         progress.accept(schedule.checkedItems() + " items of the schedule were checked; " + schedule.requiredItems()
                 + " due times had no outage");
+        sqs.finish(options);
+        progress.accept(sqs.checkedMessages() + " SQS messages were checked");
         WorkDrain.all(options, workRecorder);
         try (RecordingClient client = new RecordingClient(options, recorder)) {
             Drain.all(client, recorder);
@@ -287,6 +296,7 @@ public final class Campaign implements AutoCloseable {
     @Override
     public void close() {
         backlog.close();
+        sqs.close();
         cluster.close();
     }
 }

@@ -14,7 +14,8 @@ import org.ftqueue.it.check.work.WorkHistory;
  * Everything that a run left behind.
  *
  * @param replicas  whether the nodes had the same state at the end
- * @param incidents unexpected exits of nodes, full heaps, and violations that a fault, the standing backlog or the schedule found
+ * @param incidents unexpected exits of nodes, full heaps, and violations that a fault, the standing backlog, the schedule or the SQS
+ *                  clients found
  */
 public record Recorded(
         Plan plan,
@@ -50,7 +51,7 @@ public record Recorded(
         }
         judgements.add(new Judgement("All nodes came back, with the same state at the same position", replicas));
         judgements.add(new Judgement(
-                "No node exited unexpectedly or ran out of heap, the standing backlog was whole, the schedule fired once for each due time, and the checks of each fault passed",
+                "No node exited unexpectedly or ran out of heap, the standing backlog was whole, the schedule fired once for each due time, each SQS message was stored once, and the checks of each fault passed",
                 Verdict.of(incidents)));
         return judgements;
     }

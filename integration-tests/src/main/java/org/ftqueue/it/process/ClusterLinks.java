@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.ftqueue.api.NodeId;
@@ -18,12 +19,13 @@ record ClusterLinks(Links links) implements AutoCloseable {
     static ClusterLinks of(ClusterConfig config) {
         Links links = new Links();
         for (NodeConfig to : config.nodes()) {
-            List<Integer> ports = List.of(
+            List<Integer> ports = new ArrayList<>(List.of(
                     to.raftPort(),
                     to.binaryPort(),
                     to.grpcPort().orElseThrow(),
                     to.linePort().orElseThrow(),
-                    to.httpPort().orElseThrow());
+                    to.httpPort().orElseThrow()));
+            to.sqsPort().ifPresent(ports::add);
             links.open(new Link(Link.CLIENTS, to.id().number()), ports);
             for (NodeConfig from : config.nodes()) {
                 if (!from.id().equals(to.id())) {

@@ -39,7 +39,9 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
         /** With a certificate: it is of an intermediate CA, the only trusted one, and in the files of cert-manager. */
         INTERMEDIATE_CA,
         /** A JDWP port on loopback, for {@link Debugger}. */
-        DEBUG_PORT
+        DEBUG_PORT,
+        /** A port for the SQS protocol. Releases before 0.3.0 refuse its configuration key. */
+        SQS_PORT
     }
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -170,7 +172,7 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
     NodeConfig node(NodeId id, Deque<Integer> ports) {
         boolean linked = has(Own.LINKS);
         String home = has(Own.HOST) ? Hosts.address(id) : linked ? Links.home(id.number()) : LOOPBACK;
-        return new NodeConfig(
+        NodeConfig node = new NodeConfig(
                 id,
                 linked ? Links.name(id.number()) : home,
                 home,
@@ -179,5 +181,6 @@ public record ClusterSpec(int nodes, RaftConfig raft, Set<Own> own, int diskMebi
                 OptionalInt.of(ports.remove()),
                 OptionalInt.of(ports.remove()),
                 OptionalInt.of(ports.remove()));
+        return has(Own.SQS_PORT) ? node.withSqs(FreePorts.take(1).remove()) : node;
     }
 }

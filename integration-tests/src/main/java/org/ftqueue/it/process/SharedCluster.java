@@ -21,7 +21,8 @@ public final class SharedCluster {
     /** The cluster, whole again. */
     public static synchronized TestCluster take() {
         if (cluster == null) {
-            cluster = TestCluster.start(Distribution.ofSystemProperty(), ClusterSpec.ofThree());
+            cluster = TestCluster.start(
+                    Distribution.ofSystemProperty(), ClusterSpec.ofThree().with(ClusterSpec.Own.SQS_PORT));
         }
         cluster.heal();
         return cluster;

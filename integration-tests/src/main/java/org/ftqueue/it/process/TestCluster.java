@@ -181,6 +181,12 @@ public final class TestCluster implements AutoCloseable {
         return config.node(id).flatMap(NodeConfig::lineAddress).orElseThrow();
     }
 
+    /** Returns the node's SQS port, with the identity of the tests. The cluster needs {@link Own#SQS_PORT}. */
+    public NodeAddress sqsAddress(NodeId id) {
+        NodeConfig node = config.node(id).orElseThrow();
+        return new NodeAddress(node.host(), node.sqsPort().orElseThrow()).as(identity);
+    }
+
     public List<NodeAddress> addresses() {
         return nodes().stream().map(this::address).toList();
     }

@@ -1,0 +1,169 @@
+package org.ftqueue.it.bench;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.bench.peer.ElasticMq;
+import org.ftqueue.it.process.ClusterSpec;
+import org.ftqueue.it.process.Distribution;
+import org.ftqueue.it.process.TestCluster;
+
+/** The SQS port of three nodes beside one ElasticMQ, in turn; and the memory that waiting long polls take. */
+public final class SqsSpeed {
+    private static final int CLIENTS = 64;
+    private static final int POLLS_AT_A_TIME = 500;
+    private static final int SETTLE_SECONDS = 5;
+
+    /** By load, and then by system. */
+    private final Map<String, Map<String, List<Sample>>> samples = new LinkedHashMap<>();
+
+    private record Contender(String name, Supplier<List<NodeAddress>> ports, List<ProcessHandle> servers) {}
+
+    private record Sample(double messagesPerSecond, double serverCpuMicros, double clientCpuMicros) {}
+
+    private SqsSpeed() {}
+
+    /** Takes the repetitions, the seconds of sends in each, the rounds of warm-up and the number of long polls. */
+    public static void main(String[] args) throws Exception {
+        int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 3;
+        double seconds = args.length > 1 ? Double.parseDouble(args[1]) : 1.5;
+        int warmUpRounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
+        int polls = args.length > 3 ? Integer.parseInt(args[3]) : 10_000;
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+        Distribution distribution = Distribution.ofSystemProperty();
+        try (TestCluster cluster =
+                        TestCluster.start(distribution, ClusterSpec.ofThree().with(ClusterSpec.Own.SQS_PORT));
+                ElasticMq usual = new ElasticMq(List.of());
+                ElasticMq likeOurs = new ElasticMq(distribution.nodeJvmOptions())) {
+            cluster.heal();
+            // First, because a heap that has grown under load would hide the polls from the resident memory.
+            measurePolls(cluster, polls);
+            List<ProcessHandle> nodes = cluster.nodes().stream()
+                    .map(node -> ProcessHandle.of(cluster.pid(node)).orElseThrow())
+                    .toList();
+            Contender withC2 =
+                    new Contender("ElasticMQ, default JVM", () -> List.of(usual.address()), usual.processes());
+            List<Contender> systems = List.of(
+                    new Contender("FTQueue, leader", () -> List.of(cluster.sqsAddress(cluster.awaitLeader())), nodes),
+                    new Contender(
+                            "FTQueue, all nodes",
+                            () -> cluster.nodes().stream()
+                                    .map(cluster::sqsAddress)
+                                    .toList(),
+                            nodes),
+                    new Contender("ElasticMQ, JVM as ours", () -> List.of(likeOurs.address()), likeOurs.processes()),
+                    withC2);
+            System.out.println("warm-up");
+            // C1 needs one round; the optimising compiler needs many.
+            new SqsSpeed().run(Boolean.getBoolean("ftq.alone") ? systems : List.of(withC2), warmUpRounds - 1, seconds);
+            new SqsSpeed().run(systems, 1, seconds);
+            System.out.println("measurement");
+            SqsSpeed speed = new SqsSpeed();
+            speed.run(systems, repetitions, seconds);
+            speed.print();
+        }
+    }
+
+    private void run(List<Contender> systems, int rounds, double seconds) {
+        for (int round = 0; round < rounds; round++) {
+            for (int batch : List.of(1, 10)) {
+                systems.forEach(system -> fillAndEmpty(system, batch, seconds));
+            }
+        }
+    }
+
+    private void fillAndEmpty(Contender system, int batch, double seconds) {
+        try (SqsLoad load = new SqsLoad(system.ports().get(), CLIENTS)) {
+            long sent = measure("send " + batch, system, () -> load.send(batch, seconds));
+            long received = measure("receive and delete " + batch, system, () -> load.receiveAndDelete(batch));
+            if (sent != received) {
+                throw new IllegalStateException(
+                        system.name() + " took " + sent + " messages and delivered " + received);
+            }
+        }
+    }
+
+    private long measure(String load, Contender system, LongSupplier work) {
+        List<ProcessHandle> self = List.of(ProcessHandle.current());
+        double serverMicros = cpuMicros(system.servers());
+        double clientMicros = cpuMicros(self);
+        long begun = System.nanoTime();
+        long messages = work.getAsLong();
+        Sample sample = new Sample(
+                messages * 1e9 / (System.nanoTime() - begun),
+                (cpuMicros(system.servers()) - serverMicros) / messages,
+                (cpuMicros(self) - clientMicros) / messages);
+        samples.computeIfAbsent(load, key -> new LinkedHashMap<>())
+                .computeIfAbsent(system.name(), key -> new ArrayList<>())
+                .add(sample);
+        System.out.printf(Locale.ROOT, "%s | %s | %,.0f/s%n", load, system.name(), sample.messagesPerSecond());
+        return messages;
+    }
+
+    private static double cpuMicros(List<ProcessHandle> processes) {
+        return processes.stream()
+                .mapToDouble(process ->
+                        process.info().totalCpuDuration().orElseThrow().toNanos() / 1e3)
+                .sum();
+    }
+
+    private void print() {
+        Table table = new Table("load | system | messages/s | server CPU, us/message | client CPU, us/message");
+        samples.forEach((load, systems) -> systems.forEach((system, runs) -> table.row(
+                "%s | %s | %s | %.0f | %.0f",
+                load,
+                system,
+                Spread.of(runs, Sample::messagesPerSecond),
+                Spread.of(runs, Sample::serverCpuMicros).median(),
+                Spread.of(runs, Sample::clientCpuMicros).median())));
+        System.out.print(table);
+    }
+
+    private static void measurePolls(TestCluster cluster, int count) throws IOException, InterruptedException {
+        NodeId leader = cluster.awaitLeader();
+        List<NodeAddress> port = List.of(cluster.sqsAddress(leader));
+        try (SqsLoad warmUp = new SqsLoad(port, CLIENTS)) {
+            warmUp.send(1, 1);
+            warmUp.receiveAndDelete(1);
+        }
+        long pid = cluster.pid(leader);
+        long heap = liveHeapBytes(pid);
+        long resident = ServerProcesses.residentBytes(pid);
+        List<SqsLoad> loads = new ArrayList<>();
+        List<CompletableFuture<String>> polls = new ArrayList<>();
+        while (polls.size() < count) {
+            SqsLoad load = new SqsLoad(port, Math.min(POLLS_AT_A_TIME, count - polls.size()));
+            loads.add(load);
+            polls.addAll(load.poll());
+        }
+        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+        System.out.printf(
+                Locale.ROOT,
+                "%.0f MB more live heap and %.0f MB more resident memory of the leader while %,d long polls wait%n",
+                (liveHeapBytes(pid) - heap) / 1e6,
+                (ServerProcesses.residentBytes(pid) - resident) / 1e6,
+                polls.stream().filter(poll -> !poll.isDone()).count());
+        polls.forEach(poll -> poll.orTimeout(1, TimeUnit.MINUTES).join());
+        loads.forEach(SqsLoad::close);
+    }
+
+    /** Collects the garbage of a JVM. The last word of the histogram is the sum of the remaining objects. */
+    private static long liveHeapBytes(long pid) throws IOException {
+        String jcmd = Distribution.javaExecutable().resolveSibling("jcmd").toString();
+        Process process = new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram").start();
+        String histogram = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+    }
+}

@@ -1,0 +1,91 @@
+package org.ftqueue.it.check;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Judges the history of the only client of an SQS queue, which sends one request at a time and empties the queue at the end.
+ *
+ * <p>Receive counts may have gaps: a paused node can execute an abandoned attempt of a receive long after its retry.
+ */
+public final class SqsCheck {
+    private final List<String> violations = new ArrayList<>();
+    private final Map<String, Sent> sent = new LinkedHashMap<>();
+    private final Map<String, Deque<String>> awaitedByGroup = new HashMap<>();
+    private final Map<String, Integer> receiveCounts = new HashMap<>();
+    private final Set<String> deleted = new HashSet<>();
+
+    /** An answer about one message. No two messages have the same body. */
+    public sealed interface Step {}
+
+    /** The answer to a send, or to its repetition. {@code group} is empty on a standard queue. */
+    public record Sent(String body, String group, String messageId) implements Step {}
+
+    /** One message in the answer to a receive. */
+    public record Received(String body, String messageId, int receiveCount) implements Step {}
+
+    /** A delete that was answered before the visibility timeout could expire. */
+    public record Deleted(String body) implements Step {}
+
+    private SqsCheck() {}
+
+    /** Returns one line for each violation. */
+    public static List<String> violations(List<Step> history) {
+        SqsCheck check = new SqsCheck();
+        for (Step step : history) {
+            if (step instanceof Sent send) {
+                check.send(send);
+            } else if (step instanceof Received receive) {
+                check.receive(receive);
+            } else {
+                check.deleted.add(((Deleted) step).body());
+            }
+        }
+        check.sent.values().stream()
+                .filter(send -> !check.receiveCounts.containsKey(send.body()))
+                .forEach(send -> check.violations.add("lost: " + send));
+        return check.violations;
+    }
+
+    private void send(Sent send) {
+        Sent first = sent.putIfAbsent(send.body(), send);
+        if (first == null) {
+            awaited(send).add(send.body());
+        } else if (!first.equals(send)) {
+            violations.add("another id: " + send + " repeats " + first);
+        }
+    }
+
+    private void receive(Received receive) {
+        Sent send = sent.get(receive.body());
+        if (send == null) {
+            violations.add("never sent: " + receive);
+            return;
+        }
+        Integer earlierCount = receiveCounts.put(receive.body(), receive.receiveCount());
+        if (!send.messageId().equals(receive.messageId())) {
+            violations.add("another id: " + receive + " after " + send);
+        } else if (earlierCount != null && receive.receiveCount() <= earlierCount) {
+            violations.add("stored twice: " + receive + " after receive count " + earlierCount);
+        } else if (deleted.contains(receive.body())) {
+            violations.add("received after its delete: " + receive);
+        } else if (earlierCount == null
+                && !send.group().isEmpty()
+                && !send.body().equals(awaited(send).peek())) {
+            violations.add(
+                    "out of order: " + receive + " before " + awaited(send).peek());
+        }
+        awaited(send).remove(send.body());
+    }
+
+    private Deque<String> awaited(Sent send) {
+        return awaitedByGroup.computeIfAbsent(send.group(), group -> new ArrayDeque<>());
+    }
+}

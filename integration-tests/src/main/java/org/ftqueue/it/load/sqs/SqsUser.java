@@ -1,0 +1,128 @@
+package org.ftqueue.it.load.sqs;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.check.SqsCheck;
+import org.ftqueue.it.load.UserThreads;
+
+/** The only producer and consumer of one SQS queue. It records its answers for {@link SqsCheck}. */
+final class SqsUser implements UserThreads.User {
+    private static final Duration VISIBILITY = Duration.ofSeconds(4);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
+    private static final int GROUPS = 3;
+
+    /** Leaves the CPU to the other clients of the run. */
+    private static final int PAUSE_MILLIS = 50;
+
+    private final String queue;
+    private final boolean fifo;
+    private final RetryingCaller caller;
+    private final List<SqsCheck.Step> history = new ArrayList<>();
+    private int sent;
+
+    SqsUser(String queue, List<NodeAddress> nodes) {
+        this.queue = queue;
+        this.fifo = queue.endsWith(".fifo");
+        this.caller = new RetryingCaller(nodes);
+    }
+
+    String queue() {
+        return queue;
+    }
+
+    void createQueue() throws InterruptedException {
+        String attributes = fifo ? "\"FifoQueue\":\"true\",\"ContentBasedDeduplication\":\"true\"" : "";
+        caller.call(
+                "CreateQueue",
+                "{\"QueueName\":\"" + queue + "\",\"Attributes\":{" + attributes + "}}",
+                UUID.randomUUID());
+    }
+
+    @Override
+    public void step(SplittableRandom random) throws InterruptedException {
+        if (random.nextInt(3) > 0) {
+            send(fifo ? "g" + random.nextInt(GROUPS) : "", random.nextInt(4) == 0 ? 2 : 1);
+        } else {
+            receiveAndDelete(1 + random.nextInt(4), 0);
+        }
+        Thread.sleep(PAUSE_MILLIS);
+    }
+
+    private void send(String group, int times) throws InterruptedException {
+        String body = "m" + ++sent;
+        String fields = "\"MessageBody\":\"" + body + "\"" + (fifo ? ",\"MessageGroupId\":\"" + group + "\"" : "");
+        UUID invocationId = UUID.randomUUID();
+        for (int i = 0; i < times; i++) {
+            history.add(new SqsCheck.Sent(body, group, text(call("SendMessage", fields, invocationId), "MessageId")));
+        }
+    }
+
+    private void receiveAndDelete(int most, int waitSeconds) throws InterruptedException {
+        long begun = System.nanoTime();
+        String fields = "\"AttributeNames\":[\"All\"],\"MaxNumberOfMessages\":" + most + ",\"WaitTimeSeconds\":"
+                + waitSeconds + ",\"VisibilityTimeout\":" + VISIBILITY.toSeconds();
+        if (!(call("ReceiveMessage", fields, UUID.randomUUID()).get("Messages") instanceof List<?> messages)) {
+            return;
+        }
+        for (Object each : messages) {
+            Map<?, ?> message = (Map<?, ?>) each;
+            String body = text(message, "Body");
+            history.add(new SqsCheck.Received(
+                    body, text(message, "MessageId"), attribute(message, "ApproximateReceiveCount")));
+            call("DeleteMessage", "\"ReceiptHandle\":\"" + text(message, "ReceiptHandle") + "\"", UUID.randomUUID());
+            if (System.nanoTime() - begun < VISIBILITY.toNanos()) {
+                history.add(new SqsCheck.Deleted(body));
+            }
+        }
+    }
+
+    @Override
+    public void drain() throws InterruptedException {
+        long begun = System.nanoTime();
+        while (storedMessages() > 0) {
+            if (System.nanoTime() - begun > DRAIN_TIMEOUT.toNanos()) {
+                throw new IllegalStateException(queue + " has messages that it does not deliver");
+            }
+            receiveAndDelete(10, 1);
+        }
+    }
+
+    private int storedMessages() throws InterruptedException {
+        Map<?, ?> answer = call("GetQueueAttributes", "\"AttributeNames\":[\"All\"]", UUID.randomUUID());
+        return attribute(answer, "ApproximateNumberOfMessages")
+                + attribute(answer, "ApproximateNumberOfMessagesNotVisible");
+    }
+
+    private Map<?, ?> call(String action, String fields, UUID invocationId) throws InterruptedException {
+        return caller.call(action, "{\"QueueUrl\":\"" + queue + "\"," + fields + "}", invocationId);
+    }
+
+    private static String text(Map<?, ?> object, String name) {
+        return (String) requireNonNull(object.get(name), name);
+    }
+
+    private static int attribute(Map<?, ?> object, String name) {
+        return Integer.parseInt(text((Map<?, ?>) requireNonNull(object.get("Attributes")), name));
+    }
+
+    /** Returns the answers so far. Call it after {@link #drain}. */
+    List<SqsCheck.Step> history() {
+        return history;
+    }
+
+    int sentMessages() {
+        return sent;
+    }
+
+    @Override
+    public void close() {
+        caller.close();
+    }
+}
