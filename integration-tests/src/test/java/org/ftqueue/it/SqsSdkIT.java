@@ -6,9 +6,11 @@ import static org.ftqueue.it.SqsTestQueue.batchEntry;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
@@ -62,6 +64,20 @@ class SqsSdkIT {
         SqsClient sqs() {
             return sqs;
         }
+    }
+
+    @Test
+    void theDoctorNamesAQueueWhosePolicyHasNoEffect(@TempDir Path home) {
+        String name = "0-" + SqsTestQueue.newName();
+        sqs.createQueue(r -> r.queueName(name).attributesWithStrings(Map.of("KmsMasterKeyId", "alias/jobs")));
+        InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home)
+                .with("FTQ_CONNECT", NodeAddress.join(SCENARIO.cluster().addresses())));
+
+        // The doctor gives a node a second, and says nothing about queues during an election.
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(ftq.run("doctor", "-o", "json").out()).contains("queue " + name, "have no effect"));
     }
 
     @Test

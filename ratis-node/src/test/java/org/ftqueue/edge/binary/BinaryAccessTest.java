@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +27,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.edge.AccessTable;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
@@ -58,6 +61,11 @@ class BinaryAccessTest {
 
     private static final EveryRequest CREATE =
             new EveryRequest(Machine.QUEUE, false, QueueOps.encode(new QueueCommand.Create(Label.of("new"))));
+    private static final EveryRequest SQS_CREATE = new EveryRequest(
+            Machine.QUEUE,
+            false,
+            QueueOps.encode(new SqsCommands.SqsSetQueue(
+                    Label.of("new"), "", true, Map.of(), Optional.empty(), Map.of(), List.of())));
 
     @TempDir
     private Path directory;
@@ -189,7 +197,8 @@ class BinaryAccessTest {
         for (EveryRequest each : EveryRequest.all()) {
             String operation = operation(each);
             // The queue of the sample exists, and the row is about one that does not.
-            EveryRequest request = operation.equals("create") ? CREATE : each;
+            EveryRequest request =
+                    Map.of("create", CREATE, "sqs-set-queue", SQS_CREATE).getOrDefault(operation, each);
             for (Rights held : GuardedNode.everyRights()) {
                 Caller caller = caller(held);
                 boolean allowed = allows(request, held);

@@ -13,9 +13,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RequestId;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.Rig;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +88,34 @@ class BacklogRestartTest {
         for (Crash crash : crashes) {
             try (PlayedNode node = restart(crash.image().afterPowerCut(random), crash.state())) {
                 drain(node, 40, 100);
+            }
+        }
+    }
+
+    @Test
+    void aPopFromDiskGetsItsAnswerAgainAfterTwoSnapshotsAndAPowerCut() throws IOException {
+        try (PlayedNode node = start(CrashImage.empty())) {
+            NumberedQueue items = NumberedQueue.found(node.leader::order, Level.THIRD, MEMORY_BYTES);
+            items.push(0, 100);
+            List<ChunkName> chunks = node.leader.replica.freeze().chunks().names();
+            SessionId session = new SessionId(((Outcome.Applied) node.leader.order(Envelope.open())).position());
+            Envelope pop = Envelope.command(
+                    Machine.QUEUE,
+                    new RequestId(session, 1),
+                    0,
+                    QueueOps.encode(new QueueCommand.Pop(QueueRef.of(1), 10, false)));
+            byte[] first = ((Outcome.Applied) node.leader.order(pop)).reply();
+            items.drain(10, 100);
+            node.snapshot();
+            items.push(100, 101);
+            node.snapshot();
+
+            try (PlayedNode again =
+                    restart(node.image("two snapshots").afterPowerCut(random), node.leader.replica.freeze())) {
+                assertThat(chunks)
+                        .isNotEmpty()
+                        .noneMatch(again.leader.replica.freeze().chunks().names()::contains);
+                assertThat(((Outcome.Applied) again.leader.order(pop)).reply()).isEqualTo(first);
             }
         }
     }
