@@ -143,6 +143,23 @@ class BackupDuringDrainTest {
         });
     }
 
+    @Test
+    void aBackupNeedsNoSpaceOnTheNodeForItsChunks() throws IOException {
+        long freeBytes = 2L * MEMORY_BYTES;
+        try (PlayedNode node = new PlayedNode(newDirectory(), CrashImage.empty(), MEMORY_BYTES);
+                StateCopies copies = new StateCopies(
+                        newDirectory(),
+                        node.leader.replica()::freeze,
+                        () -> new StoreHold(node.chunks),
+                        () -> freeBytes)) {
+            NumberedQueue.found(node.leader::order, Level.THIRD, MEMORY_BYTES).push(0, 400);
+
+            StateCopy whole = await().until(copies.begin().orElseThrow()::progress, StateCopy::complete);
+
+            assertThat(whole.bytes()).isGreaterThan(3 * freeBytes);
+        }
+    }
+
     private static ConditionFactory await() {
         return Awaitility.await().pollInSameThread().pollInterval(Duration.ofMillis(5));
     }
