@@ -20,7 +20,7 @@ class AcknowledgementTest extends ClientFixture {
         FtqClient client = connect(ClientOptions.of(List.of(node.address())));
         assertApplied(push(client, 1));
 
-        client.acknowledgeAnswers();
+        new AnswerCleanup(client).acknowledgeAnswers();
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))

@@ -229,7 +229,7 @@ public enum Mutant {
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
                     "statemachine/queue/Groups.java",
-                    "return name != null && get(name).first() < number;",
+                    "return group != null && group.first() < number;",
                     "return false;")),
     RETRIES_OUT_OF_ORDER(
             "an item that is released joins the end of its group",

@@ -232,7 +232,7 @@ public final class FtqClient implements AutoCloseable {
         return operation.future();
     }
 
-    private CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {
+    CompletableFuture<Answer> unnumbered(LongFunction<ClientFrame> frame) {
         Operation operation = new Operation(frame, dispatcher.deadlineNanos());
         dispatcher.unnumbered(operation);
         return operation.future();
@@ -286,29 +286,6 @@ public final class FtqClient implements AutoCloseable {
                         .orElseGet(() -> CompletableFuture.completedFuture(null))
                         .thenAccept(answer -> result.complete(null)));
         return result;
-    }
-
-    /**
-     * Closes a session that this client has left after an unknown outcome, which can then no longer be asked for. Answers {@link
-     * Reason#BUSY} while other requests of that session wait for their answers.
-     */
-    public CompletableFuture<Answer> closeLeftSession(SessionId id) {
-        Answer inUse = new Answer(Optional.empty(), Outcome.rejected(Reason.BUSY, "the session is still in use"));
-        return CompletableFuture.supplyAsync(() -> dispatcher.session().id(), dispatcher.thread())
-                .thenCompose(current -> current.equals(Optional.of(id))
-                        ? CompletableFuture.completedFuture(inUse)
-                        : unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id))));
-    }
-
-    /** Lets the cluster forget the answers that have arrived, as the next command would. Does not block. */
-    public void acknowledgeAnswers() {
-        dispatcher
-                .thread()
-                .execute(() -> dispatcher
-                        .session()
-                        .acknowledgement()
-                        .ifPresent(
-                                envelope -> unnumbered(correlation -> new ClientFrame.Submit(correlation, envelope))));
     }
 
     /** Drops the connection. What is outstanding ends, as unknown if it was sent. The session stays on the cluster. */

@@ -8,6 +8,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.Answer;
+import org.ftqueue.client.AnswerCleanup;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.env.EventThread;
 
@@ -23,6 +24,7 @@ final class SharedClient {
     private static final long CLOSE_AGAIN_MILLIS = 1_000;
 
     private final FtqClient client;
+    private final AnswerCleanup cleanup;
     private final EventThread thread;
 
     /** Sessions with an unknown outcome that are not closed yet. The client opens new ones only at a limited rate. */
@@ -35,6 +37,7 @@ final class SharedClient {
 
     SharedClient(FtqClient client, EventThread thread) {
         this.client = client;
+        this.cleanup = new AnswerCleanup(client);
         this.thread = thread;
     }
 
@@ -67,7 +70,7 @@ final class SharedClient {
             if (answerBytes >= LARGE_BYTES) {
                 thread.schedule(ACKNOWLEDGE_MILLIS, () -> {
                     answerBytes = 0;
-                    client.acknowledgeAnswers();
+                    cleanup.acknowledgeAnswers();
                 });
             }
         }
@@ -76,7 +79,7 @@ final class SharedClient {
 
     private void closeSoon(SessionId session) {
         thread.schedule(CLOSE_AGAIN_MILLIS, () -> {
-            var unused = client.closeLeftSession(session)
+            var unused = cleanup.closeLeftSession(session)
                     .thenAcceptAsync(
                             answer -> {
                                 boolean again = answer.outcome() instanceof Outcome.Unknown

@@ -82,9 +82,25 @@ final class Pops {
         if (onDisk != null) {
             return onDisk;
         }
-        return intOnly && !queue.firstItemsMatch(Math.min(count, queue.readyCount()), Body::isInt)
-                ? notAnInt(queue)
-                : null;
+        return intOnly && !firstAreInts(queue, Math.min(count, queue.readyCount())) ? notAnInt(queue) : null;
+    }
+
+    /** Returns whether the first so many ready items are ints, as far as they are in the heap. */
+    private static boolean firstAreInts(Queue queue, long count) {
+        if (count == 1) {
+            return queue.top().isInt();
+        }
+        Queue look = queue.scratchCopy();
+        int steps = 0;
+        for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) {
+            if (!look.pop().isInt()) {
+                return false;
+            }
+            while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) {
+                look.setHeadAside();
+            }
+        }
+        return true;
     }
 
     static Result notAnInt(Queue queue) {

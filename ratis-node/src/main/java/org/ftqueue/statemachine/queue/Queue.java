@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -278,25 +277,10 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
                 : tracked.firstReady().content();
     }
 
-    /** Whether the first so many ready items all pass, as far as they are in the heap. */
-    boolean firstItemsMatch(long count, Predicate<Body> test) {
-        if (count == 1) {
-            return test.test(top());
-        }
-        FreshList otherFresh = fresh.copy();
-        TrackedItems otherTracked = tracked.copy();
-        Queue look = new Queue(
-                id, label, options, new Totals(), new Content(otherFresh, otherTracked, keys), pushed, popped);
-        int steps = 0;
-        for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) {
-            if (!test.test(look.pop())) {
-                return false;
-            }
-            while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) {
-                look.setHeadAside();
-            }
-        }
-        return true;
+    /** Returns a copy from which items can be popped to look at them. It has totals of its own. */
+    Queue scratchCopy() {
+        return new Queue(
+                id, label, options, new Totals(), new Content(fresh.copy(), tracked.copy(), keys), pushed, popped);
     }
 
     /**
