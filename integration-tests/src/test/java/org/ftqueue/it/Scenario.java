@@ -38,6 +38,7 @@ import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.Replicas;
 import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -82,7 +83,9 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
     @Override
     public void beforeAll(ExtensionContext context) {
         // Only here so that JUnit refuses a Scenario in a field that is not static: the cluster outlives the instance.
-        assertThat(cluster).isNull();
+        if (!isNested(context)) {
+            assertThat(cluster).isNull();
+        }
     }
 
     @Override
@@ -126,7 +129,14 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
 
     @Override
     public void afterAll(ExtensionContext context) {
-        closeCluster();
+        if (!isNested(context)) {
+            closeCluster();
+        }
+    }
+
+    /** A nested class uses the cluster of the class around it. */
+    private static boolean isNested(ExtensionContext context) {
+        return context.getRequiredTestClass().isAnnotationPresent(Nested.class);
     }
 
     TestCluster cluster() {

@@ -35,10 +35,9 @@ public final class AnswerCleanup {
     public void acknowledgeAnswers() {
         dispatcher
                 .thread()
-                .execute(() -> dispatcher
-                        .session()
-                        .acknowledgement()
-                        .ifPresent(envelope ->
-                                client.unnumbered(correlation -> new ClientFrame.Submit(correlation, envelope))));
+                .execute(() -> dispatcher.session().acknowledgement().ifPresent(envelope -> {
+                    // If it is lost, the next command or the close of the session frees them.
+                    var unused = client.unnumbered(correlation -> new ClientFrame.Submit(correlation, envelope));
+                }));
     }
 }
