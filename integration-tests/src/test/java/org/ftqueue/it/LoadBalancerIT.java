@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.FreePorts;
 import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.it.process.ConfigPorts;
@@ -148,6 +149,9 @@ class LoadBalancerIT {
     /** It reads standard input, so no script can have it. */
     private static final String CHAT_OPEN = "chat open bea";
 
+    /** It runs until it is stopped. */
+    private static final String GATEWAY = "sqs gateway";
+
     /** The commands, or groups of commands, that do not run through the proxy, each with the reason. */
     private static final Map<String, String> NOT_PROXIED = Map.ofEntries(
             Map.entry("local", "manages the processes of a directory on this machine"),
@@ -185,7 +189,7 @@ class LoadBalancerIT {
     @Test
     void everyCommandRunsThroughTheProxyOrHasAReason() {
         List<String> run = Stream.of(
-                        BEFORE_WITH_TLS, REVOKE_KEY, COMMANDS, AFTER_WITH_TLS, AFTER_WITHOUT_TLS, CHAT_OPEN)
+                        BEFORE_WITH_TLS, REVOKE_KEY, COMMANDS, AFTER_WITH_TLS, AFTER_WITHOUT_TLS, CHAT_OPEN, GATEWAY)
                 .flatMap(String::lines)
                 .map(line -> line.replaceFirst("^-", ""))
                 .toList();
@@ -223,6 +227,7 @@ class LoadBalancerIT {
             assertThatAllNodesAnswered(output);
             assertThat(output).as("'access keys' no longer lists it").doesNotContain(keyId);
             assertThatChatOpens(ftq);
+            assertThatTheGatewayServes(ftq);
         }
     }
 
@@ -233,6 +238,7 @@ class LoadBalancerIT {
 
         assertThatAllNodesAnswered(run(ftq, COMMANDS + AFTER_WITHOUT_TLS));
         assertThatChatOpens(ftq);
+        assertThatTheGatewayServes(ftq);
 
         // n2 is left alone, and then no node is ready.
         int logged = Files.readString(directory.resolve("haproxy.log")).length();
@@ -250,6 +256,22 @@ class LoadBalancerIT {
         FtqCommand.Ended ended = ftq.reading("bea: there and back\n").shell("ftq --deadline 1m " + CHAT_OPEN);
         assertThat(ended.code()).as(ended.err()).isZero();
         assertThat(ended.out()).contains("there and back");
+    }
+
+    private static void assertThatTheGatewayServes(FtqCommand ftq) {
+        FtqCommand.Ended ended = ftq.shell("""
+                port=%d
+                coproc { exec '%s' %s --deadline 1m --listen 127.0.0.1:$port; }
+                gateway=$COPROC_PID
+                read -r ready <&"${COPROC[0]}"
+                exec 3<>/dev/tcp/127.0.0.1/$port
+                printf 'GET /?Action=ListQueues HTTP/1.0\\nHost: localhost\\n\\n' >&3
+                cat <&3
+                kill "$gateway"
+                wait "$gateway"
+                """.formatted(FreePorts.take(), ftq.program(), GATEWAY));
+
+        assertThat(ended.out()).as(ended.err()).contains("<ListQueuesResult>");
     }
 
     private void assertThatAllNodesAnswered(String output) {
