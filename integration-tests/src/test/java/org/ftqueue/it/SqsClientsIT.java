@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Import;
 import org.springframework.messaging.handler.annotation.Header;
 import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 
@@ -75,7 +76,7 @@ class SqsClientsIT {
                 .configure(options -> options.pollTimeout(Duration.ofSeconds(1)))
                 .build();
         try (var context = new AnnotationConfigApplicationContext()) {
-            context.register(SqsBootstrapConfiguration.class);
+
             context.getBeanFactory().registerSingleton("defaultSqsListenerContainerFactory", factory);
             context.registerBean(Listeners.class, () -> listeners);
             context.refresh();
@@ -94,6 +95,7 @@ class SqsClientsIT {
         }
     }
 
+    @Import(SqsBootstrapConfiguration.class)
     static final class Listeners {
         private final List<String> standard = new CopyOnWriteArrayList<>();
         private final List<String> fifo = new CopyOnWriteArrayList<>();
