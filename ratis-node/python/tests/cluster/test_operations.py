@@ -107,7 +107,7 @@ class OperationTest(WithNodes):
             eventually(lambda: waiter._engine().dispatcher._awaits)
 
         self.assertEqual(self.client.pop(queue, wait=0.05), [])
-        with mock.patch.object(_engine, "_LONGEST_WAIT_SECONDS", 1000), ThreadPoolExecutor(1) as thread:
+        with mock.patch.object(_engine, "_CHECK_SECONDS", 1000), ThreadPoolExecutor(1) as thread:
             popped = thread.submit(waiter.pop, queue, wait=1000)
             await_waiter()
             self.client.push(queue, "a")
