@@ -80,6 +80,8 @@ class FullDiskIT {
                 .until(() -> push(client) instanceof Outcome.Applied);
         pop(client);
         SCENARIO.cluster().assertNoneDied();
+        // The disks stay near their limit until further snapshots, and can pass it again.
+        SCENARIO.discardCluster();
     }
 
     /** What takes its disk is a snapshot of large items that are gone by now, and nobody writes any more. */
