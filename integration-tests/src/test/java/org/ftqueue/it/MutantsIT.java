@@ -3,14 +3,20 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.Tier.sized;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.mutant.Mutant;
+import org.ftqueue.it.mutant.MutantClasses;
+import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is wrong is found: servers with one known bug each. */
@@ -29,6 +35,15 @@ class MutantsIT {
 
     private static boolean needsDisks(Mutant mutant) {
         return mutant.kinds().stream().anyMatch(FaultKind::needsDisks);
+    }
+
+    /** Only the third tier runs them all, and a change of the product can break one long before that. */
+    @ParameterizedTest
+    @EnumSource
+    void compiles(Mutant mutant, @TempDir Path directory) throws IOException {
+        MutantClasses.of(
+                mutant, Distribution.ofSystemProperty(), Path.of(System.getProperty("ftq.repository")), directory);
+        assertThat(MutantClasses.in(directory)).isDirectoryRecursivelyContaining("glob:**.class");
     }
 
     @ParameterizedTest

@@ -28,7 +28,7 @@ public enum Mutant {
                                                 batch);
                                     }
                                 }
-                                batch.handOut(background);
+                                batch.handOut(background, parked);
                             });"""),
             new Patch(
                     "ordering/raft/RatisStateMachine.java",
