@@ -113,7 +113,7 @@ final class ConfigKeys {
             "entriesInFlight",
             ValueType.whole(1, RaftConfig.MOST_ENTRIES_IN_FLIGHT, "entries"),
             RAFT.entriesInFlight(),
-            "Log entries that the leader has on the way at once. One gives the largest batches.");
+            "Log entries that the leader may always have in flight; 1 gives the largest batches. With distant followers it sends more by itself.");
     static final ConfigKey<Integer> SNAPSHOT_ENTRIES = otherwise(
             Section.RAFT,
             "snapshotEveryEntries",

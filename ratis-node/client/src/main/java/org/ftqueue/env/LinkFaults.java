@@ -65,6 +65,11 @@ public final class LinkFaults {
         }
     }
 
+    /** Returns whether a link of this process can be cut or slow at all. */
+    public boolean isFollowed() {
+        return followed;
+    }
+
     private LinkFault to(HostAndPort node) {
         return faults.getOrDefault(node, LinkFault.NONE);
     }
@@ -81,29 +86,32 @@ public final class LinkFaults {
     /**
      * Waits as long as a message to this address, or an answer from there, is on its way.
      *
+     * @param sinceNanos when it set out, by the monotonic clock; the patience counts from then too
      * @param open whether somebody still waits for it
      * @throws SocketTimeoutException if it would arrive later than that
      */
-    public void delayMessage(String node, int patienceMillis, BooleanSupplier open) throws IOException {
+    public void delayMessage(String node, long sinceNanos, int patienceMillis, BooleanSupplier open)
+            throws IOException {
         if (followed) {
-            delay(HostAndPort.parse(node), patienceMillis, open, LinkFault::delayMillis);
+            delay(HostAndPort.parse(node), sinceNanos, patienceMillis, open, LinkFault::delayMillis);
         }
     }
 
     /** Waits while a connection to this address could not be opened. */
     public void delayOpening(String node, int patienceMillis) throws IOException {
         if (followed) {
-            delay(HostAndPort.parse(node), patienceMillis, () -> true, fault -> 0);
+            delay(HostAndPort.parse(node), clock.monotonicNanos(), patienceMillis, () -> true, fault -> 0);
         }
     }
 
-    private void delay(HostAndPort node, int patienceMillis, BooleanSupplier open, ToLongFunction<LinkFault> delay)
+    private void delay(
+            HostAndPort node, long begun, int patienceMillis, BooleanSupplier open, ToLongFunction<LinkFault> delay)
             throws IOException {
-        long begun = clock.monotonicNanos();
         while (true) {
             LinkFault fault = to(node);
             long delayMillis = fault.cut() ? Long.MAX_VALUE : delay.applyAsLong(fault);
-            long passedMillis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - begun);
+            long passedNanos = clock.monotonicNanos() - begun;
+            long passedMillis = TimeUnit.NANOSECONDS.toMillis(passedNanos);
             if (delayMillis == 0 || delayMillis <= Math.min(passedMillis, patienceMillis)) {
                 return;
             }
@@ -116,7 +124,8 @@ public final class LinkFaults {
             if (Thread.currentThread().isInterrupted()) {
                 throw new ClosedByInterruptException();
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(delayMillis - passedMillis, LOOK_MILLIS)));
+            LockSupport.parkNanos(
+                    TimeUnit.MILLISECONDS.toNanos(Math.min(delayMillis, passedMillis + LOOK_MILLIS)) - passedNanos);
         }
     }
 }

@@ -33,7 +33,8 @@ class LinkFaultsTest {
     @Test
     void aProcessThatFollowsNoFileHasNone() {
         assertThat(faults.of(N2.host(), N2.port())).isEmpty();
-        assertThatCode(() -> faults.delayMessage(N2.toString(), 0, () -> false)).doesNotThrowAnyException();
+        assertThatCode(() -> faults.delayMessage(N2.toString(), System.nanoTime(), 0, () -> false))
+                .doesNotThrowAnyException();
     }
 
     @Test
@@ -77,16 +78,28 @@ class LinkFaultsTest {
         String cut = N2.toString();
         String slow = N3.toString();
 
-        assertThatThrownBy(() -> faults.delayMessage(cut, PATIENCE_MILLIS, () -> true))
+        assertThatThrownBy(() -> faults.delayMessage(cut, System.nanoTime(), PATIENCE_MILLIS, () -> true))
                 .isInstanceOf(SocketTimeoutException.class);
         assertThatThrownBy(() -> faults.delayOpening(cut, PATIENCE_MILLIS)).isInstanceOf(SocketTimeoutException.class);
-        assertThatThrownBy(() -> faults.delayMessage(cut, Integer.MAX_VALUE, () -> false))
+        assertThatThrownBy(() -> faults.delayMessage(cut, System.nanoTime(), Integer.MAX_VALUE, () -> false))
                 .isInstanceOf(AsynchronousCloseException.class);
-        assertThatThrownBy(() -> faults.delayMessage(slow, PATIENCE_MILLIS / 2, () -> true))
+        assertThatThrownBy(() -> faults.delayMessage(slow, System.nanoTime(), PATIENCE_MILLIS / 2, () -> true))
                 .isInstanceOf(SocketTimeoutException.class);
-        assertThatCode(() -> faults.delayMessage(slow, PATIENCE_MILLIS, () -> true))
+        assertThatCode(() -> faults.delayMessage(slow, System.nanoTime(), PATIENCE_MILLIS, () -> true))
                 .doesNotThrowAnyException();
         assertThatCode(() -> faults.delayOpening(slow, 0)).doesNotThrowAnyException();
+    }
+
+    /** Messages that queue behind each other do not add up their delays. */
+    @Test
+    void aDelayCountsFromWhenTheMessageSetOut() throws IOException {
+        file().write(Map.of(N3, LinkFault.slow(PATIENCE_MILLIS)));
+        faults.follow(file().path());
+        long longAgo = System.nanoTime() - 1_000_000L * PATIENCE_MILLIS;
+
+        // A call that had to wait would notice that nobody waits for it.
+        assertThatCode(() -> faults.delayMessage(N3.toString(), longAgo, PATIENCE_MILLIS, () -> false))
+                .doesNotThrowAnyException();
     }
 
     @Test

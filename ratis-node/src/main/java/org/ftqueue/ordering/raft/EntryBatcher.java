@@ -20,7 +20,8 @@ import org.ftqueue.wire.LogEntryCodec;
 
 /**
  * Natural batching: whatever waits when the pipe is free becomes one log entry. No timer; under load the entries grow
- * by themselves. With Ratis the cost is per entry, so this is most of the throughput.
+ * by themselves. With Ratis the cost is per entry, so this is most of the throughput. With distant followers, {@link EntryPace} lets
+ * further entries leave during the round trip.
  *
  * <p>Invariant: envelopes leave in the order in which they came, because only one {@link #sendWhileRoom} runs at a time,
  * and it submits each entry before it fills the next.
@@ -35,6 +36,9 @@ final class EntryBatcher {
 
     /** So much is worth an entry while others are on the way. */
     private static final int LARGE_ENTRY_BYTES = LogEntryCodec.SOFT_LIMIT_BYTES / 2;
+
+    /** Paced entries take no more memory than large ones do. */
+    private static final long MOST_PACED_BYTES = (long) MOST_LARGE_ENTRIES * LogEntryCodec.SOFT_LIMIT_BYTES;
 
     /** Hands an entry to Ratis; must assign its place in the log before it returns. */
     interface Submission {
@@ -61,9 +65,9 @@ final class EntryBatcher {
 
     record Waiting(Envelope envelope, Consumer<Outcome> answer) {}
 
-    private record InFlight(Batch batch, Runnable finished) {}
+    private record InFlight(Batch batch, long sentNanos, Runnable finished) {}
 
-    private final int entriesInFlight;
+    private final EntryPace pace;
     private final Executor submitter;
     private final Executor background;
     private final Submission submission;
@@ -84,6 +88,7 @@ final class EntryBatcher {
     private final AtomicInteger sendRequests = new AtomicInteger();
 
     private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicLong inFlightBytes = new AtomicLong();
     private final AtomicLong lastCallId = new AtomicLong();
     private final Map<Long, InFlight> batches = new ConcurrentHashMap<>();
     private final LogEntryCodec.Builder builder = new LogEntryCodec.Builder();
@@ -97,6 +102,9 @@ final class EntryBatcher {
     /** The submitter while it waits for them, otherwise null. */
     private volatile Thread gatherer;
 
+    /** The submitter while it waits until a paced entry is due, otherwise null. */
+    private volatile Thread pacing;
+
     /**
      * @param submitter fills and submits entries. On a thread of its own it never blocks those who add, and while it wakes up more
      *     requests come together than the first one of a burst
@@ -104,7 +112,7 @@ final class EntryBatcher {
      * @param reads says which reads an entry has room for
      */
     EntryBatcher(
-            int entriesInFlight,
+            EntryPace pace,
             Executor submitter,
             Executor background,
             Times times,
@@ -114,7 +122,7 @@ final class EntryBatcher {
             ParkedRequests parked,
             Submission submission) {
         this.parked = parked;
-        this.entriesInFlight = entriesInFlight;
+        this.pace = pace;
         this.submitter = submitter;
         this.background = background;
         this.times = times;
@@ -171,16 +179,22 @@ final class EntryBatcher {
         return waitingCount.get();
     }
 
-    /** Several on the way make entries smaller, unless there is enough for a large one already. */
     private boolean hasRoom() {
+        return hasRoomAtOnce() || inFlight.get() < pace.paced() && inFlightBytes.get() < MOST_PACED_BYTES;
+    }
+
+    /** Several on the way make entries smaller, unless there is enough for a large one already. */
+    private boolean hasRoomAtOnce() {
         int onTheWay = inFlight.get();
-        return onTheWay < entriesInFlight || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES;
+        return onTheWay < pace.configured() || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES;
     }
 
     /** Has the submitter send what waits while there is room in the pipe. Any thread. */
     void sendSoon() {
         if (sendRequests.getAndIncrement() == 0) {
             submitter.execute(this::sendWhileRoom);
+        } else if (pacing != null && hasRoomAtOnce()) {
+            LockSupport.unpark(pacing);
         }
     }
 
@@ -192,6 +206,7 @@ final class EntryBatcher {
                     turnAway();
                     break;
                 }
+                awaitPace();
                 gather();
                 if (!send()) {
                     reads.lookAgain(this::sendSoon);
@@ -200,6 +215,15 @@ final class EntryBatcher {
             }
             seen = sendRequests.addAndGet(-seen);
         } while (seen != 0);
+    }
+
+    /** Waits until a paced entry is due, or until the entry may go at once. */
+    private void awaitPace() {
+        pacing = Thread.currentThread();
+        if (!hasRoomAtOnce()) {
+            LockSupport.parkNanos(this, pace.waitNanos());
+        }
+        pacing = null;
     }
 
     /**
@@ -301,12 +325,17 @@ final class EntryBatcher {
     private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
         inFlight.incrementAndGet();
         Batch batch = new Batch(lastCallId.incrementAndGet(), builder.finish(), answers);
-        batches.put(batch.callId(), new InFlight(batch, finished));
+        inFlightBytes.addAndGet(batch.bytes().length);
+        batches.put(batch.callId(), new InFlight(batch, pace.sent(), finished));
         submission.submit(batch);
     }
 
     /** The batch was applied: answers its requests. */
     void applied(Batch batch) {
+        InFlight entry = batches.get(batch.callId());
+        if (entry != null) {
+            pace.applied(entry.sentNanos());
+        }
         if (batch.reads() > 0) {
             reads.learn(batch.reads(), batch.readBytes());
         }
@@ -322,6 +351,7 @@ final class EntryBatcher {
             // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
             int requests = batch.size() + waitingCount.get();
             expected = requests - requests / 8;
+            inFlightBytes.addAndGet(-batch.bytes().length);
             inFlight.decrementAndGet();
             sendSoon();
         }

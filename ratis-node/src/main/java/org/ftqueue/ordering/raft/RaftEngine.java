@@ -45,6 +45,7 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
+import org.ftqueue.ordering.raft.rpc.RoundTrips;
 import org.ftqueue.tls.Tls;
 
 /**
@@ -154,8 +155,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         Executor soon = task -> timer.schedule(task, READ_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         ReadTurns reads = new ReadTurns(OutputBudget.ofProcess(), clock, soon);
         ParkedRequests parked = new ParkedRequests(clock);
+        RoundTrips roundTrips = new RoundTrips();
         this.batcher = new EntryBatcher(
-                config.entriesInFlight(),
+                new EntryPace(config.entriesInFlight(), roundTrips::toMajorityNanos, clock),
                 submitter,
                 scans,
                 new EntryTimes(stamps, stateMachine, clock),
@@ -166,6 +168,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 submission);
         Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
         new PeerSecurity(tls).addTo(parameters);
+        roundTrips.addTo(parameters);
         this.transfers = new ChunkTransfers(
                 raftMember,
                 config.throughGrpc(),

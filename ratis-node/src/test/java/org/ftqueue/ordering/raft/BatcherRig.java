@@ -23,6 +23,7 @@ abstract class BatcherRig {
     volatile Optional<Outcome> refusal = Optional.empty();
     final OutputBudget output = new OutputBudget(1 << 30);
     volatile long nanos;
+    volatile long roundTripNanos;
 
     /** What is to be done in a moment. */
     final Queue<Runnable> soon = new ConcurrentLinkedQueue<>();
@@ -35,7 +36,7 @@ abstract class BatcherRig {
 
     EntryBatcher batcher(int entriesInFlight, EntryBatcher.Admission admission) {
         return new EntryBatcher(
-                entriesInFlight,
+                new EntryPace(entriesInFlight, () -> roundTripNanos, () -> nanos),
                 Runnable::run,
                 Runnable::run,
                 () -> stampNanos,

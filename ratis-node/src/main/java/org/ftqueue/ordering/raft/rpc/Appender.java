@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -22,10 +25,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.Timestamp;
+import org.ftqueue.env.Clock;
 
 /**
  * Brings the log of a leader to one follower, on a thread of its own: all that is new in one call, and what has come
- * meanwhile in the next. One call at a time is enough, since the leader has few entries on the way.
+ * meanwhile in the next. For a near follower this thread reads the reply itself, which saves waking another. For a far one it sends
+ * further calls without waiting, as many as {@link LinkTiming} allows, and handles their replies in order.
  */
 final class Appender extends LogAppenderBase {
     private static final long RETRY_MILLIS = 25;
@@ -35,13 +40,16 @@ final class Appender extends LogAppenderBase {
 
     private static final long MOST_NEWS_MILLIS = 1_000;
 
-    /** Of entries that go together, unless one alone has more. */
+    /** Of the entries in flight, unless the last one takes them beyond it. */
     private static final int MOST_BYTES = 4 << 20;
 
     private final AtomicLong callId = new AtomicLong();
     private final RecipientCheck self;
     private final FollowerHeartbeats heartbeats;
     private final CatchUp catchUp;
+    private final RoundTrips roundTrips;
+    private final LinkTiming timing = new LinkTiming();
+    private final AppendWindow window = new AppendWindow();
     private final int patienceMillis;
     private volatile Thread runner;
 
@@ -56,9 +64,11 @@ final class Appender extends LogAppenderBase {
             LeaderState state,
             FollowerInfo follower,
             RecipientCheck self,
-            PeerServices services) {
+            PeerServices services,
+            RoundTrips roundTrips) {
         super(leader, state, follower);
         this.self = self;
+        this.roundTrips = roundTrips;
         this.catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), services, self.events());
         this.heartbeats = new FollowerHeartbeats(this, (TcpRaftRpc) getServerRpc());
         this.patienceMillis = RaftServerConfigKeys.Rpc.requestTimeout(
@@ -91,23 +101,39 @@ final class Appender extends LogAppenderBase {
         }
     }
 
+    /** Entries in flight do not count. */
+    @Override
+    public boolean hasAppendEntries() {
+        return firstUnsent() < getRaftLog().getNextIndex();
+    }
+
+    private long firstUnsent() {
+        return Math.max(window.nextIndex(), getFollower().getNextIndex());
+    }
+
     @Override
     public void run() {
         runner = Thread.currentThread();
         heartbeats.start();
-        while (isRunning()) {
-            try {
-                sendOrWait();
-            } catch (IOException | RuntimeException e) {
-                startOver(e);
+        roundTrips.add(timing);
+        try {
+            while (isRunning()) {
+                try {
+                    sendOrWait();
+                } catch (IOException | RuntimeException e) {
+                    startOver(e);
+                }
             }
+        } finally {
+            roundTrips.remove(timing);
         }
     }
 
     private void sendOrWait() throws IOException {
-        if (shouldSendAppendEntries() && !send()) {
+        if ((window.size() > 0 || shouldSendAppendEntries()) && !send()) {
+            abandonWindow();
             pause();
-        } else if (isRunning() && !hasAppendEntries()) {
+        } else if (isRunning() && window.size() == 0 && !hasAppendEntries()) {
             awaitEntries();
         }
         getLeaderState().checkHealth(getFollower());
@@ -119,6 +145,7 @@ final class Appender extends LogAppenderBase {
      * of members is refused.
      */
     private void startOver(Exception cause) {
+        abandonWindow();
         if (!isRunning()) {
             return;
         }
@@ -130,6 +157,13 @@ final class Appender extends LogAppenderBase {
         getFollower()
                 .setNextIndex(matchIndex >= 0 ? matchIndex + 1 : getRaftLog().getNextIndex());
         pause();
+    }
+
+    /** The next call is made alone, and begins after what the follower has acknowledged. */
+    private void abandonWindow() {
+        window.clear();
+        timing.forget();
+        heartbeats.requestEnded();
     }
 
     /** A follower that is down is not tried again with every entry that comes for it. */
@@ -174,11 +208,14 @@ final class Appender extends LogAppenderBase {
     /** Whether the follower could be reached and there was something for it. */
     private boolean send() throws IOException {
         try {
-            if (shouldInstallSnapshot() != null) {
+            if (window.size() > 0) {
+                return advanceWindow();
+            } else if (shouldInstallSnapshot() != null) {
                 return install();
             }
             catchUp.end();
-            return append();
+            return append(
+                    getHeartbeatWaitTimeMs() <= 0 ? newAppendEntriesRequest(nextCallId(), true) : entriesRequest());
         } catch (RaftLogIOException e) {
             throw e;
         } catch (IOException silentOrUnreachable) {
@@ -186,24 +223,58 @@ final class Appender extends LogAppenderBase {
         }
     }
 
-    private boolean append() throws IOException {
-        AppendEntriesRequestProto call = newRequest();
+    /** Handles the oldest reply, or sends further entries, or waits until one of the two is possible. */
+    private boolean advanceWindow() throws IOException {
+        AppendWindow.Append answered = window.pollAnswered();
+        if (answered != null) {
+            if (window.nextIndex() > 0) {
+                heartbeats.requestSent(patienceMillis);
+            } else {
+                heartbeats.requestEnded();
+            }
+            received(answered.request(), answered.sent(), answered.answer());
+        } else if (window.size() < timing.mostAppends() && window.bytes() < MOST_BYTES && hasAppendEntries()) {
+            return append(entriesRequest());
+        } else {
+            park(RETRY_MILLIS);
+        }
+        return true;
+    }
+
+    /** Returns false if there is no call to make. */
+    private boolean append(AppendEntriesRequestProto call) throws IOException {
         if (call == null) {
             return false;
         }
         resetHeartbeatTrigger();
-        FollowerInfo follower = getFollower();
         boolean heartbeat = call.getEntriesCount() == 0;
         Timestamp sent = Timestamp.currentTime();
-        follower.updateLastRpcSendTime(heartbeat);
-        AppendEntriesReplyProto reply;
-        if (!heartbeat) {
+        getFollower().updateLastRpcSendTime(heartbeat);
+        if (!heartbeat && window.nextIndex() == 0) {
             heartbeats.requestSent(patienceMillis);
         }
-        try {
-            reply = getServerRpc().appendEntries(call);
-        } finally {
+        if (timing.mostAppends() > 1) {
+            CompletableFuture<AppendEntriesReplyProto> reply = ((TcpRaftRpc) getServerRpc()).startAppend(call);
+            window.add(new AppendWindow.Append(call, sent, reply));
+            reply.whenComplete((answer, failure) -> LockSupport.unpark(runner));
+        } else {
+            AppendEntriesReplyProto reply = getServerRpc().appendEntries(call);
             heartbeats.requestEnded();
+            received(call, sent, reply);
+        }
+        return true;
+    }
+
+    private void received(AppendEntriesRequestProto call, Timestamp sent, AppendEntriesReplyProto reply)
+            throws IOException {
+        FollowerInfo follower = getFollower();
+        boolean heartbeat = call.getEntriesCount() == 0;
+        OptionalLong handledNanos = HandlingTime.of(reply);
+        if (reply.getResult() == AppendResult.SUCCESS && handledNanos.isPresent()) {
+            long waitedNanos = sent.elapsedTime().toLong(TimeUnit.NANOSECONDS);
+            timing.add(Clock.system().monotonicNanos(), waitedNanos, handledNanos.getAsLong(), !heartbeat);
+        } else {
+            abandonWindow();
         }
         follower.updateLastRpcResponseTime();
         follower.updateLastRespondedAppendEntriesSendTime(sent);
@@ -224,15 +295,11 @@ final class Appender extends LogAppenderBase {
         if (!heartbeat) {
             newsMillis = NEWS_MILLIS;
         }
-        return true;
     }
 
     /** Null if the follower needs a snapshot first. */
-    private AppendEntriesRequestProto newRequest() throws RaftLogIOException {
-        if (getHeartbeatWaitTimeMs() <= 0) {
-            return newAppendEntriesRequest(nextCallId(), true);
-        }
-        long next = getFollower().getNextIndex();
+    private AppendEntriesRequestProto entriesRequest() throws RaftLogIOException {
+        long next = firstUnsent();
         TermIndex previous = getPrevious(next);
         if (previous == null
                 && next > RaftLog.LEAST_VALID_LOG_INDEX
@@ -248,7 +315,7 @@ final class Appender extends LogAppenderBase {
     /** Ratis' own way keeps what it has gathered when an entry cannot be read, and can gather no more after that. */
     private List<LogEntryProto> newEntries(long first) throws RaftLogIOException {
         List<LogEntryProto> entries = new ArrayList<>();
-        long bytes = 0;
+        long bytes = window.bytes();
         for (long index = first; index < getRaftLog().getNextIndex(); index++) {
             LogEntryProto entry = getRaftLog().get(index);
             if (entry == null) {

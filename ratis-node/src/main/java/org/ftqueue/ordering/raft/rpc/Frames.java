@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.ftqueue.env.InputBudget;
 
 /**
- * Calls and their answers on a connection, one after the other: {@code [u32 length of what follows][u8 kind][content]}. An
+ * Calls and their answers on a connection: {@code [u32 length of what follows][u8 kind][content]}. An
  * answer is of the kind of its call, or a {@link #REFUSAL}. One thread at a time reads, and one writes.
  */
 final class Frames {

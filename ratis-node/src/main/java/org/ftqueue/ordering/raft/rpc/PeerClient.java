@@ -3,18 +3,14 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.net.StandardSocketOptions;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
-import org.apache.ratis.util.Timestamp;
-import org.ftqueue.env.IoTimeout;
-import org.ftqueue.env.LinkFaults;
 
 /**
  * Calls one other node and waits for its answer. Log and snapshots go over a connection that stays, and while they do, heartbeats
@@ -25,10 +21,9 @@ final class PeerClient implements Closeable {
     private final String address;
     private final PeerSecurity security;
     private final int connectMillis;
-    private final LinkFaults faults = LinkFaults.ofProcess();
     private final StandingConnection log = new StandingConnection();
     private final StandingConnection heartbeats = new StandingConnection();
-    private final SpareConnections<Connection> spares;
+    private final SpareConnections<PeerConnection> spares;
     private volatile boolean closed;
 
     /** @param connectMillis after which a node that cannot be reached is given up for now */
@@ -37,12 +32,17 @@ final class PeerClient implements Closeable {
         this.security = security;
         this.address = peer.getAddress();
         this.connectMillis = connectMillis;
-        this.spares = new SpareConnections<>(() -> new Connection(connectMillis));
+        this.spares = new SpareConnections<>(() -> connect(connectMillis));
     }
 
     /** Over the connection that stays. */
     <A> A send(int kind, MessageLite call, Parser<A> answers, int patienceMillis) throws IOException {
         return log.call(kind, call, answers, patienceMillis);
+    }
+
+    /** As {@link #send}, without waiting for the answer. It opens no connection: the next one may lead to an older version. */
+    <A> CompletableFuture<A> start(int kind, MessageLite call, Parser<A> answers, int timeoutMillis) {
+        return log.start(kind, call, answers, timeoutMillis);
     }
 
     /** Over another one that stays, past what is being sent. */
@@ -55,13 +55,13 @@ final class PeerClient implements Closeable {
         if (security.isStrict()) {
             return askOverSpare(kind, call, answers, patienceMillis);
         }
-        try (Connection connection = new Connection(Math.min(connectMillis, patienceMillis))) {
+        try (PeerConnection connection = connect(Math.min(connectMillis, patienceMillis))) {
             return connection.call(kind, call, answers, patienceMillis);
         }
     }
 
     private <A> A askOverSpare(int kind, MessageLite call, Parser<A> answers, int patienceMillis) throws IOException {
-        Optional<Connection> used;
+        Optional<PeerConnection> used;
         while ((used = spares.used()).isPresent()) {
             try {
                 return ask(used.get(), kind, call, answers, patienceMillis);
@@ -74,7 +74,7 @@ final class PeerClient implements Closeable {
         return ask(spares.open(patienceMillis), kind, call, answers, patienceMillis);
     }
 
-    private <A> A ask(Connection connection, int kind, MessageLite call, Parser<A> answers, int patienceMillis)
+    private <A> A ask(PeerConnection connection, int kind, MessageLite call, Parser<A> answers, int patienceMillis)
             throws IOException {
         try {
             A answer = connection.call(kind, call, answers, patienceMillis);
@@ -99,14 +99,23 @@ final class PeerClient implements Closeable {
         heartbeats.hangUp();
     }
 
+    private PeerConnection connect(int withinMillis) throws IOException {
+        if (closed) {
+            throw new IOException("this node is closing");
+        }
+        return new PeerConnection(address, peer, security, withinMillis);
+    }
+
     /** A connection that is opened when it is needed, and stays until a call fails. */
     private final class StandingConnection {
-        private volatile Connection open;
+        private volatile PeerConnection open;
 
         synchronized <A> A call(int kind, MessageLite call, Parser<A> answers, int patienceMillis) throws IOException {
-            Connection connection = open;
-            if (connection == null) {
-                connection = new Connection(connectMillis);
+            PeerConnection connection = open;
+            if (connection == null || !connection.isIdle()) {
+                // Nobody waits for the answers to started calls any more, and they must not be read as this one's.
+                hangUp();
+                connection = connect(connectMillis);
                 open = connection;
             }
             try {
@@ -117,75 +126,19 @@ final class PeerClient implements Closeable {
             }
         }
 
+        synchronized <A> CompletableFuture<A> start(int kind, MessageLite call, Parser<A> answers, int timeoutMillis) {
+            PeerConnection connection = open;
+            return connection == null
+                    ? CompletableFuture.failedFuture(new ClosedChannelException())
+                    : connection.start(kind, call, answers, timeoutMillis);
+        }
+
         /** Any thread, also while a call waits. */
         void hangUp() {
-            Connection connection = open;
+            PeerConnection connection = open;
             open = null;
             if (connection != null) {
                 connection.close();
-            }
-        }
-    }
-
-    /** A channel rather than a socket, because an interrupt does not wake up those who read from a socket. */
-    private final class Connection implements Closeable {
-        private final SocketChannel channel;
-        private final Frames frames;
-        private final IoTimeout timeout;
-        private final BooleanSupplier open;
-
-        Connection(int withinMillis) throws IOException {
-            if (closed) {
-                throw new IOException("this node is closing");
-            }
-            PeerSecurity.Link link = security.connect(address, peer, withinMillis);
-            channel = link.channel();
-            frames = link.frames();
-            timeout = new IoTimeout(channel);
-            open = channel::isOpen;
-            try {
-                channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            } catch (IOException | RuntimeException e) {
-                close();
-                throw e;
-            }
-        }
-
-        <A> A call(int kind, MessageLite call, Parser<A> answers, int patienceMillis) throws IOException {
-            Timestamp begun = Timestamp.currentTime();
-            faults.delayMessage(address, patienceMillis, open);
-            Frames.Frame answer = exchange(kind, call, patienceMillis);
-            faults.delayMessage(address, patienceMillis - (int) begun.elapsedTimeMs(), open);
-            if (answer.kind() != kind) {
-                String why = answer.text();
-                if (answer.kind() == Frames.NOT_ADMITTED) {
-                    security.notAdmitted(address, why);
-                }
-                throw new IOException(address + " refuses: " + why);
-            }
-            return answers.parseFrom(answer.content());
-        }
-
-        private Frames.Frame exchange(int kind, MessageLite call, int patienceMillis) throws IOException {
-            timeout.begin(patienceMillis);
-            try {
-                frames.write(kind, call);
-                return frames.read();
-            } catch (IOException e) {
-                throw timeout.isExhausted()
-                        ? new SocketTimeoutException(address + " gave no answer within " + patienceMillis + " ms")
-                        : e;
-            } finally {
-                timeout.end();
-            }
-        }
-
-        @Override
-        public void close() {
-            try {
-                channel.close();
-            } catch (IOException gone) {
-                // That is what was wanted.
             }
         }
     }

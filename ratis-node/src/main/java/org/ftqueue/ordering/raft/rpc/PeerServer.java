@@ -22,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.Timestamp;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.IoTimeout;
 
@@ -173,6 +174,7 @@ final class PeerServer {
         try (connection) {
             connection.setTcpNoDelay(true);
             PeerSecurity.Admitted caller = admit(connection, timeout);
+            AppendReplies replies = new AppendReplies(caller.frames());
             while (true) {
                 timeout.begin(SILENCE_MILLIS);
                 Frames.Frame frame = caller.frames().read();
@@ -187,7 +189,7 @@ final class PeerServer {
                         pendingAppends.begin();
                     }
                     leader = call.getServerRequest();
-                    append(call, caller);
+                    append(call, caller, replies);
                 } else {
                     answer(frame, caller, timeout);
                 }
@@ -213,27 +215,17 @@ final class PeerServer {
         }
     }
 
-    private void append(AppendEntriesRequestProto call, PeerSecurity.Admitted caller) throws IOException {
-        Frames frames = caller.frames();
+    private void append(AppendEntriesRequestProto call, PeerSecurity.Admitted caller, AppendReplies replies) {
+        Timestamp read = Timestamp.currentTime();
+        CompletableFuture<AppendEntriesReplyProto> appended;
         try {
             self.requireMeant(caller.requireOwn(call));
-            CompletableFuture<AppendEntriesReplyProto> appended = server.appendEntriesAsync(call);
-            pendingAppends.begin();
-            appended.whenComplete((reply, failure) -> {
-                pendingAppends.end();
-                try {
-                    if (failure == null) {
-                        frames.write(Frames.APPEND, reply);
-                    } else {
-                        frames.refuse(failure.toString());
-                    }
-                } catch (IOException gone) {
-                    // Then the leader sends it again.
-                }
-            });
+            appended = server.appendEntriesAsync(call);
         } catch (IOException | RuntimeException e) {
-            frames.refuse(e.toString());
+            appended = CompletableFuture.failedFuture(e);
         }
+        pendingAppends.begin();
+        replies.add(appended.whenComplete((reply, failure) -> pendingAppends.end()), read, call.getEntriesCount() == 0);
     }
 
     private void answer(Frames.Frame frame, PeerSecurity.Admitted caller, IoTimeout timeout) throws IOException {

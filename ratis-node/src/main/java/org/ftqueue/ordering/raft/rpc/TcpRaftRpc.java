@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -110,6 +111,12 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto call) throws IOException {
         return peer(call.getServerRequest())
                 .send(Frames.APPEND, self.signed(call), AppendEntriesReplyProto.parser(), appendMillis(call));
+    }
+
+    /** As {@link #appendEntries}, without waiting for the reply; only to a follower that has sent a {@link HandlingTime}. */
+    CompletableFuture<AppendEntriesReplyProto> startAppend(AppendEntriesRequestProto call) throws IOException {
+        return peer(call.getServerRequest())
+                .start(Frames.APPEND, self.signed(call), AppendEntriesReplyProto.parser(), appendMillis(call));
     }
 
     /** Long enough for a narrow link. A connection that a firewall has forgotten is not waited for much longer than that. */

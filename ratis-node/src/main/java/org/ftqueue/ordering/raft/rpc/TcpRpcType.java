@@ -20,16 +20,18 @@ public final class TcpRpcType implements RpcType, ServerFactory {
     private final RecipientCheck self;
     private final PeerSecurity security;
     private final PeerServices services;
+    private final RoundTrips roundTrips;
 
     /** For Ratis, which asks it for a factory with parameters. */
     public TcpRpcType() {
-        this(null, null, null);
+        this(null, null, null, null);
     }
 
-    private TcpRpcType(RecipientCheck self, PeerSecurity security, PeerServices services) {
+    private TcpRpcType(RecipientCheck self, PeerSecurity security, PeerServices services, RoundTrips roundTrips) {
         this.self = self;
         this.security = security;
         this.services = services;
+        this.roundTrips = roundTrips;
     }
 
     /** To be used, listening there. */
@@ -46,7 +48,11 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-        return new TcpRpcType(RecipientCheck.of(parameters), PeerSecurity.of(parameters), PeerServices.of(parameters));
+        return new TcpRpcType(
+                RecipientCheck.of(parameters),
+                PeerSecurity.of(parameters),
+                PeerServices.of(parameters),
+                RoundTrips.of(parameters));
     }
 
     @Override
@@ -66,6 +72,6 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
-        return new Appender(leader, state, follower, self, services);
+        return new Appender(leader, state, follower, self, services, roundTrips);
     }
 }
