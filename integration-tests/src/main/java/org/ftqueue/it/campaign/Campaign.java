@@ -57,6 +57,9 @@ public final class Campaign implements AutoCloseable {
     /** So little that the short queues of the clients and workers go to disk, too. */
     private static final int ITEM_MEMORY_KIBIBYTES = 1;
 
+    /** Between the nodes in the second half of a run: enough for the leader to keep several entries in flight. */
+    private static final Duration DISTANCE = Duration.ofMillis(3);
+
     private static final int OUTSTANDING = 2;
     private static final int PAUSE_MILLIS = 10;
     private static final int QUEUES = 4;
@@ -146,6 +149,10 @@ public final class Campaign implements AutoCloseable {
             for (Plan.Step step : plan.steps()) {
                 if (backlog.violation().isPresent()) {
                     break;
+                }
+                if (strikes.size() == (plan.faults() + 1) / 2) {
+                    progress.accept("from now on the nodes are " + DISTANCE.toMillis() + " ms apart");
+                    cluster.links().setDistance(DISTANCE);
                 }
                 recorder.awaitFurtherAnswers(ANSWERS_BETWEEN_FAULTS);
                 // A second cluster gets the CPU time of the clients.

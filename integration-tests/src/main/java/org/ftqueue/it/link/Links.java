@@ -15,6 +15,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class Links implements AutoCloseable {
 
     /** Of the event loop. */
     private final Set<Stream> streams = new HashSet<>();
+
+    private volatile long distanceNanos;
 
     /** The address under which a place reaches a node; a node reaches itself where it listens. */
     public static String address(Link link) {
@@ -98,7 +101,8 @@ public final class Links implements AutoCloseable {
     }
 
     private Stream stream(Link link, Channel from, Channel to) {
-        Stream stream = new Stream(link, () -> condition(link), from, to);
+        boolean ofClients = link.from() == Link.CLIENTS || link.to() == Link.CLIENTS;
+        Stream stream = new Stream(link, () -> condition(link), () -> ofClients ? 0 : distanceNanos, from, to);
         streams.add(stream);
         to.closeFuture().addListener(closed -> {
             streams.remove(stream);
@@ -126,6 +130,11 @@ public final class Links implements AutoCloseable {
         onLoop(() -> List.copyOf(streams).stream()
                 .filter(stream -> links.contains(stream.link()))
                 .forEach(Stream::pass));
+    }
+
+    /** From now on everything between two nodes takes at least this long, also on a good link. */
+    public void setDistance(Duration oneWay) {
+        distanceNanos = oneWay.toNanos();
     }
 
     /** Breaks every connection that uses one of these links; both ends hear of it at once. */

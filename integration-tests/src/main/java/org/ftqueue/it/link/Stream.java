@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** One direction of one connection: takes what arrives at one end and hands it to the other when the link lets it. */
@@ -18,6 +19,7 @@ final class Stream extends ChannelInboundHandlerAdapter {
 
     private final Link link;
     private final Supplier<Condition> condition;
+    private final LongSupplier distanceNanos;
     private final Channel from;
     private final Channel to;
     private final Deque<Held> held = new ArrayDeque<>();
@@ -25,13 +27,17 @@ final class Stream extends ChannelInboundHandlerAdapter {
     private long lastDueNanos;
     private ScheduledFuture<?> waiting;
 
-    /** @param bytes null for the end of the connection */
-    private record Held(ByteBuf bytes, long dueNanos) {}
+    /**
+     * @param bytes null for the end of the connection
+     * @param earliestNanos when it is due on a good link
+     */
+    private record Held(ByteBuf bytes, long earliestNanos, long dueNanos) {}
 
     /** All of one event loop, and only there. */
-    Stream(Link link, Supplier<Condition> condition, Channel from, Channel to) {
+    Stream(Link link, Supplier<Condition> condition, LongSupplier distanceNanos, Channel from, Channel to) {
         this.link = link;
         this.condition = condition;
+        this.distanceNanos = distanceNanos;
         this.from = from;
         this.to = to;
         // Nobody would take it any more, nor give its memory back.
@@ -78,7 +84,7 @@ final class Stream extends ChannelInboundHandlerAdapter {
             due += TimeUnit.SECONDS.toNanos(count) / now.bytesPerSecond();
         }
         lastDueNanos = due;
-        held.add(new Held(bytes, due));
+        held.add(new Held(bytes, System.nanoTime() + distanceNanos.getAsLong(), due));
         heldBytes += count;
         pass();
     }
@@ -91,7 +97,9 @@ final class Stream extends ChannelInboundHandlerAdapter {
         }
         while (!held.isEmpty() && !condition.get().cut() && to.isWritable()) {
             boolean good = condition.get().equals(Condition.GOOD);
-            long left = good ? 0 : held.peek().dueNanos() - System.nanoTime();
+            Held first = held.element();
+            long left = (good ? first.earliestNanos() : Math.max(first.earliestNanos(), first.dueNanos()))
+                    - System.nanoTime();
             if (left > 0) {
                 waiting = from.eventLoop().schedule(this::pass, left, TimeUnit.NANOSECONDS);
                 break;
