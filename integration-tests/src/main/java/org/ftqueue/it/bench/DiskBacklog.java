@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.ftqueue.it.bench.peer.NatsBacklog;
 import org.ftqueue.it.bench.peer.Peer;
 import org.ftqueue.it.bench.peer.RabbitBacklog;
@@ -35,10 +34,7 @@ public final class DiskBacklog {
 
     /** Runs it with the megabytes in one queue, in a thousand, and of the drain that keeps items, and the seconds for a rate. */
     public static void main(String[] args) throws Exception {
-        List<Double> numbers = Stream.of(args)
-                .filter(argument -> !argument.startsWith("--"))
-                .map(Double::valueOf)
-                .toList();
+        List<Double> numbers = Parts.numbers(args);
         double one = numbers.isEmpty() ? 10_000 : numbers.get(0);
         double many = numbers.size() > 1 ? numbers.get(1) : 0.3 * one;
         double kept = numbers.size() > 2 ? numbers.get(2) : 0.1 * one;
@@ -122,9 +118,8 @@ public final class DiskBacklog {
 
     /** The baseline is the distribution in {@code ftq.baseline}, or else this one with all items in the heap. */
     private static BacklogSystem baseline(Distribution distribution) {
-        String other = System.getProperty("ftq.baseline");
-        return other == null
-                ? new FtqBacklog(distribution, FtqBacklog.SPEC.withItemMemory(0))
-                : new FtqBacklog(new Distribution(Path.of(other)), FtqBacklog.SPEC);
+        return Distribution.baseline()
+                .map(other -> new FtqBacklog(other, FtqBacklog.SPEC))
+                .orElseGet(() -> new FtqBacklog(distribution, FtqBacklog.SPEC.withItemMemory(0)));
     }
 }

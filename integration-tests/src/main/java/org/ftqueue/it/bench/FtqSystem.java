@@ -5,12 +5,13 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.link.Links;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 
 /** FTQueue as it ships: {@code FtqClient}, sessions, exactly once, replicated answers. */
-public final class FtqSystem implements MeasuredSystem {
+public final class FtqSystem implements LinkedSystem {
     static final String NAME = "FTQueue";
 
     private final TestCluster cluster;
@@ -36,6 +37,22 @@ public final class FtqSystem implements MeasuredSystem {
     @Override
     public FtqTarget connect(int connections) {
         return FtqTarget.connect(cluster.addresses(), connections);
+    }
+
+    @Override
+    public Links links() {
+        return cluster.links();
+    }
+
+    @Override
+    public int leader() {
+        return cluster.nodes().indexOf(cluster.awaitLeader());
+    }
+
+    @Override
+    public FtqTarget connectTo(int node, int connections) {
+        NodeAddress home = cluster.home(cluster.nodes().get(node));
+        return FtqTarget.connect(ClientOptions.of(List.of(home)).withOnlyThese().withFollowLeader(false), connections);
     }
 
     /** The same nodes without the client library. */

@@ -24,7 +24,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** Clients of FTQueue, whatever orders there, with a session each. */
-public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Workers, Target.Readable {
+public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Workers, Target.Readable, Target.Purgeable {
     private static final int QUEUES = 7;
 
     private final List<FtqClient> clients;
@@ -39,9 +39,13 @@ public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Wo
     }
 
     public static FtqTarget connect(List<NodeAddress> addresses, int connections) {
+        return connect(ClientOptions.of(addresses), connections);
+    }
+
+    static FtqTarget connect(ClientOptions options, int connections) {
         List<FtqClient> clients = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            clients.add(FtqClient.connect(ClientOptions.of(addresses)));
+            clients.add(FtqClient.connect(options));
         }
         // Each has a connection and a session before anything is measured: thousands of them take seconds.
         CompletableFuture.allOf(clients.stream()
@@ -94,6 +98,11 @@ public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Wo
     @Override
     public CompletableFuture<?> read(int slot) {
         return client(slot).read(new Size(queues.get(slot % QUEUES))).thenAccept(FtqTarget::requireApplied);
+    }
+
+    @Override
+    public void purge() {
+        queues.forEach(queue -> client(0).purge(queue).join());
     }
 
     private CompletableFuture<?> submit(int slot, QueueCommand command) {

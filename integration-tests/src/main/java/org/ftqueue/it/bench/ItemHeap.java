@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -22,10 +22,9 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Measures the heap that the state machine takes for each item of plain pushes, ready and delayed. Each figure comes from a JVM with
- * the options and jars of a node, so the system property {@value #BASELINE} can name another distribution to compare with.
+ * the options and jars of a node, so the system property {@code ftq.baseline} can name another distribution to compare with.
  */
 public final class ItemHeap {
-    private static final String BASELINE = "ftq.baseline";
     private static final List<Integer> BODY_BYTES = List.of(4, 100, 1024);
 
     private ItemHeap() {}
@@ -37,16 +36,16 @@ public final class ItemHeap {
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         int items = args.length > 0 ? Integer.parseInt(args[0]) : 300_000;
-        String baseline = System.getProperty(BASELINE);
-        Table table = new Table("item | body bytes | heap bytes" + (baseline == null ? "" : " | baseline | ratio"));
+        Optional<Distribution> baseline = Distribution.baseline();
+        Table table = new Table("item | body bytes | heap bytes" + (baseline.isEmpty() ? "" : " | baseline | ratio"));
         for (boolean delayed : List.of(false, true)) {
             for (int bodyBytes : BODY_BYTES) {
                 String state = delayed ? "delayed" : "ready";
                 double ours = measure(Distribution.ofSystemProperty(), items, bodyBytes, delayed);
-                if (baseline == null) {
+                if (baseline.isEmpty()) {
                     table.row("%s | %,d | %.1f", state, bodyBytes, ours);
                 } else {
-                    double theirs = measure(new Distribution(Path.of(baseline)), items, bodyBytes, delayed);
+                    double theirs = measure(baseline.get(), items, bodyBytes, delayed);
                     table.row("%s | %,d | %.1f | %.1f | **%.2f**", state, bodyBytes, ours, theirs, ours / theirs);
                 }
             }

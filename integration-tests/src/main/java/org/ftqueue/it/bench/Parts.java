@@ -13,4 +13,12 @@ final class Parts {
         List<String> named = Stream.of(flags).filter(List.of(args)::contains).toList();
         return flag -> named.isEmpty() || named.contains(flag);
     }
+
+    /** Returns the arguments that are not flags. */
+    static List<Double> numbers(String[] args) {
+        return Stream.of(args)
+                .filter(argument -> !argument.startsWith("--"))
+                .map(Double::valueOf)
+                .toList();
+    }
 }

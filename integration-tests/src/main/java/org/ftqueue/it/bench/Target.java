@@ -47,6 +47,12 @@ public interface Target extends AutoCloseable {
         CompletableFuture<?> read(int slot);
     }
 
+    /** A system whose queues can be emptied. */
+    interface Purgeable extends Target {
+        /** Deletes the items of all queues, except those that workers hold. Blocks. */
+        void purge() throws Exception;
+    }
+
     @Override
     void close();
 }

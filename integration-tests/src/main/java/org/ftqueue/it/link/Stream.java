@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** One direction of one connection: takes what arrives at one end and hands it to the other when the link lets it. */
 final class Stream extends ChannelInboundHandlerAdapter {
-    /** More than this waits in the sender's socket, as on any slow link. */
+    /** More than this waits in the sender's socket if the link is cut or narrow, or the receiver does not keep up. */
     private static final int MOST_HELD_BYTES = 1 << 20;
 
     private final Link link;
@@ -73,7 +73,7 @@ final class Stream extends ChannelInboundHandlerAdapter {
         if (now.equals(Condition.GOOD)) {
             lastDueNanos = System.nanoTime();
         }
-        long due = Math.max(lastDueNanos, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(now.delayMillis()));
+        long due = Math.max(lastDueNanos, System.nanoTime() + now.delay().toNanos());
         if (now.bytesPerSecond() > 0) {
             due += TimeUnit.SECONDS.toNanos(count) / now.bytesPerSecond();
         }
@@ -104,7 +104,10 @@ final class Stream extends ChannelInboundHandlerAdapter {
                 to.writeAndFlush(next.bytes());
             }
         }
-        from.config().setAutoRead(heldBytes < MOST_HELD_BYTES);
+        // A limit on bytes that only wait for their time would be a limit on the bandwidth.
+        Condition now = condition.get();
+        boolean congested = now.cut() || now.bytesPerSecond() > 0 || !to.isWritable();
+        from.config().setAutoRead(!congested || heldBytes < MOST_HELD_BYTES);
     }
 
     /** Throws away what was on its way. */

@@ -47,6 +47,11 @@ public record Distribution(Path home, Optional<Path> before) {
         return new Distribution(Path.of(home).toAbsolutePath().normalize());
     }
 
+    /** Returns the distribution to compare with, if the system property {@code ftq.baseline} names one. */
+    public static Optional<Distribution> baseline() {
+        return Optional.ofNullable(System.getProperty("ftq.baseline")).map(home -> new Distribution(Path.of(home)));
+    }
+
     /** The command line of a node, without going through a shell script: its process id is the node's. */
     public List<String> nodeCommand(String... arguments) {
         return nodeCommand(List.of(), arguments);

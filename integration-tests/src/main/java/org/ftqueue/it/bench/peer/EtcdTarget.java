@@ -20,7 +20,7 @@ import org.ftqueue.it.bench.Target;
 import org.ftqueue.it.protocol.Octets;
 
 /** An item is a key of its own below that of its queue. Three calls of etcd's {@code KV} service, without its schema. */
-final class EtcdTarget implements Target.OfItems, Target.Queues, Target.Readable {
+final class EtcdTarget implements Target.OfItems, Target.Queues, Target.Readable, Target.Purgeable {
     private static final int QUEUES = 7;
     private static final int SLOTS = 1 << 14;
     private static final MethodDescriptor<byte[], byte[]> PUT = method("Put");
@@ -65,6 +65,12 @@ final class EtcdTarget implements Target.OfItems, Target.Queues, Target.Readable
     @Override
     public CompletableFuture<?> read(int slot) {
         return call(slot, RANGE, message("queue-" + slot % QUEUES, new byte[0]));
+    }
+
+    /** The second field of this request is the end of the range, and a dot follows a hyphen in ASCII. */
+    @Override
+    public void purge() {
+        call(0, DELETE, message("queue-", "queue.".getBytes(StandardCharsets.UTF_8))).join();
     }
 
     private static byte[] message(String key, byte[] value) {

@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,28 @@ public final class ForeignServers implements AutoCloseable {
                 return socket.isConnected();
             }
         });
+    }
+
+    /** Waits until one of the servers on these ports leads, and returns its place in the list. A failed question is asked again. */
+    static int awaitLeader(List<Integer> ports, Leads leads) {
+        return Awaitility.await("a leader")
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(
+                        () -> {
+                            for (int port : ports) {
+                                if (leads.at(port)) {
+                                    return ports.indexOf(port);
+                                }
+                            }
+                            return -1;
+                        },
+                        node -> node >= 0);
+    }
+
+    /** Asks a server whether it leads. */
+    interface Leads {
+        boolean at(int port) throws Exception;
     }
 
     public static int freePort() throws IOException {

@@ -105,6 +105,10 @@ final class RabbitChannel {
         }
     }
 
+    void purge() throws IOException {
+        channel.queuePurge(QUEUE);
+    }
+
     void close() {
         connection.abort();
     }

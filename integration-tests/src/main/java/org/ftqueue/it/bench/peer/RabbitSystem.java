@@ -12,22 +12,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.ftqueue.it.bench.MeasuredSystem;
+import org.ftqueue.it.bench.LinkedSystem;
 import org.ftqueue.it.bench.Target;
+import org.ftqueue.it.link.Links;
 
 /** Three nodes and one quorum queue, which forces its log to the disk before it confirms, by default. */
-public final class RabbitSystem implements MeasuredSystem {
-    private static final int NODES = 3;
+public final class RabbitSystem implements LinkedSystem {
     private static final Path INSTALLED = Path.of("/usr/lib/rabbitmq/lib");
 
     private final ForeignServers servers = new ForeignServers("rabbitmq");
     private final Path programs;
     private final List<Integer> ports;
     private final int mapperPort;
+    private final PeerNetwork network;
 
     public RabbitSystem() throws IOException {
+        this(PeerNetwork.direct());
+    }
+
+    RabbitSystem(PeerNetwork network) throws IOException {
+        this.network = network;
         try (Stream<Path> versions = Files.list(INSTALLED)) {
             programs = versions.findFirst().orElseThrow().resolve("sbin");
         }
@@ -45,7 +54,7 @@ public final class RabbitSystem implements MeasuredSystem {
         }
         for (int node = 1; node < NODES; node++) {
             control(node, "stop_app");
-            control(node, "join_cluster", "r0@localhost");
+            control(node, "join_cluster", name(0));
             control(node, "start_app");
         }
     }
@@ -53,6 +62,11 @@ public final class RabbitSystem implements MeasuredSystem {
     /** Returns the AMQP port of the first node. A queue that is declared there has its leader there. */
     public int firstPort() {
         return ports.get(0);
+    }
+
+    /** The host in a node's name is where the others ask the port mapper for its port, and then connect. */
+    private String name(int node) {
+        return "r" + node + "@" + network.advertised(node);
     }
 
     private String program(String name) {
@@ -64,10 +78,11 @@ public final class RabbitSystem implements MeasuredSystem {
         Path own = Files.createDirectories(servers.directory().resolve("r" + node));
         Map<String, String> variables = new HashMap<>();
         variables.put("HOME", servers.directory().toString());
-        variables.put("ERL_EPMD_ADDRESS", "127.0.0.1");
+        variables.put("ERL_EPMD_ADDRESS", IntStream.range(0, NODES).mapToObj(network::advertised).distinct().collect(Collectors.joining(",")));
         variables.put("ERL_EPMD_PORT", Integer.toString(mapperPort));
-        variables.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {127,0,0,1}");
-        variables.put("RABBITMQ_NODENAME", "r" + node + "@localhost");
+        variables.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {" + network.home(node).replace('.', ',') + "}");
+        variables.put("RABBITMQ_USE_LONGNAME", "true");
+        variables.put("RABBITMQ_NODENAME", name(node));
         variables.put("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1");
         variables.put("RABBITMQ_NODE_PORT", ports.get(node).toString());
         variables.put("RABBITMQ_DIST_PORT", ports.get(NODES + node).toString());
@@ -83,39 +98,63 @@ public final class RabbitSystem implements MeasuredSystem {
         return variables;
     }
 
-    private void awaitStarted(int node) {
-        Awaitility.await("RabbitMQ")
-                .atMost(Duration.ofMinutes(5))
-                .ignoreExceptions()
-                .until(() -> {
-                    control(node, "await_startup");
-                    return true;
-                });
+    /** A node refuses to start if its distribution port is in use at any address, so its links open after it listens for clients. */
+    private void awaitStarted(int node) throws IOException {
+        Awaitility.await("RabbitMQ").atMost(Duration.ofMinutes(5)).ignoreExceptions().until(() -> {
+            open(node).close();
+            return true;
+        });
+        network.open(node, ports.get(NODES + node));
+        control(node, "await_startup");
     }
 
-    private void control(int node, String... words) throws IOException {
-        List<String> command = new ArrayList<>(List.of(program("rabbitmqctl"), "-q", "-n", "r" + node + "@localhost"));
+    private String control(int node, String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of(program("rabbitmqctl"), "-q", "-n", name(node)));
         command.addAll(List.of(words));
-        run(node, command);
+        return run(node, command);
     }
 
-    private void run(int node, List<String> command) throws IOException {
+    /** Returns the output of the command. */
+    private String run(int node, List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(servers.directory().resolve("control").toFile());
         builder.environment().putAll(variables(node));
-        if (builder.start().onExit().join().exitValue() != 0) {
-            throw new IOException(
-                    command + ": " + Files.readString(servers.directory().resolve("control")));
+        int code = builder.start().onExit().join().exitValue();
+        String output = Files.readString(servers.directory().resolve("control"));
+        if (code != 0) {
+            throw new IOException(command + ": " + output);
         }
+        return output;
     }
 
     @Override
     public Target connect(int connections) throws IOException {
+        return connect(connections, IntUnaryOperator.identity());
+    }
+
+    @Override
+    public Links links() {
+        return network.links();
+    }
+
+    /** Returns the leader of the queue, or the first node before the queue is declared. */
+    @Override
+    public int leader() throws IOException {
+        String leader = control(0, "list_queues", "leader");
+        return IntStream.range(0, NODES).filter(node -> leader.contains(name(node))).findFirst().orElse(0);
+    }
+
+    @Override
+    public Target.Purgeable connectTo(int node, int connections) throws IOException {
+        return connect(connections, connection -> node);
+    }
+
+    private RabbitTarget connect(int connections, IntUnaryOperator nodeOfConnection) throws IOException {
         List<RabbitChannel> channels = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
             try {
-                channels.add(new RabbitChannel(open(i)));
+                channels.add(new RabbitChannel(open(nodeOfConnection.applyAsInt(i))));
             } catch (TimeoutException e) {
                 throw new IOException(e);
             }
@@ -145,5 +184,6 @@ public final class RabbitSystem implements MeasuredSystem {
             // That is what was wanted.
         }
         servers.close();
+        network.close();
     }
 }

@@ -5,38 +5,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
-import org.ftqueue.it.bench.MeasuredSystem;
+import org.ftqueue.it.bench.LinkedSystem;
 import org.ftqueue.it.bench.Target;
+import org.ftqueue.it.link.Links;
 import org.ftqueue.it.process.Distribution;
 
 /** Three servers with the JVM options of our nodes; each forces its log to the disk before it answers, by default. */
-public final class ZooKeeperSystem implements MeasuredSystem {
-    private static final int NODES = 3;
-
+public final class ZooKeeperSystem implements LinkedSystem {
     private final ForeignServers servers = new ForeignServers("zookeeper");
-    private final String addresses;
+    private final List<Integer> clientPorts;
+    private final PeerNetwork network;
 
-    public ZooKeeperSystem(Distribution distribution) throws IOException {
+    ZooKeeperSystem(Distribution distribution, PeerNetwork network) throws IOException {
+        this.network = network;
         List<Integer> ports = ForeignServers.freePorts(3 * NODES);
-        addresses = ports.subList(0, NODES).stream()
-                .map(port -> "127.0.0.1:" + port)
-                .collect(Collectors.joining(","));
+        clientPorts = ports.subList(0, NODES);
         for (int node = 0; node < NODES; node++) {
             Path data = Files.createDirectory(servers.directory().resolve("data-" + node));
             Files.writeString(data.resolve("myid"), Integer.toString(node + 1));
             Path config =
                     Files.writeString(servers.directory().resolve("zoo-" + node + ".cfg"), config(data, ports, node));
+            network.open(node, ports.get(NODES + node), ports.get(2 * NODES + node));
             servers.startJava(
                     distribution,
                     List.of("-Dzookeeper.jmx.log4j.disable=true"),
                     QuorumPeerMain.class,
                     config.toString());
         }
-        ports.subList(0, NODES).forEach(servers::awaitListening);
+        clientPorts.forEach(servers::awaitListening);
     }
 
-    private static String config(Path data, List<Integer> ports, int self) {
+    private String config(Path data, List<Integer> ports, int self) {
         StringBuilder config = new StringBuilder();
         config.append("tickTime=2000\ninitLimit=10\nsyncLimit=5\nmaxClientCnxns=0\nadmin.enableServer=false\n");
         config.append("dataDir=").append(data).append('\n');
@@ -44,7 +45,7 @@ public final class ZooKeeperSystem implements MeasuredSystem {
                 .append(ports.get(self))
                 .append('\n');
         for (int node = 0; node < NODES; node++) {
-            config.append("server.").append(node + 1).append("=127.0.0.1:");
+            config.append("server.").append(node + 1).append('=').append(network.address(self, node)).append(':');
             config.append(ports.get(NODES + node))
                     .append(':')
                     .append(ports.get(2 * NODES + node))
@@ -55,11 +56,32 @@ public final class ZooKeeperSystem implements MeasuredSystem {
 
     @Override
     public Target connect(int connections) throws IOException {
-        return new ZooKeeperTarget(addresses, connections);
+        return new ZooKeeperTarget(addresses(clientPorts), connections);
+    }
+
+    @Override
+    public Links links() {
+        return network.links();
+    }
+
+    @Override
+    public int leader() {
+        return ForeignServers.awaitLeader(
+                clientPorts, port -> FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr").contains("Mode: leader"));
+    }
+
+    @Override
+    public Target.Purgeable connectTo(int node, int connections) throws IOException {
+        return new ZooKeeperTarget(addresses(List.of(clientPorts.get(node))), connections);
+    }
+
+    private static String addresses(List<Integer> ports) {
+        return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
     }
 
     @Override
     public void close() {
         servers.close();
+        network.close();
     }
 }

@@ -10,17 +10,19 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.ftqueue.it.bench.Target;
 
 /** The queue of ZooKeeper's recipes: an item is a sequential node below that of its queue. */
-final class ZooKeeperTarget implements Target.OfItems, Target.Queues, Target.Readable {
+final class ZooKeeperTarget implements Target.OfItems, Target.Queues, Target.Readable, Target.Purgeable {
     private static final int QUEUES = 7;
     private static final int SLOTS = 1 << 14;
     private static final int SESSION_MILLIS = 10_000;
     private static final int CONNECT_SECONDS = 30;
+    private static final int DELETIONS_AT_ONCE = 2_000;
 
     private final List<ZooKeeper> clients = new ArrayList<>();
 
@@ -101,6 +103,19 @@ final class ZooKeeperTarget implements Target.OfItems, Target.Queues, Target.Rea
         AsyncCallback.DataCallback answered = (code, path, context, data, stat) -> complete(read, code, data);
         client(slot).getData(path(slot), false, answered, null);
         return read;
+    }
+
+    @Override
+    public void purge() throws KeeperException, InterruptedException {
+        for (int queue = 0; queue < QUEUES; queue++) {
+            String parent = path(queue);
+            List<Op> deletions = client(0).getChildren(parent, false).stream()
+                    .map(item -> Op.delete(parent + "/" + item, -1))
+                    .toList();
+            for (int from = 0; from < deletions.size(); from += DELETIONS_AT_ONCE) {
+                client(0).multi(deletions.subList(from, Math.min(from + DELETIONS_AT_ONCE, deletions.size())));
+            }
+        }
     }
 
     @Override
