@@ -24,6 +24,9 @@ public final class NetworkSpeed {
     private static final int CLIENTS = 64;
     private static final double SETTLING_SECONDS = 0.5;
 
+    /** For loads with megabytes in flight, under which one operation can take half a second. */
+    private static final double LONG_SETTLING_SECONDS = 1;
+
     private static final Workload ONE = pushes(1, 1);
     private static final Workload MANY = pushes(1, CLIENTS);
 
@@ -144,8 +147,9 @@ public final class NetworkSpeed {
                         .add(RoundTrip.measure(system.links()));
             }
             for (Workload load : loads) {
-                measure(target, load, SETTLING_SECONDS, seconds)
-                        .ifPresent(figures -> record(new Row(roundTrip, load, name), figures));
+                boolean heavy = load.outstanding() > CLIENTS || LARGE.contains(load);
+                measure(target, load, heavy ? LONG_SETTLING_SECONDS : SETTLING_SECONDS, seconds)
+                        .ifPresent(figures -> count(new Row(roundTrip, load, name), figures));
             }
             // Some clients open and close their sessions one after the other.
             RoundTrip.NONE.applyTo(system.links());
@@ -168,7 +172,7 @@ public final class NetworkSpeed {
         return Optional.of(ClosedLoop.run(operation.get(), load.outstanding(), settlingSeconds, seconds));
     }
 
-    private void record(Row row, ClosedLoop.Figures figures) {
+    private void count(Row row, ClosedLoop.Figures figures) {
         results.computeIfAbsent(row, none -> new Runs()).add(row.toString(), figures);
         if (figures.failures() > 0) {
             problems.add(row + ": " + figures.failures() + " operations failed");

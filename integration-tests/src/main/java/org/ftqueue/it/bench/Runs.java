@@ -37,6 +37,11 @@ public final class Runs {
         return Spread.of(figures, ClosedLoop.Figures::p50Micros).median();
     }
 
+    /** Returns the number of operations that failed, in all repetitions. */
+    long failures() {
+        return figures.stream().mapToLong(ClosedLoop.Figures::failures).sum();
+    }
+
     /** Three cells: operations a second as median, minimum and maximum; milliseconds p50; p99. */
     public String cells() {
         double p99Micros = Spread.of(figures, ClosedLoop.Figures::p99Micros).median();

@@ -9,7 +9,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +101,23 @@ class LinksTest {
         say(caller, 1, 2, 3);
         assertHears(called, 1, 2, 3);
         assertThat(System.nanoTime() - begin).isGreaterThanOrEqualTo(2_000_000L * A_WHILE_MILLIS);
+    }
+
+    @Test
+    void aSlowLinkHoldsAnyNumberOfBytes() throws Exception {
+        // More than the buffers of the sockets hold.
+        byte[] bytes = new byte[48 << 20];
+        new Random(1).nextBytes(bytes);
+        links.set(List.of(THERE), Condition.slow(Duration.ofHours(1)));
+        FutureTask<Void> writing = new FutureTask<>(() -> {
+            caller.getOutputStream().write(bytes);
+            return null;
+        });
+        new Thread(writing).start();
+        writing.get();
+
+        links.set(List.of(THERE), Condition.GOOD);
+        assertThat(Arrays.mismatch(called.getInputStream().readNBytes(bytes.length), bytes)).isEqualTo(-1);
     }
 
     @Test
