@@ -353,7 +353,10 @@ final class EntryBatcher {
             expected = requests - requests / 8;
             inFlightBytes.addAndGet(-batch.bytes().length);
             inFlight.decrementAndGet();
-            sendSoon();
+            // Whoever adds a request after this look sees the room.
+            if (waitingCount.get() > 0) {
+                sendSoon();
+            }
         }
     }
 

@@ -9,12 +9,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.ftqueue.Slow;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.raft.rpc.DistantLink;
+import org.ftqueue.ordering.raft.rpc.PlayedLeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,7 @@ class DistantFollowerTest {
     Path directory;
 
     private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
+    private int followerPort;
     private DistantLink link;
     private TestServer leader;
     private TestServer follower;
@@ -40,7 +45,8 @@ class DistantFollowerTest {
     void start() throws Exception {
         NodeConfig n1 = TestServer.node("n1");
         NodeConfig n2 = TestServer.node("n2");
-        link = new DistantLink(n2.raftPort());
+        followerPort = n2.raftPort();
+        link = new DistantLink(followerPort);
         List<NodeConfig> nodes = List.of(n1, new NodeConfig(n2.id(), "127.0.0.1", link.port(), 1));
         follower = TestServer.start(
                 CONFIG, n2, nodes, directory.resolve("n2"), TestServer.onDisk(() -> disk), TestServer.NEVER_MILLIS);
@@ -128,6 +134,24 @@ class DistantFollowerTest {
         disk.complete(null);
         assertThat(committed).allMatch(CompletableFuture::join);
         assertSameLogs();
+    }
+
+    /** Stepping down holds the monitor and waits for the appenders to end. */
+    @Test
+    void anAppenderThatHearsOfANewTermDoesNotWaitForTheMonitor() throws Exception {
+        RaftServer.Division deposed = leader.division();
+        long term = deposed.getInfo().getCurrentTerm();
+        RaftPeerId next = RaftPeers.id(new NodeId("n3"), 1);
+        synchronized (deposed) {
+            try (PlayedLeader successor = PlayedLeader.connect(
+                    false, followerPort, TestServer.GROUP, next, follower.ratis().getId())) {
+                successor.append(term + 1, null, List.of()).get();
+            }
+            int before = link.appendsWithEntries();
+            var unused = leader.write("late");
+            await().until(() -> link.appendsWithEntries() > before + 1);
+        }
+        await().until(() -> deposed.getInfo().getCurrentTerm() > term);
     }
 
     /** It would reply out of order, and from two threads at once. */

@@ -101,6 +101,15 @@ final class Appender extends LogAppenderBase {
         }
     }
 
+    /**
+     * Unlike Ratis' own method, this one does not take the division's monitor. A leader that steps down holds the monitor and waits 5 s
+     * for its appenders to end, so the second appender to hear of the new term would block the node for that long.
+     */
+    @Override
+    public boolean onFollowerTerm(long followerTerm) {
+        return isRunning() && getLeaderState().onFollowerTerm(getFollower(), followerTerm);
+    }
+
     /** Entries in flight do not count. */
     @Override
     public boolean hasAppendEntries() {
@@ -232,16 +241,15 @@ final class Appender extends LogAppenderBase {
             } else {
                 heartbeats.requestEnded();
             }
-            received(answered.request(), answered.sent(), answered.answer());
+            return received(answered.request(), answered.sent(), answered.answer());
         } else if (window.size() < timing.mostAppends() && window.bytes() < MOST_BYTES && hasAppendEntries()) {
             return append(entriesRequest());
-        } else {
-            park(RETRY_MILLIS);
         }
+        park(RETRY_MILLIS);
         return true;
     }
 
-    /** Returns false if there is no call to make. */
+    /** Returns false if there is no call to make, or the follower has a newer term. */
     private boolean append(AppendEntriesRequestProto call) throws IOException {
         if (call == null) {
             return false;
@@ -257,15 +265,15 @@ final class Appender extends LogAppenderBase {
             CompletableFuture<AppendEntriesReplyProto> reply = ((TcpRaftRpc) getServerRpc()).startAppend(call);
             window.add(new AppendWindow.Append(call, sent, reply));
             reply.whenComplete((answer, failure) -> LockSupport.unpark(runner));
-        } else {
-            AppendEntriesReplyProto reply = getServerRpc().appendEntries(call);
-            heartbeats.requestEnded();
-            received(call, sent, reply);
+            return true;
         }
-        return true;
+        AppendEntriesReplyProto reply = getServerRpc().appendEntries(call);
+        heartbeats.requestEnded();
+        return received(call, sent, reply);
     }
 
-    private void received(AppendEntriesRequestProto call, Timestamp sent, AppendEntriesReplyProto reply)
+    /** Returns whether the follower accepts this leader. */
+    private boolean received(AppendEntriesRequestProto call, Timestamp sent, AppendEntriesReplyProto reply)
             throws IOException {
         FollowerInfo follower = getFollower();
         boolean heartbeat = call.getEntriesCount() == 0;
@@ -295,6 +303,7 @@ final class Appender extends LogAppenderBase {
         if (!heartbeat) {
             newsMillis = NEWS_MILLIS;
         }
+        return reply.getResult() != AppendResult.NOT_LEADER;
     }
 
     /** Null if the follower needs a snapshot first. */
