@@ -53,8 +53,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', peer: 'n3', severity: 'warning'}
             exp_annotations:
-              summary: 'The leader has not heard n3 for 4m 30s'
-              description: 'Start n3 or mend its network; if its machine is lost, ''ftq cluster replace'' puts another in its place.'
+              summary: 'The leader has not heard from n3 for 4m 30s'
+              description: 'Start n3 or fix its network; if its machine is lost, ''ftq cluster replace'' puts another in its place.'
       - {eval_time: 15m, alertname: FtqueueMemberMissing, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -66,7 +66,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', peer: 'n3', severity: 'warning'}
             exp_annotations:
               summary: 'n3 is 5000 log entries behind'
-              description: 'Look whether the disk, the processor or the network of n3 is too slow; until it has caught up, one more failure may stop the cluster.'
+              description: 'Check whether the disk, the CPU or the network of n3 is too slow; until it has caught up, one more failure may stop the cluster.'
       - {eval_time: 20m, alertname: FtqueueReplicaBehind, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -78,7 +78,7 @@ tests:
           - exp_labels: {job: 'ftqueue', severity: 'warning'}
             exp_annotations:
               summary: 'Cluster ftqueue changed its leader 11 times in 15 minutes'
-              description: 'Look for slow disks, full processors and lost packets with ''ftq doctor''; where the network is slow, raise the election timeouts.'
+              description: 'Look for slow disks, saturated CPUs and lost packets with ''ftq doctor''; where the network is slow, raise the election timeouts.'
       - {eval_time: 40m, alertname: FtqueueLeaderChangesOften, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -89,7 +89,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
-              summary: 'The certificate of n1:7301 ends in 9d 23h 55m 0s'
+              summary: 'The certificate of n1:7301 expires in 9d 23h 55m 0s'
               description: 'Renew it with ''ftq cert renew''; the node reads the new file without a restart.'
       - {eval_time: 15m, alertname: FtqueueCertificateEnds, exp_alerts: []}
   - interval: 1m
@@ -114,7 +114,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
               summary: 'Node n1:7301 has damaged or missing chunks, and gets no copy'
-              description: 'Start the nodes that are down, since they may have a good copy; /readyz?verbose names the chunks.'
+              description: 'Start the nodes that are down, since they may have a valid copy; /readyz?verbose names the chunks.'
       - {eval_time: 20m, alertname: FtqueueChunksMissing, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -150,7 +150,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'critical'}
             exp_annotations:
               summary: 'Node n1:7301 has little disk or memory left, and refuses pushes while it leads'
-              description: 'Let consumers take items or purge what nobody needs, and give the node more disk or heap.'
+              description: 'Let consumers take items or purge unneeded ones, and give the node more disk or heap.'
       - {eval_time: 15m, alertname: FtqueueShortOfRoom, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -163,7 +163,7 @@ tests:
           - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
             exp_annotations:
               summary: 'The disk of n1:7301 has 5% left'
-              description: 'Make room on it or give it more, before the node refuses pushes.'
+              description: 'Free space on it or enlarge it before the node refuses pushes.'
       - {eval_time: 20m, alertname: FtqueueDiskFills, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -201,7 +201,7 @@ tests:
           - exp_labels: {job: 'ftqueue', queue: 'jobs', severity: 'warning'}
             exp_annotations:
               summary: 'An item of queue ''jobs'' has been ready for 1h 5m 0s'
-              description: 'Look whether its workers run, and start more if they do; ''ftq queue show'' tells what they have and how fast they are.'
+              description: 'Check whether its workers run, and start more if they do; ''ftq queue show'' tells what they have and how fast they are.'
       - {eval_time: 25m, alertname: FtqueueItemsWaitLong, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -214,7 +214,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: 'ftqueue', queue: 'jobs', severity: 'warning'}
             exp_annotations:
-              summary: 'Items of queue ''jobs'' were given up'
+              summary: 'Items of queue ''jobs'' were dead-lettered'
               description: 'Read why they failed with ''ftq queue items LABEL --state dead'', fix that, and return them with ''ftq queue retry LABEL --all''.'
       - {eval_time: 30m, alertname: FtqueueDeadLetters, exp_alerts: []}
   - interval: 1m

@@ -35,8 +35,8 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: The leader has not heard {{ $labels.peer }} for {{ $value | humanizeDuration }}
-          description: Start {{ $labels.peer }} or mend its network; if its machine is lost, 'ftq cluster replace' puts another in its place.
+          summary: The leader has not heard from {{ $labels.peer }} for {{ $value | humanizeDuration }}
+          description: Start {{ $labels.peer }} or fix its network; if its machine is lost, 'ftq cluster replace' puts another in its place.
 
       - alert: FtqueueReplicaBehind
         expr: ftqueue_raft_follower_lag_entries > 1000
@@ -44,20 +44,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.peer }} is {{ $value }} log entries behind"
-          description: Look whether the disk, the processor or the network of {{ $labels.peer }} is too slow; until it has caught up, one more failure may stop the cluster.
+          description: Check whether the disk, the CPU or the network of {{ $labels.peer }} is too slow; until it has caught up, one more failure may stop the cluster.
 
       - alert: FtqueueLeaderChangesOften
         expr: max by (job) (increase(ftqueue_raft_leader_changes_total[15m])) > 4
         labels: {severity: warning}
         annotations:
           summary: Cluster {{ $labels.job }} changed its leader {{ $value | humanize }} times in 15 minutes
-          description: Look for slow disks, full processors and lost packets with 'ftq doctor'; where the network is slow, raise the election timeouts.
+          description: Look for slow disks, saturated CPUs and lost packets with 'ftq doctor'; where the network is slow, raise the election timeouts.
 
       - alert: FtqueueCertificateEnds
         expr: ftqueue_certificate_end_time_seconds - time() < 30 * 86400
         labels: {severity: warning}
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
+          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: Renew it with 'ftq cert renew'; the node reads the new file without a restart.
 
       - alert: FtqueueCertificateRenewalRefused
@@ -75,7 +75,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Node {{ $labels.instance }} has little disk or memory left, and refuses pushes while it leads
-          description: Let consumers take items or purge what nobody needs, and give the node more disk or heap.
+          description: Let consumers take items or purge unneeded ones, and give the node more disk or heap.
 
       - alert: FtqueueDiskFills
         expr: ftqueue_disk_free_bytes / ftqueue_disk_size_bytes < 0.1
@@ -83,7 +83,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} left
-          description: Make room on it or give it more, before the node refuses pushes.
+          description: Free space on it or enlarge it before the node refuses pushes.
 
       - alert: FtqueueItemsRefused
         expr: sum by (job, reason) (increase(ftqueue_rejections_total{reason=~"LIMIT_EXCEEDED|NO_SPACE|MAILBOX_FULL"}[5m])) > 0
@@ -112,7 +112,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Node {{ $labels.instance }} has damaged or missing chunks, and gets no copy
-          description: Start the nodes that are down, since they may have a good copy; /readyz?verbose names the chunks.
+          description: Start the nodes that are down, since they may have a valid copy; /readyz?verbose names the chunks.
 
       - alert: FtqueueChunksRepaired
         expr: increase(ftqueue_chunks_repaired_total[10m]) > 0
@@ -140,7 +140,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: An item of queue '{{ $labels.queue }}' has been ready for {{ $value | humanizeDuration }}
-          description: Look whether its workers run, and start more if they do; 'ftq queue show' tells what they have and how fast they are.
+          description: Check whether its workers run, and start more if they do; 'ftq queue show' tells what they have and how fast they are.
 
       - alert: FtqueuePausedQueueWaits
         expr: >-
@@ -160,5 +160,5 @@ groups:
           max by (job) (delta(sum by (job, instance) (ftqueue_queue_dead_items)[15m:1m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: Items of queue '{{ $labels.queue }}' were given up
+          summary: Items of queue '{{ $labels.queue }}' were dead-lettered
           description: Read why they failed with 'ftq queue items LABEL --state dead', fix that, and return them with 'ftq queue retry LABEL --all'.

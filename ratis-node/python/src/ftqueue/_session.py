@@ -81,7 +81,7 @@ class Request:
         self.settled, self.last_refusal = True, refusal
         conclusive = refusal.log_index and refusal.reason not in (Reason.SESSION_EXPIRED, Reason.OUT_OF_ORDER, Reason.NO_SPACE)
         if self.number and self.uncertain and not conclusive:
-            self.end_unknown("it was sent again and rejected")
+            self.end_unknown("the retry was rejected")
         else:
             self.finish(None, refusal.error())
 

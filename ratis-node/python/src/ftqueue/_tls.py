@@ -23,7 +23,7 @@ class Tls:
     def __init__(self, certificate: str, private_key: str, authority: str, access_key: str, cluster_name: str) -> None:
         self.access_key = _read("the access key", access_key, "ftqkey_").strip() if access_key else ""
         if access_key and not ACCESS_KEY.fullmatch(self.access_key):
-            raise ValueError("the access key is not valid: one begins with ftqkey_ and has 80 characters")
+            raise ValueError("the access key is not valid: a key begins with ftqkey_ and has 80 characters")
         if not (certificate or (access_key and authority)):
             raise ValueError("TLS needs a certificate, or an access key and the certificate of the cluster's CA as authority")
         if os.path.isdir(certificate):

@@ -235,7 +235,7 @@ class Worker:
     def _watch(self, now: float) -> None:
         if self._stopped and now > self._hurried_at + GRACE_SECONDS:
             for held in self._held:
-                self._ended(held, WorkerFaultError("its handler did not end"))
+                self._ended(held, WorkerFaultError("its handler did not finish"))
         elapsed, self._watched_at = now - self._watched_at, now
         blocker = self._handlers.blocker(paused=elapsed > 3 * _TICK_SECONDS) if self._held else None
         if blocker is None or blocker is not self._blocker:
@@ -437,7 +437,7 @@ class Worker:
                     self._busy += not pause
                     pause = min(2 * pause or 0.1, 3.2)
                     if pause == 1.6:
-                        log.warning("the results of item %s wait: %s", item.id, error)
+                        log.warning("the results of item %s cannot be pushed yet: %s", item.id, error)
                 await asyncio.sleep(pause)
         finally:
             self._busy -= bool(pause)

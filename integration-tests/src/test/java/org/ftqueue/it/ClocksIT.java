@@ -169,7 +169,7 @@ class ClocksIT {
         assertThat(run.exitValue()).isEqualTo(1);
         assertThat(Files.readString(err))
                 .contains(
-                        "ftq: machine B died: it was ended by signal 9; the others go on\n",
+                        "ftq: machine B died: it was killed by signal 9; the others continue\n",
                         "ftq: the log of B ends at ");
         RecordedRun recorded = read(directory);
         isSound(recorded);
@@ -190,10 +190,10 @@ class ClocksIT {
         assertThat(run.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)).isTrue();
         assertThat(run.exitValue()).isEqualTo(130);
         assertThat(machines).noneMatch(ProcessHandle::isAlive);
-        assertThat(Files.readString(err)).containsPattern("ftq: the run was ended after [0-9.]+ s of 600.000 s\n");
+        assertThat(Files.readString(err)).containsPattern("ftq: the run was stopped after [0-9.]+ s of 600.000 s\n");
         RecordedRun recorded = read(directory);
         isSound(recorded);
-        assertThat(recorded.missing()).noneMatch(line -> line.contains("half a line"));
+        assertThat(recorded.missing()).noneMatch(line -> line.contains("is incomplete"));
         assertThat(recorded.durationNanos()).isLessThan(600 * RunSettings.SECOND);
         assertThat(directory.resolve("report.html")).isNotEmptyFile();
         assertThat(directory.resolve("report.md")).isNotEmptyFile();
@@ -217,7 +217,7 @@ class ClocksIT {
         Path directory = directory("slow");
         Path err = directory("err");
         Process run = start(err, "--wait", "1ms", "--out", directory.toString());
-        String line = "ftq: machines A, B and C did not start within 1 ms; --wait gives them longer";
+        String line = "ftq: machines A, B and C did not start within 1 ms; raise the timeout with --wait";
         endsWithNothingLeft(run, 7, err, line, directory);
     }
 

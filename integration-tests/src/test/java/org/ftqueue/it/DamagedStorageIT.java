@@ -82,7 +82,7 @@ class DamagedStorageIT {
         flip(vote, 3);
         assertRefused(
                 ftq.run("log", "verify", data.toString()),
-                vote + " is damaged at byte 0: not the last term and vote that this node gave");
+                vote + " is damaged at byte 0: the term and vote are not this node's latest");
         assertRefused(repair("--yes"), "cutting the tail of the log would not repair this: " + vote);
         flip(vote, 3);
 
@@ -97,8 +97,8 @@ class DamagedStorageIT {
         cluster.restart(node);
         cluster.awaitCaughtUp(node);
         assertThat(Files.readString(cluster.directory().resolve(node + ".log")))
-                .contains("node " + node + " was not stopped in order: " + torn)
-                .contains(" bytes of an entry that was being written; cleared away");
+                .contains("node " + node + " was not shut down cleanly: " + torn)
+                .contains(" bytes of an entry that was being written; cleaned up");
         SCENARIO.conclude();
     }
 

@@ -102,7 +102,7 @@ class HostileInputIT {
         try (peers;
                 SlowClient slow = new SlowClient(cluster.address(node))) {
             String told = "";
-            while (!told.contains("have been begun here")) {
+            while (!told.contains("incomplete messages exceed")) {
                 peers.add();
                 slow.sendPart();
                 told += peers.toldToFirst();

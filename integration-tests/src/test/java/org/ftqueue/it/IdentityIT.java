@@ -59,7 +59,8 @@ class IdentityIT {
 
         cluster.loseDisk(lost);
         assertThat(ftq("start", lost).err())
-                .startsWith("ftq: " + cluster.dataOf(lost) + " is empty; start " + lost + " with --bootstrap if");
+                .startsWith(
+                        "ftq: " + cluster.dataOf(lost) + " is empty; start " + lost + " with --bootstrap to create");
         Ended refused = ftq("start", lost, "--bootstrap");
         assertThat(refused.code()).isEqualTo(7);
         assertThat(refused.err())
@@ -85,7 +86,7 @@ class IdentityIT {
         }
         Awaitility.await()
                 .untilAsserted(() -> assertThat(cluster.log(node))
-                        .contains("node " + node + ": 127.0.0.1 calls its Raft port and does not speak as nodes do"));
+                        .contains("node " + node + ": 127.0.0.1 connected to the Raft port with another protocol"));
         SCENARIO.conclude();
     }
 
@@ -102,7 +103,7 @@ class IdentityIT {
         assertThat(refused.err())
                 .contains(
                         "n1 is at ",
-                        before + " by the log and at ",
+                        before + " in the log, but at ",
                         cluster.address(new NodeId("n1")).toString())
                 .contains("'ftq node readdress --config FILE --id n1'")
                 .hasLineCount(1);

@@ -111,8 +111,8 @@ class InstalledPackageIT {
                 .containsSubsequence("1", "hello", "world");
         assertThat(output)
                 .anyMatch(line -> line.startsWith("ftqueue: no node runs yet."))
-                .anyMatch(
-                        line -> line.startsWith("ftqueue: nodes go on in the version that they were started in: n1 "));
+                .anyMatch(line ->
+                        line.startsWith("ftqueue: nodes keep running the version that they were started with: n1 "));
     }
 
     @Test

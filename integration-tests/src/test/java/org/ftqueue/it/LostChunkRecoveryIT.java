@@ -53,13 +53,13 @@ class LostChunkRecoveryIT {
             FtqCommand.Ended refused = ftq.run("recover", data, "--apply", "--yes");
             assertThat(refused.code()).isOne();
             assertThat(refused.err())
-                    .containsPattern("no survivor has a good copy of chunk \\S+, so nothing was changed")
+                    .containsPattern("no survivor has a valid copy of chunk \\S+, so nothing was changed")
                     .contains("--allow-lost-chunks");
 
             FtqCommand.Ended recovered = ftq.run("recover", data, "--apply", "--yes", "--allow-lost-chunks");
             assertThat(recovered.code()).as(recovered.err()).isZero();
             assertThat(recovered.err())
-                    .containsPattern("No survivor has a good copy of chunk \\S+\\. ")
+                    .containsPattern("No survivor has a valid copy of chunk \\S+\\. ")
                     .contains("'ftq queue skip-lost'");
 
             cluster.restart(survivor);

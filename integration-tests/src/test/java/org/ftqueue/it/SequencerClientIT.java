@@ -53,7 +53,7 @@ class SequencerClientIT {
             Ended stalled = scenario.ftq().run("--deadline", "2s", "queue", "size", "jobs");
             assertThat(stalled.code()).isEqualTo(4);
             assertThat(stalled.err())
-                    .contains("the group stands still", "not answering: " + PAUSED)
+                    .contains("the group is blocked", "not answering: " + PAUSED)
                     .hasLineCount(1);
 
             group.resume(PAUSED);

@@ -63,7 +63,7 @@ class SequencerGrowthIT {
                             + ": what listens there speaks TCP, as the nodes of a Raft cluster do");
         }
         assertThat(scenario.ftq().run("sequencer", "leave", "0"))
-                .isEqualTo(new Ended(1, "", "ftq: member 0 is the only one: end its process instead\n"));
+                .isEqualTo(new Ended(1, "", "ftq: member 0 is the only member: stop its process instead\n"));
     }
 
     /** What the process says that wants to be member 1, and cannot. */

@@ -104,7 +104,7 @@ class SequencerIT {
         // The same addresses, another name: a mismatch, and not the file's group.
         refused("--id 2" + flags, "group it");
         refused("--id 2" + file + " --set limits.maxQueues=5", "configuration");
-        refused("--id 2" + file, "member 2 was started again");
+        refused("--id 2" + file, "member 2 was restarted");
         group.awaitLog(0, "member 2 at 127.0.0.1");
     }
 
@@ -122,7 +122,7 @@ class SequencerIT {
         scenario.recorder().awaitFurtherAnswers(100);
         group.pause(PAUSED);
         for (int member : List.of(0, 2)) {
-            group.awaitLog(member, "has not heard member " + PAUSED);
+            group.awaitLog(member, "has not heard from member " + PAUSED);
             group.awaitReport(member, report -> report.silent().stream().anyMatch(silent -> silent.member() == PAUSED));
         }
         RecordingClient patient = scenario.recordingClient();
@@ -133,7 +133,7 @@ class SequencerIT {
                 .contains("\"silent\":[\"1\"]");
         group.resume(PAUSED);
         assertThat(waiting).succeedsWithin(Duration.ofSeconds(30)).isInstanceOf(Ending.Answered.class);
-        group.awaitLog(0, "hears member " + PAUSED + " again");
+        group.awaitLog(0, "hears from member " + PAUSED + " again");
         scenario.recorder().awaitFurtherAnswers(100);
         load.finish();
         scenario.conclude();

@@ -106,8 +106,8 @@ class TlsIT {
             assertThat(push(plain.withIdentity(ann))).isInstanceOf(Outcome.Applied.class);
 
             assertRefused(plain, "speaks TLS only");
-            assertRefused(plain.withIdentity(client(authority, OVER)), "client ann ended on 2021-01-01");
-            assertRefused(plain.withIdentity(client(authority(), GOOD)), "no authority that is trusted here");
+            assertRefused(plain.withIdentity(client(authority, OVER)), "client ann expired on 2021-01-01");
+            assertRefused(plain.withIdentity(client(authority(), GOOD)), "not a trusted CA");
             for (String address : List.of(cluster.httpAddress(node), cluster.lineAddress(node))) {
                 assertThat(plainly(address)).contains("speaks TLS only");
             }

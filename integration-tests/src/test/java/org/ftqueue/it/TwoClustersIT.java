@@ -54,7 +54,7 @@ class TwoClustersIT {
         others.forEach(cluster::resume);
 
         assertThat(cluster.awaitEnded(third)).isEqualTo(NOT_ITS_CLUSTER);
-        assertThat(cluster.log(third)).contains("belongs to cluster ").contains("to another one of that name");
+        assertThat(cluster.log(third)).contains("belongs to cluster ").contains("to another cluster of that name");
         assertThat(done(client.size(kept))).isEqualTo(2);
 
         cluster.startAnew(third);

@@ -47,8 +47,9 @@ class WatchedNodesIT {
         others.forEach(cluster::kill);
         watcher.awaitReady(survivor, 503);
         assertThat(watcher.ask(survivor, "/readyz").body())
-                .matches("no leader is known in term \\d+: no quorum, or an election goes on\n"
-                        + "|this node leads, but in the last 1800 ms it heard only 1 of 3 nodes, itself included\n");
+                .matches(
+                        "no leader is known in term \\d+: no quorum, or an election is in progress\n"
+                                + "|this node leads, but in the last 1800 ms it heard from only 1 of 3 nodes, itself included\n");
         assertThat(watcher.ask(survivor, "/livez")).isEqualTo(OK);
         assertThat(watcher.metrics(survivor).value("ftqueue_ready")).isZero();
         assertThat(watcher.metrics(survivor).value("ftqueue_live")).isEqualTo(1);

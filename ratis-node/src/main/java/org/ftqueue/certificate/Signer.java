@@ -26,8 +26,7 @@ enum Signer {
                 return signer;
             }
         }
-        throw new IllegalArgumentException(
-                "an authority signs with a key of kind EC or RSA, not " + key.getAlgorithm());
+        throw new IllegalArgumentException("a CA needs a key of type EC or RSA, not " + key.getAlgorithm());
     }
 
     /** The AlgorithmIdentifier. */

@@ -7,7 +7,8 @@ import java.time.Instant;
 public record Validity(Instant from, Instant until) {
     public Validity {
         if (!from.isBefore(until)) {
-            throw new IllegalArgumentException("a certificate cannot end at " + until + " and begin at " + from);
+            throw new IllegalArgumentException(
+                    "a certificate cannot expire at " + until + " and become valid at " + from);
         }
     }
 

@@ -26,11 +26,11 @@ public final class ConfigExample {
     private String write(int nodes) {
         out.comment(
                 "",
-                "A cluster of " + nodes + (nodes == 1 ? " node" : " nodes") + " on one machine. The same file goes"
-                        + " to every node; 'ftq config check FILE' looks it over.");
+                "A cluster of " + nodes + (nodes == 1 ? " node" : " nodes")
+                        + " on one machine. Give the same file to every node; 'ftq config check FILE' validates it.");
         out.comment(
                 "", "For machines of their own, give each node its host; the ports may then be the same everywhere.");
-        out.comment("", "A # right in front of a key: what stands there is what holds anyway.");
+        out.comment("", "A key with a # right in front of it shows the default.");
         out.append("\n");
         out.key("", ConfigKeys.CLUSTER, "demo");
         out.key("", ConfigKeys.DATA, "data");
@@ -44,8 +44,8 @@ public final class ConfigExample {
             out.append(", http: ").append(FIRST_HTTP_PORT - 1 + number);
             out.append(", sqs: ").append(FIRST_SQS_PORT - 1 + number).append("}\n");
         }
-        out.append(
-                "\n# Nodes with certificates speak TLS at every port. 'ftq cert init' begins to make some.\n#tls:\n");
+        out.append("\n# Nodes with certificates use TLS on every port. To create certificates, start with"
+                + " 'ftq cert init'.\n#tls:\n");
         out.leftOut("  ", ConfigKeys.CERTIFICATE, "certs");
         out.leftOut("  ", ConfigKeys.PRIVATE_KEY, "tls.key");
         out.leftOut("  ", ConfigKeys.AUTHORITY, "ca.crt");

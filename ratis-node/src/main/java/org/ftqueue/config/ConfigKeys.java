@@ -27,8 +27,8 @@ final class ConfigKeys {
             "data",
             ValueType.directory(),
             "data",
-            "Node n1 keeps its state in the directory n1 below this one. A relative path starts at the file,"
-                    + " and `~/` in the home directory of whoever runs the node.");
+            "Node n1 keeps its state in the directory n1 below this one. A relative path starts at the"
+                    + " file, and `~/` in the home directory of the user who runs the node.");
 
     static final ConfigKey<NodeId> ID =
             required(Section.NODES, "id", ValueType.nodeId(), "Which node this entry is: n1, n2, … or 1, 2, …");
@@ -50,7 +50,7 @@ final class ConfigKeys {
             Section.NODES,
             "binary",
             ValueType.port(),
-            "The port for clients, and for nodes that forward what clients ask.");
+            "The port for clients, and for nodes that forward clients' requests.");
     static final ConfigKey<Integer> GRPC_PORT =
             follows(Section.NODES, "grpc", ValueType.port(), "closed", "The port for clients that speak gRPC.");
     static final ConfigKey<Integer> LINE_PORT = follows(
@@ -71,7 +71,7 @@ final class ConfigKeys {
             "url",
             ValueType.baseUrl(),
             "that of the request",
-            "The beginning of queue URLs. Set it behind a proxy that ends TLS or changes the Host header.");
+            "The prefix of queue URLs. Set it behind a proxy that terminates TLS or changes the Host header.");
 
     static final ConfigKey<String> CERTIFICATE = follows(
             Section.TLS,

@@ -71,7 +71,7 @@ final class ConfigRecords {
         Optional<PemSource> certificate = pem(ConfigKeys.CERTIFICATE, directory);
         if (certificate.isEmpty()) {
             for (ConfigKey<?> key : List.of(ConfigKeys.PRIVATE_KEY, ConfigKeys.AUTHORITY, ConfigKeys.TLS_MODE)) {
-                settings.reject(key.path(), "has no meaning without " + ConfigKeys.CERTIFICATE.path());
+                settings.reject(key.path(), "has no effect without " + ConfigKeys.CERTIFICATE.path());
             }
             return Optional.empty();
         }
@@ -148,7 +148,7 @@ final class ConfigRecords {
     private void unique(NodeConfig node, String path, String address) {
         NodeId other = taken.putIfAbsent(address, node.id());
         if (other != null) {
-            settings.reject(path, "gives " + address + ", which is taken by " + other + " already");
+            settings.reject(path, "gives " + address + ", which is already used by " + other);
         }
     }
 

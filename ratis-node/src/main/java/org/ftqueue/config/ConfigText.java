@@ -43,7 +43,7 @@ public final class ConfigText {
             throw unreadable(file, problem(e));
         }
         if (text.length > MAX_BYTES) {
-            throw unreadable(file, "longer than " + MAX_BYTES + " bytes; that is no configuration");
+            throw unreadable(file, "longer than " + MAX_BYTES + " bytes, the limit for a configuration file");
         }
         return new String(text, StandardCharsets.UTF_8);
     }

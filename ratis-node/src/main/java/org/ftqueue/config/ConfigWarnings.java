@@ -35,7 +35,7 @@ final class ConfigWarnings {
         found.quorum(nodes.size());
         found.unreachable(nodes, "nodes");
         if (!config.isSecured()) {
-            found.exposed(nodes, "'node start' wants " + ConfigKeys.CERTIFICATE.path() + " or --insecure");
+            found.exposed(nodes, "'node start' needs " + ConfigKeys.CERTIFICATE.path() + " or --insecure");
         }
         found.timeouts(config.raft());
         found.disk(config.data());
@@ -49,13 +49,13 @@ final class ConfigWarnings {
                 .toList();
         ConfigWarnings found = new ConfigWarnings(effective.settings());
         found.unreachable(members, "members");
-        found.exposed(members, "'sequencer start' wants --insecure");
+        found.exposed(members, "'sequencer start' needs --insecure");
         if (config.datagramBytes() > FRAME_BYTES
                 && !members.stream().map(Server::host).allMatch(Loopback::is)) {
             found.about(
                     GroupKeys.DATAGRAM_BYTES,
-                    "is " + config.datagramBytes() + "; a network cuts datagrams above " + FRAME_BYTES
-                            + " bytes in pieces, and one lost piece loses all");
+                    "is " + config.datagramBytes() + "; networks fragment datagrams above " + FRAME_BYTES
+                            + " bytes, and one lost fragment loses the whole datagram");
         }
         return List.copyOf(found.warnings);
     }
@@ -71,7 +71,7 @@ final class ConfigWarnings {
     private void quorum(int nodes) {
         int survives = (nodes - 1) / 2;
         if (nodes == 1) {
-            warnings.add("1 node survives the loss of none; 3 survive the loss of 1");
+            warnings.add("1 node tolerates no failure; 3 nodes tolerate 1");
         } else if (nodes % 2 == 0) {
             warnings.add(nodes + " nodes survive the loss of " + survives + ", as " + (nodes - 1)
                     + " would; an odd number is better");
@@ -103,13 +103,15 @@ final class ConfigWarnings {
         int max = raft.electionTimeoutMaxMillis();
         int usual = RaftConfig.DEFAULT.electionTimeoutMinMillis();
         if (min < usual) {
-            about(ConfigKeys.ELECTION_MIN, "is " + min + "; below " + usual + " ms a busy machine loses its leader");
+            about(
+                    ConfigKeys.ELECTION_MIN,
+                    "is " + min + "; below " + usual + " ms a busy machine causes needless elections");
         }
         if (2 * max < 3 * min) {
             about(
                     ConfigKeys.ELECTION_MAX,
                     "is " + max + ", close to " + ConfigKeys.ELECTION_MIN.name() + " (" + min
-                            + "); nodes will stand for election at the same time");
+                            + "); nodes will start elections at the same time");
         }
     }
 
@@ -118,10 +120,10 @@ final class ConfigWarnings {
             try {
                 String type = Files.getFileStore(directory).type();
                 if (IN_MEMORY.contains(type)) {
-                    about(ConfigKeys.DATA, "is on " + type + ", which is memory: nothing in it survives a restart");
+                    about(ConfigKeys.DATA, "is on " + type + ", which is in memory: nothing in it survives a restart");
                 }
             } catch (IOException e) {
-                about(ConfigKeys.DATA, "is on a file system that cannot be looked at: " + e.getMessage());
+                about(ConfigKeys.DATA, "is on a file system that cannot be inspected: " + e.getMessage());
             }
         });
     }

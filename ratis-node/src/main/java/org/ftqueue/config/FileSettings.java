@@ -55,7 +55,7 @@ final class FileSettings {
             Optional<Node> root =
                     new Compose(LoadSettings.builder().setLabel(file).build()).composeString(yaml);
             return root.orElseThrow(
-                    () -> new ConfigException(List.of(file + ": is empty; 'ftq config example' prints a good one")));
+                    () -> new ConfigException(List.of(file + ": is empty; 'ftq config example' prints a valid one")));
         } catch (YamlEngineException e) {
             throw YamlMistake.of(file, yaml, e);
         } catch (StackOverflowError e) {
@@ -112,8 +112,7 @@ final class FileSettings {
             id = schema.id().type().parse().apply(scalar.getValue());
         }
         if (id.isPresent() && !known.add(id.get())) {
-            errors.add(
-                    at(values.get(schema.id().name())), schema.entry() + " " + id.get() + " stands here a second time");
+            errors.add(at(values.get(schema.id().name())), schema.entry() + " " + id.get() + " is listed twice");
             return;
         }
         String path = id.map(name -> schema.entries().title() + "." + name).orElse(place);
@@ -159,7 +158,7 @@ final class FileSettings {
             if (!known.contains(key)) {
                 errors.add(at(at), "unknown key '" + prefix + key + "'" + NearMiss.of(key, known));
             } else if (values.putIfAbsent(key, tuple.getValueNode()) != null) {
-                errors.add(at(at), "key '" + prefix + key + "' stands here a second time");
+                errors.add(at(at), "key '" + prefix + key + "' is given twice");
             }
         }
         return values;

@@ -13,13 +13,13 @@ public final class GroupExample {
         ExampleText out = new ExampleText();
         out.comment(
                 "",
-                "A sequencer group of " + members + (members == 1 ? " member" : " members") + " on one machine. The"
-                        + " same file goes to every member; 'ftq config check FILE' looks it over.");
+                "A sequencer group of " + members + (members == 1 ? " member" : " members")
+                        + " on one machine. Give the same file to every member; 'ftq config check FILE' validates it.");
         out.comment("", "For machines of their own, give each member its host; the ports may then be the same.");
         out.comment(
                 "",
-                "A # right in front of a key: what stands there is what holds anyway, but under multicast, where it is"
-                        + " an example.");
+                "A key with a # right in front of it shows the default, except under multicast, where it"
+                        + " is an example.");
         out.append("\n");
         out.key("", GroupKeys.GROUP, "demo");
         out.leftOut("", GroupKeys.DATAGRAM_BYTES, GroupConfig.USUAL_DATAGRAM_BYTES);

@@ -31,11 +31,11 @@ final class GroupRecords {
         Optional<Integer> port = settings.read(GroupKeys.MULTICAST_PORT, "");
         Optional<String> interfaceName = settings.read(GroupKeys.MULTICAST_INTERFACE, "");
         if (settings.given(GroupKeys.MULTICAST_ADDRESS.path()).isEmpty()) {
-            settings.reject(GroupKeys.MULTICAST_PORT.path(), "needs 'multicast.address' beside it");
-            settings.reject(GroupKeys.MULTICAST_INTERFACE.path(), "needs 'multicast.address' beside it");
+            settings.reject(GroupKeys.MULTICAST_PORT.path(), "also needs 'multicast.address'");
+            settings.reject(GroupKeys.MULTICAST_INTERFACE.path(), "also needs 'multicast.address'");
         } else if (address.isPresent()
                 && settings.given(GroupKeys.MULTICAST_PORT.path()).isEmpty()) {
-            settings.reject(GroupKeys.MULTICAST_ADDRESS.path(), "needs 'multicast.port' beside it");
+            settings.reject(GroupKeys.MULTICAST_ADDRESS.path(), "also needs 'multicast.port'");
         }
         return address.isPresent() && port.isPresent()
                 ? Optional.of(new MulticastConfig(address.get(), port.get(), interfaceName))

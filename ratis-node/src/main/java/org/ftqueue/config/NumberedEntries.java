@@ -44,8 +44,7 @@ record NumberedEntries(
                 Integer other = taken.putIfAbsent(address, itsId.get());
                 if (other != null) {
                     settings.reject(
-                            port.path(path),
-                            "gives " + address + ", which is taken by " + entry + " " + other + " already");
+                            port.path(path), "gives " + address + ", which is already used by " + entry + " " + other);
                 }
             }
         }

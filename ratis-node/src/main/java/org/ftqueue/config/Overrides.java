@@ -59,7 +59,7 @@ public record Overrides(List<String> flags, Map<String, String> variables) {
         if (!known.contains(path) && !isFree(schema, path)) {
             errors.add(origin, "unknown key" + NearMiss.of(path, sameSection(path, '.', known.stream())));
         } else if (equals < 0) {
-            errors.add(origin, "the value is missing; it goes behind a =, as in " + path + "=VALUE");
+            errors.add(origin, "the value is missing; put it after a =, as in " + path + "=VALUE");
         } else {
             settings.put(new Setting(path, flag.substring(equals + 1), origin));
         }

@@ -56,7 +56,7 @@ public final class YamlMistake {
             var blank = OTHER_BLANK.matcher(lines.get(i));
             if (blank.find()) {
                 return String.format(
-                        "; line %d has a character that looks like a blank and is none, U+%04X",
+                        "; line %d has a character that only looks like a space, U+%04X",
                         i + 1, blank.group(1).codePointAt(0));
             }
         }

@@ -74,9 +74,8 @@ public final class KeyCheck {
             return denied(noKey.getMessage());
         }
         if (caller.equals(Caller.PLAIN)) {
-            return denied(
-                    "access keys are taken over TLS only; others may have read this one, so revoke it: ftq access revoke-key "
-                            + key.id());
+            return denied("access keys are accepted over TLS only; others may have read this one, so revoke it:"
+                    + " ftq access revoke-key " + key.id());
         }
         CompletableFuture<Identity> answer = new CompletableFuture<>();
         try {
@@ -151,7 +150,7 @@ public final class KeyCheck {
                 outcome instanceof Outcome.Rejected refusal && !refusal.reason().passing();
         String why = outcome instanceof Outcome.Rejected refusal ? refusal.hint() : outcome.toString();
         asked.forEach(question -> question.answer.completeExceptionally(new RejectedException(
-                definite ? Reason.ACCESS_DENIED : Reason.BUSY, "it cannot be told whose access key this is: " + why)));
+                definite ? Reason.ACCESS_DENIED : Reason.BUSY, "this access key cannot be verified: " + why)));
         router.timer().schedule(LOOK_MILLIS, this::ask);
     }
 

@@ -14,7 +14,7 @@ import org.ftqueue.wire.level.CommandLevels;
  */
 final class LevelCheck {
     private static final Outcome NOT_FOUNDED =
-            Outcome.rejected(Reason.NO_LEADER, "the cluster begins just now; ask again");
+            Outcome.rejected(Reason.NO_LEADER, "the cluster is still starting; ask again");
 
     private final Supplier<Optional<Level>> level;
 

@@ -38,7 +38,8 @@ final class NameCheck {
             return UserName.parse(claimed.text()).equals(claimed)
                     ? Optional.empty()
                     : Optional.of(Outcome.rejected(
-                            Reason.MALFORMED, "the name is not composed (NFC), or comes with the key of another name"));
+                            Reason.MALFORMED,
+                            "the name is not in Unicode normal form NFC, or its key belongs to another name"));
         } catch (IllegalArgumentException notAName) {
             return Optional.of(Outcome.rejected(Reason.MALFORMED, notAName.getMessage()));
         }

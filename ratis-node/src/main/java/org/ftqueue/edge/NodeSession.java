@@ -180,7 +180,7 @@ public final class NodeSession {
         } else if (request.mayHaveHappened) {
             // The session cannot tell any more, so it must not be asked for anything else.
             id = SessionId.NONE;
-            settled(requests.poll(), new Outcome.Unknown("no answer in time; last heard: " + refusal));
+            settled(requests.poll(), new Outcome.Unknown("no answer in time; last answer: " + refusal));
         } else if (refusal.reason() == Reason.SESSION_EXPIRED) {
             id = SessionId.NONE;
             sendOldest();

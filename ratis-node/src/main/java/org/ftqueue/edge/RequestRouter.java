@@ -164,7 +164,7 @@ public final class RequestRouter {
     /** Why nobody may ask for it, whoever leads. */
     private static Optional<Outcome> refusal(Envelope envelope) {
         if (envelope.kind().isOfLeader()) {
-            return Optional.of(Outcome.rejected(Reason.MALFORMED, "only the node that leads does that, by itself"));
+            return Optional.of(Outcome.rejected(Reason.MALFORMED, "only the leader itself can issue this request"));
         }
         return envelope.machine() == Machine.QUEUE ? TimetableCheck.refusal(envelope) : NameCheck.refusal(envelope);
     }
@@ -233,7 +233,8 @@ public final class RequestRouter {
 
     private synchronized void park(Request request) {
         if (parked.size() >= MAX_PARKED || parkedBytes >= MAX_PARKED_BYTES) {
-            request.answer(Outcome.rejected(Reason.BUSY, "no leader, and many requests wait for one already"));
+            request.answer(Outcome.rejected(
+                    Reason.BUSY, "there is no leader, and too many requests are already waiting for one"));
             return;
         }
         parked.put(request.arrival, request);
@@ -266,7 +267,7 @@ public final class RequestRouter {
         Outcome tooLate = Outcome.rejected(
                 Reason.NO_LEADER,
                 "node " + self + " has known no leader for " + patience.toMillis()
-                        + " ms: no quorum, or an election goes on");
+                        + " ms: no quorum, or an election is in progress");
         expired.forEach(request -> request.answer(tooLate));
     }
 

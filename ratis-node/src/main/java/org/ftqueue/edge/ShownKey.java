@@ -11,7 +11,7 @@ import org.ftqueue.env.Connection;
 public final class ShownKey {
     /** What a caller is told who has neither a certificate nor a key. */
     public static final String MISSING =
-            "this port wants a certificate or an access key, and the caller showed neither";
+            "this port requires a certificate or an access key, and the caller presented neither";
 
     private final KeyCheck keys;
     private final Connection connection;

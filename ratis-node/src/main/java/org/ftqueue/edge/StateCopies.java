@@ -196,10 +196,10 @@ public final class StateCopies implements AutoCloseable {
             @Override
             public void write(byte[] bytes, int offset, int count) throws IOException {
                 if (closed) {
-                    throw new IOException("nobody waits for the copy any more");
+                    throw new IOException("the copy was cancelled");
                 }
                 if (room.bytes() < count) {
-                    throw new IOException("its disk has no room for that beside the log");
+                    throw new IOException("its disk has too little free space for the copy and the log");
                 }
                 ByteBuffer rest = ByteBuffer.wrap(bytes, offset, count);
                 while (rest.hasRemaining()) {

@@ -90,7 +90,7 @@ public final class BlockReader extends InputStream {
             throw new IOException("holds more than one state");
         }
         if (in.read() >= 0) {
-            throw new IOException("goes on behind its end, at byte " + fileOffset);
+            throw new IOException("has extra bytes after its end, at byte " + fileOffset);
         }
     }
 

@@ -47,7 +47,7 @@ public record DatagramFaults(
     private static void requireShare(String name, double share) {
         // Also refuses what is not a number.
         if (!(share >= 0 && share <= 1)) {
-            throw new IllegalArgumentException(name + " is a share from 0 to 1, not " + share);
+            throw new IllegalArgumentException(name + " must be a fraction from 0 to 1, not " + share);
         }
     }
 

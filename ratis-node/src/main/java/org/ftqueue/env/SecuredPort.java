@@ -111,8 +111,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
         begun = handshakes.begin(channel.remoteAddress());
         if (begun.isEmpty()) {
             bytes.release();
-            tls.report(
-                    "more callers over TLS have not shown yet who they are than this node waits for; some are refused");
+            tls.report("too many TLS connections have not authenticated yet; some are refused");
             context.close();
             return;
         }
@@ -155,7 +154,7 @@ public abstract class SecuredPort extends ChannelInboundHandlerAdapter {
         try {
             Caller caller = admit(context.channel());
             if (certified && caller.equals(Caller.ANONYMOUS) && !takesKeys() && !tls.isOptional()) {
-                throw new CertificateException("this port wants a certificate, and the caller showed none");
+                throw new CertificateException("this port requires a certificate, and the caller presented none");
             }
             known = !certified || !caller.equals(Caller.ANONYMOUS) || tls.isOptional();
             admitted(context, caller);

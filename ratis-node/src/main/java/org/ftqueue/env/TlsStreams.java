@@ -195,7 +195,7 @@ public final class TlsStreams {
         int count = from.read(received.array(), received.position(), received.remaining());
         received.position(received.position() + Math.max(0, count)).flip();
         if (count < 0 && !shaken) {
-            throw new EOFException("the other side hung up in the handshake");
+            throw new EOFException("the other side closed the connection during the handshake");
         }
         if (count < 0) {
             // Fails if the other side did not say that this is the end.

@@ -52,8 +52,8 @@ record AddressCheck(Optional<String> refusal, List<String> notices) {
     }
 
     private static String difference(Member member, Endpoints told) {
-        return member.id() + " is at " + addresses(member.endpoints()) + " by the log and at " + addresses(told)
-                + " by the configuration";
+        return member.id() + " is at " + addresses(member.endpoints()) + " in the log, but at " + addresses(told)
+                + " in the configuration";
     }
 
     private static String addresses(Endpoints endpoints) {

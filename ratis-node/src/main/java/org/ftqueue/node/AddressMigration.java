@@ -41,8 +41,8 @@ public final class AddressMigration implements AutoCloseable {
     public static AddressMigration prepare(ClusterConfig config, NodeId id) throws IOException {
         Path directory = config.dataOf(id);
         NodeIdentity identity = NodeIdentity.find(directory, config.name(), id)
-                .orElseThrow(() -> new NodeStartException(directory
-                        + " is empty: a node that has no state yet reads the addresses from its configuration"));
+                .orElseThrow(() -> new NodeStartException(
+                        directory + " is empty: a node without state reads the addresses from its configuration"));
         DirectoryLock lock = DirectoryLock.take(directory);
         try {
             StoredMembers members = new StoredMembers(directory.resolve("raft"), identity.raftMember(config.nodes()));

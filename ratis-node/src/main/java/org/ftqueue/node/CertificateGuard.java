@@ -225,8 +225,8 @@ final class CertificateGuard implements CallerRules, Replica.Restart {
         NodeId self = identity.get().id();
         return Optional.of(
                 Admission.noMember(node) + ", as far as " + self + " and the members that it reaches know; if "
-                        + id + " was added while " + self + " was away, and " + self
-                        + " stays without a leader, run on its machine: touch "
+                        + id + " was added while " + self + " was down, and " + self
+                        + " still has no leader, run on its machine: touch "
                         + ShellWord.of(known.admissionFile(id).toString()));
     }
 }

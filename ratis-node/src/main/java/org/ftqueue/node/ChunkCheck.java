@@ -40,7 +40,7 @@ final class ChunkCheck {
                 parts.add(
                         0,
                         new StoppedNode.Part(
-                                "chunks", whole + " of " + needed.size() + " are whole, " + wholeBytes + " bytes"));
+                                "chunks", whole + " of " + needed.size() + " are intact, " + wholeBytes + " bytes"));
             }
         }
         return parts;

@@ -103,7 +103,7 @@ final class ClusterOperator implements ClusterChanges {
                         NodeProbe.introduction(sockets, address, ANSWER_TIME),
                         (status, who) -> notJoining(newcomer, status.state(), who))
                 .exceptionally(silent -> Optional.of(Outcome.rejected(
-                        Reason.NOT_JOINING, newcomer.id() + " does not answer at " + address + " from here")));
+                        Reason.NOT_JOINING, newcomer.id() + " cannot be reached at " + address + " from this node")));
     }
 
     private Optional<Outcome> notJoining(Member newcomer, String state, NodeInfo who) {
@@ -111,8 +111,8 @@ final class ClusterOperator implements ClusterChanges {
         // Clusters of one name have one group, unless one was made out of the other.
         if (!who.membership().group().equals(view.membership().group())
                 || !who.clusterId().equals(view.clusterId())) {
-            return Optional.of(Outcome.rejected(
-                    Reason.WRONG_CLUSTER, there + " of another cluster than this one, called " + who.cluster()));
+            return Optional.of(
+                    Outcome.rejected(Reason.WRONG_CLUSTER, there + " of another cluster, named " + who.cluster()));
         }
         Level level = view.levels().cluster();
         if (level.isAbove(who.levels().node())) {
@@ -126,7 +126,7 @@ final class ClusterOperator implements ClusterChanges {
         return waits
                 ? Optional.empty()
                 : Optional.of(Outcome.rejected(
-                        Reason.NOT_JOINING, there + " and does not wait to be added as " + newcomer.name()));
+                        Reason.NOT_JOINING, there + " and is not waiting to be added as " + newcomer.name()));
     }
 
     // ---- whom this node serves

@@ -131,8 +131,8 @@ public final class FtqNode implements AutoCloseable {
         Path directory = config.dataOf(id);
         Optional<NodeIdentity> found = NodeIdentity.find(directory, config.name(), id);
         if (found.isEmpty() && startMode == StartMode.REFUSE) {
-            throw new NodeStartException(directory + " is empty; start " + id + " with --bootstrap if cluster "
-                    + config.name() + " is to begin, with --join if it runs already and " + id
+            throw new NodeStartException(directory + " is empty; start " + id + " with --bootstrap to create cluster "
+                    + config.name() + ", or with --join if the cluster exists and " + id
                     + " is new or lost its disk");
         }
         UnguardedPort.check(config, found);
@@ -357,9 +357,9 @@ public final class FtqNode implements AutoCloseable {
             // The directory knows it a moment later.
             String what = identity.get().member() || engine.belonged()
                     ? " was removed from cluster " + config.name()
-                            + "; if it is to come back, start it on an empty directory with --join"
+                            + "; to add it again, start it on an empty directory with --join"
                     : " was not added to cluster " + config.name()
-                            + " after all; start it again, and it waits for that";
+                            + " after all; start it again, and it waits to be added";
             misplaced(self.id() + what);
         }
 

@@ -40,7 +40,7 @@ final class GroupContact {
     private static String silence(NodeAddress contact, boolean earlierRelease) {
         String where = contact.host() + ":" + contact.port();
         if (earlierRelease) {
-            return "the group at " + where + " is of an earlier release, whose members stay the same";
+            return "the group at " + where + " runs an earlier release, which cannot change its members";
         }
         return "no member of a sequencer group answers at " + where
                 + (speaksTcp(contact)

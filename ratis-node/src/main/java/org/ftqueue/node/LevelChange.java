@@ -47,7 +47,7 @@ final class LevelChange {
             return CompletableFuture.completedFuture(new Outcome.Applied(Position.NONE, LevelCodec.encode(now)));
         }
         if (members.changing()) {
-            return refused(Reason.CHANGE_GOING_ON, "the members are being changed; ask again when that is done");
+            return refused(Reason.CHANGE_GOING_ON, "a membership change is in progress; ask again when it is done");
         }
         List<CompletableFuture<Newest>> others = members.members().stream()
                 .filter(member -> !member.id().equals(view.self()))
@@ -76,7 +76,7 @@ final class LevelChange {
     private Newest newest(Member member, NodeInfo who) {
         return who.node().equals(member.id()) && who.cluster().equals(view.cluster())
                 ? new Newest(member, who.levels().node(), null)
-                : new Newest(member, null, "is not where the members have it");
+                : new Newest(member, null, "is not at its address in the member list");
     }
 
     private CompletableFuture<Outcome> raise(Membership asked, List<Newest> others) {

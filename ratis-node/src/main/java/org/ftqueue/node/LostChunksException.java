@@ -11,7 +11,7 @@ public final class LostChunksException extends IOException {
     private final transient List<ChunkName> chunks;
 
     LostChunksException(List<ChunkName> chunks) {
-        super("no survivor has a good copy of " + describe(chunks));
+        super("no survivor has a valid copy of " + describe(chunks));
         this.chunks = List.copyOf(chunks);
     }
 

@@ -177,8 +177,9 @@ final class MembershipMonitor {
         boolean bothFounded = ours.isPresent() && who.clusterId().isPresent();
         boolean another = !who.cluster().equals(view.cluster()) || bothFounded && !ours.equals(who.clusterId());
         if (another || !who.node().equals(expected.id())) {
-            String line = "at " + expected.endpoints().binary() + ", where " + expected.id() + " should be, "
-                    + who.node() + " of " + (another ? "another cluster, " : "cluster ") + who.cluster() + ", answers";
+            String line = "at " + expected.endpoints().binary() + ", the address of " + expected.id()
+                    + ", another node answers: " + who.node() + " of " + (another ? "another cluster, " : "cluster ")
+                    + who.cluster();
             if (told.add(line)) {
                 events.notice(line);
             }

@@ -195,8 +195,9 @@ record NodeIdentity(
 
     /** What to do then, in one line. */
     String misplaced(NodeId other, NodeInfo who, Path directory) {
-        return other + " belongs to cluster " + cluster + " " + who.clusterId().orElseThrow() + ", and " + directory
-                + " to another one of that name, " + clusterId.orElseThrow() + "; keep the directory, and start " + id
+        return other + " belongs to cluster " + cluster + " " + who.clusterId().orElseThrow() + ", but " + directory
+                + " belongs to another cluster of that name, " + clusterId.orElseThrow()
+                + "; keep the directory, and start " + id
                 + " on an empty one with --join";
     }
 
@@ -222,7 +223,7 @@ record NodeIdentity(
         if (!Files.exists(directory.resolve(FILE))) {
             if (Files.exists(directory.resolve("raft"))) {
                 throw new NodeStartException(directory + " holds Raft state but no " + FILE
-                        + ", so it is not known whose it is; restore " + FILE + " or start on an empty directory");
+                        + ", so its owner is unknown; restore " + FILE + " or start on an empty directory");
             }
             return Optional.empty();
         }

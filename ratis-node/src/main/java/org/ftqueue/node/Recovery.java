@@ -152,8 +152,8 @@ public final class Recovery implements AutoCloseable {
                 .filter(member -> member.id().equals(survivor.id()))
                 .findFirst()
                 .map(member -> new Member(member.id(), 1, member.endpoints()))
-                .orElseThrow(() -> new NodeStartException(survivor.directory() + " does not say where " + survivor.id()
-                        + " listens; it never took part"));
+                .orElseThrow(() -> new NodeStartException(survivor.directory() + " does not record the address of "
+                        + survivor.id() + ", which never took part in the cluster"));
         Path work = survivor.directory().toRealPath().resolve(NEW);
         if (Files.exists(work)) {
             ClusterSeed.clear(work);
@@ -227,12 +227,12 @@ public final class Recovery implements AutoCloseable {
         if (Files.exists(prepared)) {
             ClusterSeed.clear(prepared);
             Files.delete(prepared);
-            events.clearedAway(prepared + " was made by 'ftq recover', which did not come to its end");
+            events.clearedAway(prepared + " was made by 'ftq recover', which did not finish");
         }
         for (RaftDirectory other : RaftDirectory.in(directory.resolve(RAFT))) {
             if (!other.equals(log)) {
                 other.putAside();
-                events.clearedAway(other.root() + " is the log of another cluster than the node's");
+                events.clearedAway(other.root() + " is the log of a different cluster than the node's");
             }
         }
     }

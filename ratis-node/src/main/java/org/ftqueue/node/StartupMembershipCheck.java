@@ -89,10 +89,10 @@ final class StartupMembershipCheck {
         await(
                 answers -> mayBegin(answers, majority),
                 answers -> founded(answers).isEmpty()
-                        ? "cluster " + config.name() + " begins when " + majority + " of its " + nodes
-                                + " nodes are there"
-                        : "cluster " + config.name() + " has begun, and " + self.id() + " may come in when " + majority
-                                + " others say that it was never there");
+                        ? "cluster " + config.name() + " starts when " + majority + " of its " + nodes
+                                + " nodes are running"
+                        : "cluster " + config.name() + " has started, and " + self.id() + " can join when " + majority
+                                + " other nodes confirm that it never took part");
     }
 
     /** While nobody has begun, this node counts too; afterwards only those who would remember it. */
@@ -136,7 +136,7 @@ final class StartupMembershipCheck {
         if (!same) {
             throw new NodeStartException(other + " has nodes " + theirs + " in cluster " + config.name()
                     + ", and the configuration of " + self.id() + " has " + ours
-                    + "; a cluster begins with the same file on every node");
+                    + "; start a new cluster with the same file on every node");
         }
     }
 
@@ -151,7 +151,7 @@ final class StartupMembershipCheck {
                     soFar.known().forEach(this::requireOurs);
                     return !founded(soFar).isEmpty();
                 },
-                soFar -> "one of them has to say who belongs to cluster " + config.name());
+                soFar -> "one of them must report the members of cluster " + config.name());
         // Drawn, not counted: nobody remembers the nodes that were removed long ago.
         int incarnation = 2 + Randomness.system().below(Integer.MAX_VALUE - 2);
         return NodeIdentity.newcomer(self.id(), incarnation, founded(answers).get(0));
@@ -206,8 +206,8 @@ final class StartupMembershipCheck {
                 .orElse(there.raftAddress());
         if (!says.equals(there.raftAddress())) {
             throw new NodeStartException(
-                    there.id() + " is reached by Raft at " + says + ", as it says, and at " + there.raftAddress()
-                            + " by this configuration; a cluster begins with the same file on every node");
+                    there.id() + " reports the Raft address " + says + ", but this configuration has "
+                            + there.raftAddress() + "; start a new cluster with the same file on every node");
         }
     }
 

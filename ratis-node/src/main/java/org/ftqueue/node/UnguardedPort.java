@@ -5,7 +5,8 @@ import org.ftqueue.config.ClusterConfig;
 
 /** Keeps a node from undoing access control by taking plain connections again. */
 final class UnguardedPort {
-    static final String WHY = "without 'tls.mode: required' whoever reaches this node's raft port is taken for a node";
+    static final String WHY =
+            "without 'tls.mode: required', any process that reaches this node's raft port is trusted as a node";
 
     private UnguardedPort() {}
 
@@ -16,7 +17,7 @@ final class UnguardedPort {
     static void check(ClusterConfig config, Optional<NodeIdentity> found) {
         found.filter(directory -> directory.guarded() && !config.isSecured()).ifPresent(directory -> {
             throw new NodeStartException("node " + directory.id() + " cannot start: access control is on, and " + WHY
-                    + "; set that, or start it with that once more and run 'ftq access disable' before");
+                    + "; set that mode, or start the node once more with it and run 'ftq access disable' first");
         });
     }
 }

@@ -75,15 +75,15 @@ public final class EventLog {
     /** @param address who called the port of the other nodes, and does not speak as they do */
     public void stranger(String address) {
         LOG.warn(
-                "node {}: {} calls its Raft port and does not speak as nodes do; if it is one, the two differ in"
-                        + " raft.throughGrpc",
+                "node {}: {} connected to the Raft port with another protocol; if it is a node, give both"
+                        + " the same raft.throughGrpc",
                 self,
                 address);
     }
 
     /** @param shortage what there is too little of; empty if there is enough again */
     public void room(Optional<String> shortage) {
-        shortage.ifPresentOrElse(LOG::warn, () -> LOG.info("node {} has room again", self));
+        shortage.ifPresentOrElse(LOG::warn, () -> LOG.info("node {} has free space again", self));
     }
 
     /** @param index of the last entry in the snapshot */
@@ -92,7 +92,7 @@ public final class EventLog {
     }
 
     public void snapshotPostponed(String why) {
-        LOG.warn("node {}: {}; it is tried again", self, why);
+        LOG.warn("node {}: {}; it will be retried", self, why);
     }
 
     /** @param what one line about a chunk that is damaged or missing, or about its file */
@@ -107,7 +107,7 @@ public final class EventLog {
 
     /** @param what one line about a file that a crash left unfinished */
     public void clearedAway(String what) {
-        LOG.warn("node {} was not stopped in order: {}; cleared away", self, what);
+        LOG.warn("node {} was not shut down cleanly: {}; cleaned up", self, what);
     }
 
     /** @param cause may be null; its stack trace is for debugging only */
@@ -128,7 +128,7 @@ public final class EventLog {
     /** The process ends as if killed. @param where the thread that closes stands */
     public void leftClosing(int seconds, StackTraceElement[] where) {
         LOG.warn(
-                "node {} is not closed after {} s and ends without that, which loses nothing; it waits in {}",
+                "node {} did not shut down within {} s and exits anyway, which loses no data; it waits in {}",
                 self,
                 seconds,
                 Stream.of(where).limit(FRAMES).map(StackTraceElement::toString).collect(Collectors.joining(" < ")));

@@ -60,7 +60,7 @@ public final class GroupLog {
     /** A member has come or gone; it may be this one. */
     public void changed(boolean comes, int member) {
         if (member != self) {
-            say(comes ? "has member " + member + " beside it now" : "no longer has member " + member + " beside it");
+            say(comes ? "sees that member " + member + " has joined" : "sees that member " + member + " has left");
         } else if (comes) {
             say("has joined the group");
         }
@@ -71,12 +71,14 @@ public final class GroupLog {
     }
 
     public void silent(int member, long quietNanos, boolean itsTurn) {
-        say("has not heard member " + member + " for " + quietNanos / MILLI + " ms"
-                + (itsTurn ? ", and it is its turn: requests wait until it is back" : "; at its turn requests wait"));
+        say("has not heard from member " + member + " for " + quietNanos / MILLI + " ms"
+                + (itsTurn
+                        ? ", whose turn it is: requests wait until it is back"
+                        : "; requests will wait when its turn comes"));
     }
 
     public void back(int member, long quietNanos) {
-        say("hears member " + member + " again, after " + quietNanos / MILLI + " ms");
+        say("hears from member " + member + " again, after " + quietNanos / MILLI + " ms");
     }
 
     /** Somebody who does not belong here. Says each thing once; a flood of them ends in silence, which is said too. */
@@ -84,7 +86,7 @@ public final class GroupLog {
         if (objections.size() < MAX_OBJECTIONS && objections.add(line)) {
             lines.accept("member " + self + ": " + line);
             if (objections.size() == MAX_OBJECTIONS) {
-                say("said " + MAX_OBJECTIONS + " such things, and says no more of them");
+                say("has logged " + MAX_OBJECTIONS + " such warnings, and logs no further ones");
             }
         }
     }

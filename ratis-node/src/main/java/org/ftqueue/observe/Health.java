@@ -62,7 +62,7 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
         return Check.of(
                 "chunks",
                 chunks.missing() == 0,
-                "damaged or missing here, and asked of the other nodes: "
+                "damaged or missing here, and requested from the other nodes: "
                         + some(chunks.someMissing(), ", ", chunks.missing()));
     }
 
@@ -101,7 +101,7 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
             return Check.of(
                     "leader",
                     false,
-                    "no leader is known in term " + status.term() + ": no quorum, or an election goes on");
+                    "no leader is known in term " + status.term() + ": no quorum, or an election is in progress");
         }
         if (!status.leader().get().equals(status.id())) {
             return follows(status, status.leader().get(), patience.toMillis());
@@ -115,7 +115,7 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
         return Check.of(
                 "leader",
                 nodeState.accepting(),
-                "this node leads, but orders no requests: it takes over or hands over");
+                "this node leads, but accepts no requests while it takes over or transfers the leadership");
     }
 
     private static Check majority(NodeStatus status, long patienceMillis) {
@@ -126,8 +126,8 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
         return Check.of(
                 "leader",
                 2 * heard > nodes,
-                "this node leads, but in the last " + patienceMillis + " ms it heard only " + heard + " of " + nodes
-                        + " nodes, itself included");
+                "this node leads, but in the last " + patienceMillis + " ms it heard from only " + heard + " of "
+                        + nodes + " nodes, itself included");
     }
 
     private static Check follows(NodeStatus status, NodeId leader, long patienceMillis) {
@@ -137,7 +137,7 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
                 .findFirst()
                 .orElse(-1);
         String failure = millis < 0
-                ? "the leader " + leader + " was not heard yet"
+                ? "the leader " + leader + " has not been heard from yet"
                 : "the leader " + leader + " was last heard " + millis + " ms ago, more than " + patienceMillis;
         return Check.of("leader", heardWithin(millis, patienceMillis), failure);
     }

@@ -55,14 +55,14 @@ public final class NodeMetrics implements AutoCloseable {
     /** Adds the heap that the charts of the console take; {@code bytes} is called by any thread. */
     public void showHistory(Supplier<Number> bytes) {
         Gauge.builder("ftqueue_console_history_bytes", bytes)
-                .description("Heap that the last hour of figures takes, which the node keeps for its console")
+                .description("Heap used by the last hour of figures, which the node keeps for its console")
                 .register(registry);
     }
 
     /** Adds how many connections a protocol has; {@code connections} is called by any thread. */
     public void showConnections(String protocol, Supplier<Number> connections) {
         Gauge.builder("ftqueue_connections", connections)
-                .description("Open connections of clients, and of nodes that forward for theirs")
+                .description("Open connections of clients, and of nodes that forward requests")
                 .tag("door", protocol)
                 .register(registry);
     }
@@ -73,7 +73,7 @@ public final class NodeMetrics implements AutoCloseable {
                 .description("1 while the node refuses its changed certificate files and uses the old certificate")
                 .register(registry);
         Gauge.builder("ftqueue_certificate_end_time_seconds", () -> end.get().getEpochSecond())
-                .description("End of the node's certificate, since 1970")
+                .description("Expiry time of the node's certificate, since 1970")
                 .register(registry);
     }
 

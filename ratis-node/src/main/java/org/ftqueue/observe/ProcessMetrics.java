@@ -23,7 +23,11 @@ final class ProcessMetrics implements AutoCloseable {
         new FileDescriptorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
         collections.bindTo(registry);
-        bytes(registry, "ftqueue_disk_free_bytes", "Free for this node on the disk of its data", data::getUsableSpace);
+        bytes(
+                registry,
+                "ftqueue_disk_free_bytes",
+                "Free space for this node on the disk of its data directory",
+                data::getUsableSpace);
         bytes(registry, "ftqueue_disk_size_bytes", "Size of the disk of the data directory", data::getTotalSpace);
     }
 

@@ -40,7 +40,7 @@ final class StateMetrics {
                 at -> flag(Health.passed(Health.of(at, patience).ready())));
         gauge(
                 "ftqueue_short_of_room",
-                "1 while this node, if it leads, refuses what adds to the state",
+                "1 while this node, if it leads, rejects requests that add data",
                 at -> flag(at.shortage().isPresent()));
         gauge(
                 "ftqueue_cluster_level",
@@ -48,7 +48,7 @@ final class StateMetrics {
                 at -> at.status().levels().cluster().number());
         gauge(
                 "ftqueue_newest_level",
-                "Newest level that this node can do",
+                "Highest level that this node supports",
                 at -> at.status().levels().node().number());
         gauge(
                 "ftqueue_state_bytes",
@@ -67,7 +67,7 @@ final class StateMetrics {
         this.leader = peers("ftqueue_raft_leader", "1 for the node that this one believes to lead");
         this.lag =
                 peers("ftqueue_raft_follower_lag_entries", "Log entries that this leader has and the follower lacks");
-        this.lastHeard = peers("ftqueue_raft_last_heard_seconds", "Since this node last heard the peer");
+        this.lastHeard = peers("ftqueue_raft_last_heard_seconds", "Time since this node last heard from the peer");
     }
 
     private void sessions() {
@@ -84,7 +84,7 @@ final class StateMetrics {
                         "ftqueue_sessions_evicted_total",
                         this,
                         metrics -> metrics.now.memory().evictedSessions())
-                .description("Sessions that were ended early, for a new session or for heap")
+                .description("Sessions that were evicted for a new session or to free heap")
                 .register(registry);
     }
 
@@ -112,13 +112,13 @@ final class StateMetrics {
                 at -> at.chunks().fileBytes());
         gauge(
                 "ftqueue_chunks_missing",
-                "Chunks that this node needs and has no good copy of",
+                "Chunks that this node needs and has no valid copy of",
                 at -> at.chunks().missing());
         FunctionCounter.builder(
                         "ftqueue_chunks_repaired_total",
                         this,
                         metrics -> metrics.now.chunks().repaired())
-                .description("Chunks that were damaged or missing, and are here again")
+                .description("Chunks that were damaged or missing, and were repaired")
                 .register(registry);
     }
 
@@ -150,7 +150,7 @@ final class StateMetrics {
                         "ftqueue_raft_log_syncs_total",
                         this,
                         metrics -> metrics.now.raft().logSync().count())
-                .description("How often written entries were brought to stable storage")
+                .description("Number of fsyncs of the log")
                 .register(registry);
         registry.getPrometheusRegistry()
                 .register(new LogSyncMetric(() -> now.raft().logSync()));

@@ -13,7 +13,7 @@ public interface Chunks {
     Chunks NONE = new Chunks() {
         @Override
         public void add(ChunkName name, byte[] bytes) {
-            throw new IllegalStateException("this replica has no place for chunk " + name);
+            throw new IllegalStateException("this replica has no storage for chunk " + name);
         }
 
         @Override

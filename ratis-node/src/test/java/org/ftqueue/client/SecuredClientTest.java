@@ -94,9 +94,9 @@ class SecuredClientTest extends ClientFixture {
     /** Asking again until the deadline changes nothing about a certificate. */
     @ParameterizedTest
     @CsvSource({
-        "EXPIRED, N1, the certificate of client billing ended on",
+        "EXPIRED, N1, the certificate of client billing expired on",
         "OTHER_BILLING, N1, the certificate of node n1 is for cluster 'jobs'",
-        "BILLING, EXPIRED_NODE, the certificate of node n1 ended on"
+        "BILLING, EXPIRED_NODE, the certificate of node n1 expired on"
     })
     void anOperationEndsAtOnceIfEveryNodeRefuses(TestIdentities client, TestIdentities server, String why)
             throws Exception {

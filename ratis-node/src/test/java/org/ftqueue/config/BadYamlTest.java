@@ -27,10 +27,10 @@ class BadYamlTest {
 
     static Stream<Arguments> badFiles() {
         return Stream.of(
-                bad("empty", "", ": is empty; 'ftq config example' prints a good one"),
-                bad("only a comment", "# nothing\n", ": is empty; 'ftq config example' prints a good one"),
+                bad("empty", "", ": is empty; 'ftq config example' prints a valid one"),
+                bad("only a comment", "# nothing\n", ": is empty; 'ftq config example' prints a valid one"),
                 bad("a tab", "cluster: c\nraft:\n\tentriesInFlight: 1\n", ":3: not YAML: found character"),
-                bad("a key twice", NODES + "cluster: a\ncluster: b\n", ":3: key 'cluster' stands here a second time"),
+                bad("a key twice", NODES + "cluster: a\ncluster: b\n", ":3: key 'cluster' is given twice"),
                 bad(
                         "a quote left open",
                         NODES + "cluster: 'c\nraft: {}\n",
@@ -59,7 +59,7 @@ class BadYamlTest {
                 bad(
                         "a blank from a web page",
                         "cluster: c # a\u00A0b\nraft:\u00A0{}\n" + NODES,
-                        "; line 2 has a character that looks like a blank and is none, U+00A0"),
+                        "; line 2 has a character that only looks like a space, U+00A0"),
                 bad("a control character", "cluster: c\n" + NODES + "data: a\1b\n", ":3: not YAML: character U+0001"));
     }
 
@@ -129,7 +129,8 @@ class BadYamlTest {
         assertThat(mistakes(missing)).containsExactly(missing + ": no such file; 'ftq config example' prints one");
         assertThat(mistakes(directory)).containsExactly(directory + ": is a directory, not a file");
         Path huge = Files.writeString(directory.resolve("huge.yaml"), "#".repeat((1 << 20) + 1));
-        assertThat(mistakes(huge)).containsExactly(huge + ": longer than 1048576 bytes; that is no configuration");
+        assertThat(mistakes(huge))
+                .containsExactly(huge + ": longer than 1048576 bytes, the limit for a configuration file");
     }
 
     /** Root may read everything, so the file itself cannot be made unreadable for every tester. */

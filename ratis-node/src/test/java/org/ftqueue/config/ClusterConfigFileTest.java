@@ -135,7 +135,7 @@ class ClusterConfigFileTest {
                 .containsExactly("raft.yaml:4: 'raft.throughGrpc' cannot be true where there is tls.certificate: Ratis'"
                         + " gRPC would carry everything in plain text");
         assertThat(mistakes(SECURED.replace("certificate: certs, ", "")))
-                .containsExactly("raft.yaml:3: 'tls.mode' has no meaning without tls.certificate");
+                .containsExactly("raft.yaml:3: 'tls.mode' has no effect without tls.certificate");
         assertThat(mistakes(SECURED.replace("optional", "perhaps")))
                 .containsExactly("raft.yaml:3: 'tls.mode' must be required or optional, not 'perhaps'");
     }
@@ -162,16 +162,16 @@ class ClusterConfigFileTest {
             cluster: demo                 | cluster: my demo              | raft.yaml:1: 'cluster' must be 1 to 64 letters, digits, - or _, not 'my demo'
             cluster: demo                 | cluster: [a]                  | raft.yaml:1: 'cluster' must be a single value
             data: state                   | zzzzzzzzz: 1                  | raft.yaml:2: unknown key 'zzzzzzzzz'; known keys are cluster, data, nodes, tls, sqs, raft, limits
-            data: state                   | cluster: other                | raft.yaml:2: key 'cluster' stands here a second time
+            data: state                   | cluster: other                | raft.yaml:2: key 'cluster' is given twice
             id: n1,                       | id: x1,                       | raft.yaml:4: 'nodes[0].id' must be a node id such as n1, not 'x1'
-            id: n1,                       | id: 2,                        | raft.yaml:5: node n2 stands here a second time
+            id: n1,                       | id: 2,                        | raft.yaml:5: node n2 is listed twice
             raft: 7101, binary: 7201}     | raft: 0, binary: 7201}        | raft.yaml:4: 'nodes.n1.raft' must be a number from 1 to 65535, not '0'
             raft: 7101, binary: 7201}     | raft: many, binary: 7201}     | raft.yaml:4: 'nodes.n1.raft' must be a number from 1 to 65535, not 'many'
             raft: 7101, binary: 7201}     | binary: 7201}                 | raft.yaml:4: key 'nodes.n1.raft' is missing
-            raft: 7101, binary: 7201}     | raft: 7101, binary: 7101}     | raft.yaml:4: 'nodes.n1.binary' gives 10.0.0.1:7101, which is taken by n1 already
-            raft: 7101, binary: 7201}     | raft: 1, binary: 2, grpc: 2}  | raft.yaml:4: 'nodes.n1.grpc' gives 10.0.0.1:2, which is taken by n1 already
-            raft: 7101, binary: 7201}     | raft: 1, binary: 2, line: 2}  | raft.yaml:4: 'nodes.n1.line' gives 10.0.0.1:2, which is taken by n1 already
-            raft: 7101, binary: 7201}     | raft: 1, binary: 2, http: 2}  | raft.yaml:4: 'nodes.n1.http' gives 10.0.0.1:2, which is taken by n1 already
+            raft: 7101, binary: 7201}     | raft: 7101, binary: 7101}     | raft.yaml:4: 'nodes.n1.binary' gives 10.0.0.1:7101, which is already used by n1
+            raft: 7101, binary: 7201}     | raft: 1, binary: 2, grpc: 2}  | raft.yaml:4: 'nodes.n1.grpc' gives 10.0.0.1:2, which is already used by n1
+            raft: 7101, binary: 7201}     | raft: 1, binary: 2, line: 2}  | raft.yaml:4: 'nodes.n1.line' gives 10.0.0.1:2, which is already used by n1
+            raft: 7101, binary: 7201}     | raft: 1, binary: 2, http: 2}  | raft.yaml:4: 'nodes.n1.http' gives 10.0.0.1:2, which is already used by n1
             host: 10.0.0.1                | host: 0.0.0.0                 | raft.yaml:4: 'nodes.n1.host' must be a host name or IP address that others can reach, without a port, not '0.0.0.0'
             host: 10.0.0.1                | host: "::"                    | raft.yaml:4: 'nodes.n1.host' must be a host name or IP address that others can reach, without a port, not '::'
             host: 10.0.0.1                | host: "10.0.0.1:7101"         | raft.yaml:4: 'nodes.n1.host' must be a host name or IP address that others can reach, without a port, not '10.0.0.1:7101'

@@ -44,18 +44,17 @@ class ConfigWarningsTest {
     void anEvenNumberOfNodesSurvivesNoMoreThanOneLess() throws Exception {
         assertThat(warnings(cluster(4)))
                 .containsExactly("4 nodes survive the loss of 1, as 3 would; an odd number is better");
-        assertThat(warnings(cluster(1))).containsExactly("1 node survives the loss of none; 3 survive the loss of 1");
+        assertThat(warnings(cluster(1))).containsExactly("1 node tolerates no failure; 3 nodes tolerate 1");
     }
 
     @Test
     void electionTimeoutsThatAreTooShortOrTooCloseAreNamedWithTheirPlace() throws Exception {
         assertThat(warnings(cluster(3) + "raft: {electionTimeoutMinMillis: 100}\n"))
-                .containsExactly(
-                        "c.yaml:6: 'raft.electionTimeoutMinMillis' is 100; below 300 ms a busy machine loses its"
-                                + " leader");
+                .containsExactly("c.yaml:6: 'raft.electionTimeoutMinMillis' is 100; below 300 ms a busy machine causes"
+                        + " needless elections");
         assertThat(warnings(cluster(3), "raft.electionTimeoutMaxMillis=310"))
                 .containsExactly("--set raft.electionTimeoutMaxMillis: is 310, close to electionTimeoutMinMillis (300);"
-                        + " nodes will stand for election at the same time");
+                        + " nodes will start elections at the same time");
     }
 
     @Test
@@ -63,10 +62,10 @@ class ConfigWarningsTest {
         assertThat(warnings(cluster(3), "nodes.n1.host=192.0.2.1"))
                 .containsExactly(
                         "nodes on other machines cannot reach the loopback address of n2, n3",
-                        "n1 would listen beyond the machine; 'node start' wants tls.certificate or --insecure for that");
+                        "n1 would listen beyond the machine; 'node start' needs tls.certificate or --insecure for that");
         assertThat(warnings(cluster(3), "nodes.n1.bind=0.0.0.0"))
                 .containsExactly(
-                        "n1 would listen beyond the machine; 'node start' wants tls.certificate or --insecure for that");
+                        "n1 would listen beyond the machine; 'node start' needs tls.certificate or --insecure for that");
     }
 
     @Test
@@ -75,14 +74,14 @@ class ConfigWarningsTest {
         // The one file system in memory that every Linux has; nothing is written there.
         Overrides inMemory = new Overrides(List.of("data=/dev/shm/ftqueue/data"), Map.of());
         assertThat(ClusterConfigFile.read(file, inMemory).warnings())
-                .containsExactly("--set data: is on tmpfs, which is memory: nothing in it survives a restart");
+                .containsExactly("--set data: is on tmpfs, which is in memory: nothing in it survives a restart");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 9})
     void theExampleIsGood(int nodes) throws Exception {
         String example = ConfigExample.of(nodes);
-        assertThat(warnings(example)).allMatch(warning -> nodes == 1 && warning.startsWith("1 node survives"));
+        assertThat(warnings(example)).allMatch(warning -> nodes == 1 && warning.startsWith("1 node tolerates"));
         assertThat(example).doesNotContain("\t");
         assertThat(example.lines()).allMatch(line -> line.length() <= 120 && !line.endsWith(" "));
         assertThat(ConfigKeys.FILE.keys()).allSatisfy(key -> assertThat(example).contains(key.name() + ": "));

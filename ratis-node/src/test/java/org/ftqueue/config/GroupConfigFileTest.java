@@ -118,10 +118,10 @@ class GroupConfigFileTest {
                         "group.yaml:2: 'datagramBytes' must be a number from 512 to 60000, not '100'",
                         "group.yaml:4: 'members.0.host' must be a host name or IP address that others can reach,"
                                 + " without a port, not '127.0.0.1:7'",
-                        "group.yaml:6: member 2 stands here a second time",
+                        "group.yaml:6: member 2 is listed twice",
                         "group.yaml:7: unknown key 'members[3].prot'; did you mean 'port'?",
                         "group.yaml:7: key 'members.1.port' is missing",
-                        "group.yaml:8: 'multicast.port' needs 'multicast.address' beside it");
+                        "group.yaml:8: 'multicast.port' also needs 'multicast.address'");
     }
 
     @ParameterizedTest
@@ -129,7 +129,7 @@ class GroupConfigFileTest {
             {id: 1, port: 1}                                     | 'members.1.id' cannot be 1: the id of the only member is 0, and member 0 is missing
             {id: 0, port: 1}, {id: 3, port: 2}, {id: 2, port: 3} | 'members.3.id' cannot be 3: the ids of 3 members are 0 to 2, and member 1 is missing
             {id: n1, port: 1}                                    | 'members[0].id' must be a member id: 0, 1, 2 and so on, not 'n1'
-            {id: 0, port: 1}, {id: 1, port: 1}                   | 'members.1.port' gives 127.0.0.1:1, which is taken by member 0 already
+            {id: 0, port: 1}, {id: 1, port: 1}                   | 'members.1.port' gives 127.0.0.1:1, which is already used by member 0
             """)
     void idsHaveNoGapsAndAddressesNoTwins(String members, String mistake) {
         assertThat(mistakes("group: g\nmembers: [" + members + "]\n")).containsExactly("group.yaml:2: " + mistake);
@@ -171,10 +171,10 @@ class GroupConfigFileTest {
     void whatIsAllowedAndProbablyNotMeantIsAWarning() {
         assertThat(parse(GOOD).warnings())
                 .containsExactly(
-                        "member 0, member 1 would listen beyond the machine; 'sequencer start' wants --insecure for"
+                        "member 0, member 1 would listen beyond the machine; 'sequencer start' needs --insecure for"
                                 + " that",
-                        "group.yaml:2: 'datagramBytes' is 60000; a network cuts datagrams above 1452 bytes in pieces,"
-                                + " and one lost piece loses all");
+                        "group.yaml:2: 'datagramBytes' is 60000; networks fragment datagrams above 1452 bytes, and"
+                                + " one lost fragment loses the whole datagram");
         assertThat(parse(GOOD, "members.0.host=127.0.0.1", "datagramBytes=1400").warnings())
                 .first()
                 .isEqualTo("members on other machines cannot reach the loopback address of member 0");

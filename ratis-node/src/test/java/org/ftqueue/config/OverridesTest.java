@@ -91,11 +91,11 @@ class OverridesTest {
             maxQueues=2                     | --set maxQueues: unknown key; did you mean 'limits.maxQueues'?
             nodes.n7.host=h                 | --set nodes.n7.host: unknown key; did you mean 'nodes.n1.host'?
             limits.zzzzzzzzzzzzzzzzzzzzz=1  | --set limits.zzzzzzzzzzzzzzzzzzzzz: unknown key; known keys are limits.maxQueues, limits.maxItemsPerQueue, limits.maxBytesPerQueue
-            raft.entriesInFlight            | --set raft.entriesInFlight: the value is missing; it goes behind a =, as in raft.entriesInFlight=VALUE
+            raft.entriesInFlight            | --set raft.entriesInFlight: the value is missing; put it after a =, as in raft.entriesInFlight=VALUE
             raft.entriesInFlight=           | --set raft.entriesInFlight: must be a number from 1 to 64, not ''
             raft.entriesInFlight=many       | --set raft.entriesInFlight: must be a number from 1 to 64, not 'many'
             cluster=two words               | --set cluster: must be 1 to 64 letters, digits, - or _, not 'two words'
-            nodes.n2.raft=7101              | --set nodes.n2.raft: gives 127.0.0.1:7101, which is taken by n1 already
+            nodes.n2.raft=7101              | --set nodes.n2.raft: gives 127.0.0.1:7101, which is already used by n1
             raft.electionTimeoutMaxMillis=9 | --set raft.electionTimeoutMaxMillis: must be a number from 50 to 120000, not '9'
             raft.electionTimeoutMaxMillis=90 | --set raft.electionTimeoutMaxMillis: must be larger than electionTimeoutMinMillis (400), not '90'
             """)

@@ -32,7 +32,7 @@ class SqsConfigTest {
 
     @Test
     void invalidValuesAreRefused() {
-        assertThatThrownBy(() -> parse(NODES.formatted(", sqs: 2"))).hasMessageContaining("taken by n1");
+        assertThatThrownBy(() -> parse(NODES.formatted(", sqs: 2"))).hasMessageContaining("already used by n1");
         assertThatThrownBy(() -> parse(NODES.formatted("") + "sqs: {url: q.example}"))
                 .hasMessageContaining("https://");
         assertThatThrownBy(() -> SqsConfig.parse("a:b", Optional.empty())).hasMessageStartingWith("the region must be");

@@ -113,7 +113,7 @@ class KeyCheckTest {
         answer(Outcome.rejected(Reason.BUSY, "too much to do"));
         assertThatThrownBy(answer::join)
                 .hasCauseInstanceOf(RejectedException.class)
-                .hasMessageContaining("it cannot be told whose access key this is: too much to do")
+                .hasMessageContaining("this access key cannot be verified: too much to do")
                 .satisfies(end -> assertThat(((RejectedException) end.getCause()).reason())
                         .isEqualTo(Reason.BUSY));
     }

@@ -47,7 +47,7 @@ class NameCheckTest {
 
     @Test
     void nobodyIsShownUnderTheNameOfAnother() {
-        String hint = "the name is not composed (NFC), or comes with the key of another name";
+        String hint = "the name is not in Unicode normal form NFC, or its key belongs to another name";
         assertRefused(refusal("Alice", "mallory"), hint);
         assertRefused(refusal("Alice", "Alice"), hint);
         assertRefused(refusal("Zoe\u0308", "zo\u00EB"), hint);

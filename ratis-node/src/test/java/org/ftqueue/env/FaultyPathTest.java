@@ -104,7 +104,7 @@ class FaultyPathTest {
 
     @Test
     void refusesWhatIsNoShareAndNoRange() {
-        assertThatThrownBy(() -> faults(1.5, 0, 0, 0, 0)).hasMessage("loss is a share from 0 to 1, not 1.5");
+        assertThatThrownBy(() -> faults(1.5, 0, 0, 0, 0)).hasMessage("loss must be a fraction from 0 to 1, not 1.5");
         assertThatThrownBy(() -> faults(0, Double.NaN, 0, 0, 0)).hasMessageContaining("duplication");
         assertThatThrownBy(() -> faults(0, 0, 0, 9, 3)).hasMessageContaining("9 to 3");
     }

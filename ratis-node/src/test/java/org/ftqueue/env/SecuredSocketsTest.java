@@ -153,8 +153,8 @@ class SecuredSocketsTest {
     @CsvSource({
         "BILLING, hello client billing",
         "N2, hello node n2",
-        "EXPIRED, no: the certificate of client billing ended on 2021",
-        "FUTURE, no: the certificate of client billing begins on 2100"
+        "EXPIRED, no: the certificate of client billing expired on 2021",
+        "FUTURE, no: the certificate of client billing is not valid before 2100"
     })
     void theCallerLearnsWhoItIsOrWhyNot(TestIdentities identity, String answer) throws Exception {
         Listener client = connect(as(identity), listen(required));

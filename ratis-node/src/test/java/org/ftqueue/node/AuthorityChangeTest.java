@@ -158,7 +158,7 @@ class AuthorityChangeTest {
             loads.forEach(Load::finish);
             assertThatThrownBy(
                             () -> cluster.client(old).create(Label.of("late")).join())
-                    .hasMessageContaining("no authority that is trusted here");
+                    .hasMessageContaining("not a trusted CA");
         }
     }
 }

@@ -106,7 +106,7 @@ class BacklogCopiesTest {
                     .cause()
                     .isInstanceOf(RejectedException.class)
                     .hasMessageContainingAll("queue 'jobs' needs chunk", "'ftq queue skip-lost'")
-                    .hasMessageMatching(".*no good copy of chunk [0-9]+-[0-9a-f]{8} .*");
+                    .hasMessageMatching(".*no valid copy of chunk [0-9]+-[0-9a-f]{8} .*");
             assertThat(file).doesNotExist();
         }
     }

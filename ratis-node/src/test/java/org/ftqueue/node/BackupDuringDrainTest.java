@@ -99,7 +99,7 @@ class BackupDuringDrainTest {
                             return new byte[0];
                         }))
                         .hasMessageStartingWith(
-                                "the state came to " + read * StateCopies.PART_BYTES + " bytes instead of ");
+                                "the state has " + read * StateCopies.PART_BYTES + " bytes instead of ");
                 assertThat(backup.file).doesNotExist();
                 assertThat(backup.unfinished()).doesNotExist();
                 assertRefused(cut);

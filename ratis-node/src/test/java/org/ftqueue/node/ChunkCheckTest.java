@@ -50,7 +50,7 @@ class ChunkCheckTest {
 
         assertThat(parts).extracting(Part::name).containsExactly("chunks", "damaged", "missing");
         assertThat(parts).extracting(Part::isLostChunk).containsExactly(false, true, true);
-        assertThat(parts.get(0).found()).isEqualTo("2 of 4 are whole, 200 bytes");
+        assertThat(parts.get(0).found()).isEqualTo("2 of 4 are intact, 200 bytes");
         assertThat(parts.get(1).found())
                 .startsWith("chunk " + names.get(1) + " is damaged, in "
                         + directory.chunks().resolve("chunks.2") + " at byte 24");

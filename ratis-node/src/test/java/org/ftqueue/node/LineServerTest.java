@@ -61,7 +61,7 @@ class LineServerTest {
         assertThat(talk.ask("1| x")).isEqualTo("error|MALFORMED|a user name neither starts nor ends with a space");
         assertThat(talk.ask("1|")).isEqualTo("error|MALFORMED|a name is missing: 1|NAME or 1|NAME|PASSWORD");
         assertThat(talk.ask("1|new|"))
-                .isEqualTo("error|MALFORMED|the password is empty; without one, leave the last | away");
+                .isEqualTo("error|MALFORMED|the password is empty; for no password, leave out the last |");
         assertThat(talk.ask("3|")).isEqualTo("error|NOT_LOGGED_IN|nobody is logged in on this connection");
     }
 
@@ -76,7 +76,7 @@ class LineServerTest {
         assertThat(talk.askMany("0|")).hasSizeGreaterThanOrEqualTo(3).endsWith("end");
         assertThat(talk.askMany("0|nobody at all")).containsExactly("end");
         assertThat(talk.ask("0|" + ann.substring(1) + "|x"))
-                .isEqualTo("error|NO_SUCH_ACCOUNT|no whole name fits, but a part of '" + ann + "' does: 0|.*("
+                .isEqualTo("error|NO_SUCH_ACCOUNT|no whole name matches, but a part of '" + ann + "' does: 0|.*("
                         + ann.substring(1) + "|x).*");
         assertThat(talk.ask("0|(")).startsWith("error|BAD_PATTERN|");
         assertThat(talk.ask("0|" + "a".repeat(257))).startsWith("error|MALFORMED|a pattern has at most 256");
@@ -161,7 +161,7 @@ class LineServerTest {
         LineTalk to = node.talk(bob);
         from.ask("5|" + bob + "|hello");
         assertThat(to.line()).isEqualTo("message|1|" + ann + "|hello");
-        assertThat(to.ask("what?")).startsWith("error|MALFORMED|that is no command: 0|REGEX lists");
+        assertThat(to.ask("what?")).startsWith("error|MALFORMED|unknown command: 0|REGEX lists");
         assertThat(to.ask("2|" + bob)).isEqualTo("ok|0");
     }
 
@@ -174,7 +174,8 @@ class LineServerTest {
         assertThat(talk.ask("5|" + bob)).isEqualTo("error|MALFORMED|a message is sent by 5|NAME|TEXT");
         assertThat(talk.ask("5|" + bob + "|"))
                 .isEqualTo("error|MALFORMED|a message has at least one character: 5|NAME|TEXT");
-        assertThat(talk.ask("5|" + bob + "|C:\\dir")).startsWith("error|MALFORMED|after a backslash comes another one");
+        assertThat(talk.ask("5|" + bob + "|C:\\dir"))
+                .startsWith("error|MALFORMED|a backslash must be followed by a backslash");
         assertThat(talk.ask("5|" + bob + "|" + "x".repeat(65_537)))
                 .isEqualTo("error|TOO_LARGE|a message has at most 65536 bytes of UTF-8, this one has 65537");
         assertThat(talk.ask("5|" + bob + "|" + "x".repeat(140_000)))
@@ -213,7 +214,7 @@ class LineServerTest {
         assertThat(talk.ask("2|" + bob)).isEqualTo("ok|1");
         assertThat(talk.ask("5|" + ann + "|from one who leaves")).isEqualTo("ok|1|online");
         assertThat(annsTalk.line()).isEqualTo("message|1|" + bob + "|from one who leaves");
-        assertThat(talk.ask("4|yes")).startsWith("error|MALFORMED|4| takes nothing but the word force");
+        assertThat(talk.ask("4|yes")).startsWith("error|MALFORMED|4| takes only the word force");
         assertThat(talk.ask("4|")).startsWith("error|MAILBOX_NOT_EMPTY|the mailbox of '" + bob + "' holds 1 messages");
         assertThat(talk.ask("4|force")).isEqualTo("ok|1");
         assertThat(talk.ask("6|")).startsWith("error|NO_SUCH_ACCOUNT|");
@@ -262,10 +263,10 @@ class LineServerTest {
         rest.remove("message|1|" + bob + "|to myself");
         assertThat(rest).hasSize(8);
         assertThat(rest.subList(0, 3)).containsExactly("ok|1|online", "ok|", "end");
-        assertThat(rest.get(3)).startsWith("error|MALFORMED|that is no command");
+        assertThat(rest.get(3)).startsWith("error|MALFORMED|unknown command");
         assertThat(rest.get(4)).endsWith(bob + "|online");
         assertThat(rest.subList(5, 8))
-                .containsExactly("end", "ok|", "error|MALFORMED|the last line has no end, so it was not looked at");
+                .containsExactly("end", "ok|", "error|MALFORMED|the last line has no line feed, so it was ignored");
     }
 
     /** A web page can make a browser send a form to any port of this machine. */
@@ -312,7 +313,7 @@ class LineServerTest {
         talk.raw(new byte[] {(byte) 0xFF, (byte) 0xFB, 0x01, '\r', '\n'});
         assertThat(talk.line()).startsWith("error|MALFORMED|the line is not UTF-8");
         talk.raw(new byte[] {'3', 0, '\n'});
-        assertThat(talk.line()).startsWith("error|MALFORMED|a line has no NUL in it");
+        assertThat(talk.line()).startsWith("error|MALFORMED|a line must not contain NUL");
         assertThat(talk.ask("3")).isEqualTo("ok|");
     }
 }

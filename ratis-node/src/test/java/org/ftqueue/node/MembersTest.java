@@ -53,7 +53,7 @@ class MembersTest {
             assertThatThrownBy(() -> admin.handOver(Optional.of(dead)))
                     .isInstanceOfSatisfying(
                             RejectedException.class, e -> assertThat(e.reason()).isEqualTo(Reason.QUORUM_AT_RISK))
-                    .hasMessageContaining(dead + " cannot be heard; ");
+                    .hasMessageContaining(dead + " does not answer; ");
             queue.qPush(id, 42);
             assertThat(admin.handOver(Optional.empty())).isNotEqualTo(dead);
             assertThat(queue.qPop(id)).isEqualTo(42);

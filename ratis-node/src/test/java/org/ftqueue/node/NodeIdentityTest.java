@@ -85,9 +85,9 @@ class NodeIdentityTest {
     @Test
     void anEmptyDirectoryIsRefusedAndStaysEmpty() {
         assertThat(refusedStart(N1))
-                .isEqualTo(
-                        directory() + " is empty; start n1 with --bootstrap if cluster demo is to begin, with --join if"
-                                + " it runs already and n1 is new or lost its disk");
+                .isEqualTo(directory()
+                        + " is empty; start n1 with --bootstrap to create cluster demo, or with --join if the cluster"
+                        + " exists and n1 is new or lost its disk");
         assertThat(directory()).doesNotExist();
     }
 
@@ -241,10 +241,9 @@ class NodeIdentityTest {
             identity.guarded(true).write(directory());
             assertThatThrownBy(() -> FtqNode.start(config, N1, StartMode.REFUSE, waiting -> {}))
                     .isInstanceOf(NodeStartException.class)
-                    .hasMessage(
-                            "node n1 cannot start: access control is on, and without 'tls.mode: required' whoever reaches"
-                                    + " this node's raft port is taken for a node; set that, or start it with that once more and"
-                                    + " run 'ftq access disable' before");
+                    .hasMessage("node n1 cannot start: access control is on, and without 'tls.mode: required', any"
+                            + " process that reaches this node's raft port is trusted as a node; set that mode, or"
+                            + " start the node once more with it and run 'ftq access disable' first");
         }
     }
 }

@@ -47,7 +47,7 @@ class PeerAnswersTest {
     private static final NodeId N3 = new NodeId("n3");
     private static final NodeId N9 = new NodeId("n9");
     private static final UUID OTHER_CLUSTER = new UUID(7, 7);
-    private static final String MISPLACED = "to another one of that name";
+    private static final String MISPLACED = "to another cluster of that name";
     private static final NodeLevels CURRENT = new NodeLevels(Level.NEWEST, Level.NEWEST);
     private static final NodeLevels FUTURE = new NodeLevels(new Level(99, "9.9.9"), new Level(99, "9.9.9"));
 
@@ -213,7 +213,7 @@ class PeerAnswersTest {
 
     /** A node logs this line after it has decided whether to end. */
     private void awaitNamed(NodeId at, NodeId as) {
-        String named = "where " + at + " should be, " + as + " of another cluster";
+        String named = "the address of " + at + ", another node answers: " + as + " of another cluster";
         await().until(() -> lines.stream().anyMatch(line -> line.contains(named)));
     }
 

@@ -71,7 +71,7 @@ class StartupMembershipCheckTest {
             String line = lines.poll(30, TimeUnit.SECONDS);
             assertThat(line)
                     .startsWith("n1 waits for n2 (cannot connect to " + binary(cluster, N2) + ") and n3 (")
-                    .endsWith("): cluster test begins when 2 of its 3 nodes are there");
+                    .endsWith("): cluster test starts when 2 of its 3 nodes are running");
             assertThat(alone).isNotDone();
             assertThat(cluster.status(N1).state()).isEqualTo("starting");
 
@@ -128,8 +128,8 @@ class StartupMembershipCheckTest {
             Membership now = admin.members();
             admin.change(now, now.member(N3), Optional.empty(), false);
 
-            String farewell = "n3 was removed from cluster test; if it is to come back, start it on an empty"
-                    + " directory with --join";
+            String farewell = "n3 was removed from cluster test; to add it again, start it on an empty directory with"
+                    + " --join";
             assertThatThrownBy(leaving::awaitStopped)
                     .isInstanceOf(NodeStartException.class)
                     .hasMessage(farewell);
@@ -187,13 +187,11 @@ class StartupMembershipCheckTest {
         CompletableFuture<String> shorter = refusedBeginning("test", N2, three.subList(0, 2));
 
         assertThat(longer.join())
-                .isEqualTo(
-                        "n2 has nodes [n1, n2] in cluster test, and the configuration of n1 has [n1, n2, n3]; a cluster"
-                                + " begins with the same file on every node");
+                .isEqualTo("n2 has nodes [n1, n2] in cluster test, and the configuration of n1 has [n1, n2, n3];"
+                        + " start a new cluster with the same file on every node");
         assertThat(shorter.join())
-                .isEqualTo(
-                        "n1 has nodes [n1, n2, n3] in cluster test, and the configuration of n2 has [n1, n2]; a cluster"
-                                + " begins with the same file on every node");
+                .isEqualTo("n1 has nodes [n1, n2, n3] in cluster test, and the configuration of n2 has [n1, n2];"
+                        + " start a new cluster with the same file on every node");
     }
 
     private CompletableFuture<String> refusedBeginning(String cluster, NodeId id, List<NodeConfig> nodes) {

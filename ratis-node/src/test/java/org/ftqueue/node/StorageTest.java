@@ -36,7 +36,7 @@ class StorageTest {
             assertThatThrownBy(this::startAndStop)
                     .isInstanceOf(NodeStartException.class)
                     .hasMessageStartingWith(
-                            vote + " is damaged at byte 0: not the last term and vote that this node gave")
+                            vote + " is damaged at byte 0: the term and vote are not this node's latest")
                     .hasMessageContaining("'ftq cluster replace n1 ADDRESS'");
         }
 

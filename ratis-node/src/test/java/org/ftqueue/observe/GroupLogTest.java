@@ -22,6 +22,9 @@ class GroupLogTest {
         for (int stranger = 0; stranger < 1_000; stranger++) {
             log.turnedAway("stranger " + stranger);
         }
-        assertThat(lines).hasSize(65).last().isEqualTo("member 1 said 64 such things, and says no more of them");
+        assertThat(lines)
+                .hasSize(65)
+                .last()
+                .isEqualTo("member 1 has logged 64 such warnings, and logs no further ones");
     }
 }

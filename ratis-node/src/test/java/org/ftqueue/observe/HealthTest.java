@@ -75,7 +75,7 @@ class HealthTest {
         assertThat(unready(lacking)).isEmpty();
         assertThat(failures(Health.of(lacking, PATIENCE).backlog()))
                 .containsExactly(
-                        "chunks: damaged or missing here, and asked of the other nodes: 1-0a, 2-0b, and 3 more",
+                        "chunks: damaged or missing here, and requested from the other nodes: 1-0a, 2-0b, and 3 more",
                         "queues: jobs waits");
     }
 
@@ -105,7 +105,8 @@ class HealthTest {
         NodeState leads = standing("running", N1, 0, 0, 5, 5);
         assertThat(unready(leads)).isEmpty();
         assertThat(unready(new NodeState(leads.status(), leads.raft(), false, leads.shortage(), leads.memory())))
-                .containsExactly("leader: this node leads, but orders no requests: it takes over or hands over");
+                .containsExactly(
+                        "leader: this node leads, but accepts no requests while it takes over or transfers the leadership");
     }
 
     @Test
@@ -113,9 +114,9 @@ class HealthTest {
         assertThat(unready(standing("running", "n2", 0, 0, 1_801, 10)))
                 .containsExactly("leader: the leader n2 was last heard 1801 ms ago, more than 1800");
         assertThat(unready(standing("running", "n2", 0, 0, -1, 10)))
-                .containsExactly("leader: the leader n2 was not heard yet");
+                .containsExactly("leader: the leader n2 has not been heard from yet");
         assertThat(unready(standing("running", "n9", 0, 0, 1, 1)))
-                .containsExactly("leader: the leader n9 was not heard yet");
+                .containsExactly("leader: the leader n9 has not been heard from yet");
     }
 
     @ParameterizedTest(name = "heard {0} and {1} ms ago: {2}")
@@ -126,7 +127,7 @@ class HealthTest {
             assertThat(unready).isEmpty();
         } else {
             assertThat(unready)
-                    .containsExactly("leader: this node leads, but in the last 1800 ms it heard only 1 of 3 nodes,"
+                    .containsExactly("leader: this node leads, but in the last 1800 ms it heard from only 1 of 3 nodes,"
                             + " itself included");
         }
     }
@@ -144,7 +145,7 @@ class HealthTest {
     void withoutALeaderANodeIsAliveAndNotReady() {
         NodeState alone = standing("electing", NOBODY, 0, 0, 10, 10);
         assertThat(unready(alone))
-                .containsExactly("leader: no leader is known in term 7: no quorum, or an election goes on");
+                .containsExactly("leader: no leader is known in term 7: no quorum, or an election is in progress");
         assertThat(dead(alone)).isEmpty();
     }
 

@@ -38,7 +38,7 @@ class IdentityFileTest {
         assertRefused("", "no private key");
         assertRefused(billing.substring(certificate), "no private key");
         assertRefused(key, "no certificate");
-        assertRefused(billing.substring(0, authority), "no authority");
+        assertRefused(billing.substring(0, authority), "no self-signed CA certificate");
         assertRefused(key + node, "more than one private key");
         assertRefused(
                 key + node.substring(node.indexOf("-----BEGIN CERT")), "does not belong to its first certificate");

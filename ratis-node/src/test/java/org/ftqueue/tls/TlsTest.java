@@ -53,8 +53,8 @@ class TlsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "EXPIRED, the certificate of client billing ended on 2021-01-01T00:00:00Z; it needs a new one",
-        "FUTURE, the certificate of client billing begins on 2100-01-01T00:00:00Z only; is the clock right",
+        "EXPIRED, the certificate of client billing expired on 2021-01-01T00:00:00Z; it needs a new one",
+        "FUTURE, the certificate of client billing is not valid before 2100-01-01T00:00:00Z; check the clocks",
         "OTHER_NODE, 'the certificate of node n1 is for cluster ''other'', and this is cluster ''jobs'''",
         "OTHER_BILLING, 'the certificate of client billing is for cluster ''other'', and this is cluster ''jobs'''",
         "NAMESAKE, the certificate of client billing was signed by 'CN=authority of jobs"
@@ -72,7 +72,7 @@ class TlsTest {
         Tls client = Tls.ofClient(chained);
         List<X509Certificate> chain = client.identity().chain();
         assertThat(client.judge(chain.toArray(X509Certificate[]::new))).isEqualTo(Caller.client("under"));
-        assertThatThrownBy(() -> client.judge(chain.get(0))).hasMessageContaining("no authority that is trusted here");
+        assertThatThrownBy(() -> client.judge(chain.get(0))).hasMessageContaining("not a trusted CA");
     }
 
     @Test
@@ -98,7 +98,7 @@ class TlsTest {
 
         TestIdentities.EXPIRED_NODE.at(file);
         assertThat(node.identity().certificate()).isEqualTo(before);
-        assertThat(log).hasSize(3).last().asString().contains("node n1 ended on 2021");
+        assertThat(log).hasSize(3).last().asString().contains("node n1 expired on 2021");
 
         Files.delete(file);
         assertThat(node.identity().certificate()).isEqualTo(before);
@@ -106,11 +106,11 @@ class TlsTest {
 
         TestIdentities.N1.at(file);
         assertThat(node.isRenewalRefused()).isFalse();
-        assertThat(log).hasSize(5).last().asString().endsWith("is a new one, of node n1");
+        assertThat(log).hasSize(5).last().asString().endsWith("has changed, and now belongs to node n1");
     }
 
     @ParameterizedTest
-    @CsvSource({"BILLING, client billing", "N2, node n2", "EXPIRED, ended on"})
+    @CsvSource({"BILLING, client billing", "N2, node n2", "EXPIRED, expired on"})
     void bothSidesShakeHandsAndTheServerThenLearnsWhoItWas(TestIdentities identity, String seen) throws Exception {
         Tls client = Tls.ofClient(identity.in(directory));
         assertThat(shakeHands(client, node)).contains(seen);
@@ -120,8 +120,8 @@ class TlsTest {
     @CsvSource({
         "N1, OTHER_BILLING, cluster",
         "BILLING, N2, not of a node",
-        "EXPIRED_NODE, BILLING, ended on",
-        "N1, NAMESAKE, no authority that is trusted here"
+        "EXPIRED_NODE, BILLING, expired on",
+        "N1, NAMESAKE, not a trusted CA"
     })
     void aClientLeavesAServerThatIsNoNodeOfItsCluster(TestIdentities server, TestIdentities client, String why)
             throws Exception {

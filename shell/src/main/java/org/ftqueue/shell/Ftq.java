@@ -19,8 +19,9 @@ public final class Ftq {
             return FtqRoot.run(Environment.ofProcess(), List.of(arguments));
         } catch (OutOfMemoryError full) {
             long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
-            System.err.println("ftq: this needs more memory than a command has, which is " + mebibytes
-                    + " MiB; FTQ_CLI_OPTS=-Xmx2g gives it more. What it did before that may have happened.");
+            System.err.println("ftq: this command needs more than its " + mebibytes
+                    + " MiB of memory; raise the limit with FTQ_CLI_OPTS=-Xmx2g. Part of its work may have"
+                    + " been applied.");
             return ExitCode.CONFIGURATION.code();
         } catch (LinkageError | StackOverflowError broken) {
             // Left alone, the JVM would end with 1, which means that the cluster said no.

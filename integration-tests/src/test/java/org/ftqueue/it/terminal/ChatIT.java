@@ -83,7 +83,7 @@ class ChatIT {
         accounts("gina");
         TerminalSession first = open("gina");
         TerminalSession second = open("gina");
-        first.awaitScreen("ftq: 'gina' logged in elsewhere, which ends this login (FENCED)");
+        first.awaitScreen("ftq: 'gina' logged in elsewhere, which closed this login (FENCED)");
         assertThat(first.awaitEnd()).isEqualTo(5);
         second.type("gina: I am the one\r");
         second.awaitScreen("#1 gina: I am the one");
@@ -136,7 +136,7 @@ class ChatIT {
         shell.type("/quit\r");
         DESK.awaitPrompt(shell);
         shell.type("chat open kate " + PASSWORD + "\r");
-        shell.awaitScreen("ftq: a password is no word of the command line");
+        shell.awaitScreen("ftq: a password is not accepted on the command line");
         DESK.awaitPrompt(shell);
         shell.type("quit\r");
         assertThat(shell.awaitEnd()).isZero();

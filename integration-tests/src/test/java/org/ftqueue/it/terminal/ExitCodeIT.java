@@ -190,7 +190,7 @@ class ExitCodeIT {
         assertThat(push.awaitEnd()).isEqualTo(6);
         assertThat(
                         screen.shows(
-                                "ftq: 1 item was pushed before; item 2 is in question; when that is known, go on with --from-line 3"))
+                                "ftq: 1 item was pushed before; the error concerns item 2; once the outcome is known, continue with --from-line 3"))
                 .isTrue();
 
         DESK.cluster().heal();

@@ -74,7 +74,7 @@ class OutputContractIT {
             Map.entry("keeps up from", "keepsUpFrom"),
             Map.entry("gaps", "missing"),
             Map.entry("links to", "linksTo"),
-            Map.entry("on the way", "onTheWay"));
+            Map.entry("in flight", "onTheWay"));
 
     private static final Map<String, FtqCommand.Ended> TRIED = new HashMap<>();
 

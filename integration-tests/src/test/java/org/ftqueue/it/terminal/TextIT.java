@@ -147,9 +147,8 @@ class TextIT {
         Ended ended = DESK.ftq().with("FTQ_CLI_OPTS", "-Xmx40m").run("-f", script.toString());
         assertThat(ended.code()).isEqualTo(7);
         assertThat(ended.err())
-                .matches(
-                        "ftq: this needs more memory than a command has, which is [34]\\d MiB; FTQ_CLI_OPTS=-Xmx2g gives"
-                                + " it more\\..*\n");
+                .matches("ftq: this command needs more than its [34]\\d MiB of memory; raise the limit with"
+                        + " FTQ_CLI_OPTS=-Xmx2g\\..*\n");
     }
 
     private String popped() {

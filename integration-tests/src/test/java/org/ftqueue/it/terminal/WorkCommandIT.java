@@ -332,7 +332,7 @@ class WorkCommandIT {
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.err())
                 .isEqualTo("why\nftq: 'a' failed: exit code 3; again in 1s\n"
-                        + "ftq: 1 of 1 runs failed; their items come again\n");
+                        + "ftq: 1 of 1 runs failed; their items will be redelivered\n");
         assertThat(JsonFields.of(failed.out()).values())
                 .containsEntry("item", "a")
                 .containsEntry("outcome", "failed")

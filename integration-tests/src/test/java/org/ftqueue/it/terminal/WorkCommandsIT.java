@@ -44,7 +44,8 @@ class WorkCommandsIT {
         done("queue ack settled " + leases.get(1));
         FtqCommand.Ended ended = run("queue ack settled " + String.join(" ", leases));
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.err()).isEqualTo("ftq: of 3 leases, these were over: " + leases.get(1) + " (LEASE_LOST)\n");
+        assertThat(ended.err())
+                .isEqualTo("ftq: of 3 leases, these were no longer valid: " + leases.get(1) + " (LEASE_LOST)\n");
         assertThat(done("queue show settled")).endsWith("\tsettled\t0\t0\t0\t0\t0\n");
     }
 

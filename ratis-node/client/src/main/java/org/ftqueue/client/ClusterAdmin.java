@@ -69,7 +69,7 @@ public final class ClusterAdmin {
             if (members.isPresent()) {
                 return members.get();
             }
-            pause("no leader tells who belongs to the cluster");
+            pause("no leader answered with the list of members");
         }
     }
 
@@ -107,7 +107,7 @@ public final class ClusterAdmin {
         if (there == null || !status.state().equals(NodeStatus.WAITING)) {
             throw new RejectedException(
                     Reason.NOT_JOINING,
-                    id + " at " + address + " does not wait to be added; 'ftq node start --join' lets it");
+                    id + " at " + address + " is not waiting to be added; start it with 'ftq node start --join'");
         }
         return there;
     }
@@ -193,7 +193,10 @@ public final class ClusterAdmin {
             }
             Outcome outcome = askLeader(new ClusterChange.HandOver(to));
             throwIfRefusedForGood(outcome);
-            pause(outcome instanceof Outcome.Applied ? "the new leader does not serve yet" : outcome.toString());
+            pause(
+                    outcome instanceof Outcome.Applied
+                            ? "the new leader does not accept requests yet"
+                            : outcome.toString());
         }
     }
 

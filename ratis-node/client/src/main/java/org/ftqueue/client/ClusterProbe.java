@@ -100,7 +100,8 @@ public final class ClusterProbe {
     private CompletableFuture<NodeProbe.Report> reach(NodeAddress address, NodeId id) {
         Optional<NodeStatus> known = statusAt(address);
         if (latest.containsKey(address) && known.isEmpty()) {
-            return CompletableFuture.failedFuture(new UnavailableException(address + " has just not answered"));
+            return CompletableFuture.failedFuture(
+                    new UnavailableException(address + " did not answer the last status request"));
         }
         return known.filter(status -> status.id().equals(id))
                 .map(status ->
@@ -169,7 +170,7 @@ public final class ClusterProbe {
             boolean foreign =
                     report.clusterId().isPresent() && !report.clusterId().equals(ours);
             if (id.isPresent() && (foreign || !id.get().equals(report.status().id()))) {
-                throw new UnavailableException("another node than " + id.get() + " answers at " + address);
+                throw new UnavailableException("a node other than " + id.get() + " answers at " + address);
             }
             return report;
         });

@@ -33,7 +33,7 @@ final class Dispatcher {
 
     private static final Outcome TOO_MANY_SESSIONS = Outcome.rejected(
             Reason.BUSY,
-            "too many sessions of this client with unknown outcomes are open; it opens one every "
+            "too many sessions of this client have unknown outcomes; it opens at most one new session every "
                     + TimeUnit.NANOSECONDS.toSeconds(SessionAllowance.EACH_NANOS) + " s");
 
     private final ClientOptions options;

@@ -276,7 +276,7 @@ final class GroupRoute implements Route, DatagramEndpoint.Handler {
             case FOUND -> begin(named);
             case RESTARTED -> {
                 begin(named);
-                listener.restarted("the group was restarted, and what it held is gone");
+                listener.restarted("the group was restarted and has lost its data");
             }
             case ANOTHER -> {
                 ambiguous = true;

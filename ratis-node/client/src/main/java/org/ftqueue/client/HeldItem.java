@@ -141,7 +141,7 @@ final class HeldItem {
             timer.cancel();
             if (state == State.RUNNING) {
                 returnUncounted(
-                        denied.isPresent() ? denied.get() : new InterruptedException("its handler did not end"));
+                        denied.isPresent() ? denied.get() : new InterruptedException("its handler did not finish"));
             }
             loop.handled(this, state == State.TOLD);
         }

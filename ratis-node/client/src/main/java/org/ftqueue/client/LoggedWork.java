@@ -31,17 +31,19 @@ final class LoggedWork implements WorkListener {
 
     @Override
     public void blocked(WorkItem item, Throwable why) {
-        LOG.log(Level.WARNING, "item " + item.id() + " is done, and its results wait: " + why.getMessage());
+        LOG.log(
+                Level.WARNING,
+                "item " + item.id() + " is done, but its results cannot be pushed yet: " + why.getMessage());
     }
 
     @Override
     public void lost(WorkItem item) {
-        LOG.log(Level.WARNING, "the work at item " + item.id() + " does not count: its lease was lost");
+        LOG.log(Level.WARNING, "the work on item " + item.id() + " is discarded: its lease was lost");
     }
 
     @Override
     public void overdue(WorkItem item) {
-        LOG.log(Level.WARNING, "the handler of item " + item.id() + " takes too long; its lease is extended no more");
+        LOG.log(Level.WARNING, "the handler of item " + item.id() + " has timed out; its lease is no longer extended");
     }
 
     @Override

@@ -126,7 +126,7 @@ public record NodeAddress(
             boolean first = addresses.isEmpty();
             if (udp && !first && addresses.get(0).protocol != Protocol.UDP) {
                 throw new IllegalArgumentException("'" + text + "' mixes a Raft cluster and a sequencer group (" + UDP
-                        + "); all addresses are those of one");
+                        + "); give the addresses of only one of them");
             }
             addresses.add(first ? address : new NodeAddress(addresses.get(0).protocol, address.host, address.port));
         }

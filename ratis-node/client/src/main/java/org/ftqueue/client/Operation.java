@@ -163,7 +163,7 @@ final class Operation {
         correlation = 0;
         settled = true;
         if (request != null && outcome instanceof Outcome.Rejected refusal && !tellsOfEarlierAttempts(refusal)) {
-            endedUnknown(Optional.of(request), "asked again, and turned away: " + refusal);
+            endedUnknown(Optional.of(request), "the retry was rejected: " + refusal);
         } else {
             future.complete(new Answer(Optional.ofNullable(request), outcome));
         }
@@ -192,7 +192,7 @@ final class Operation {
 
     /** Its time is up, and it may have been executed or may still be. */
     void expiredUnknown() {
-        String heard = lastRefusal.map(refusal -> "; last heard: " + refusal).orElse("");
+        String heard = lastRefusal.map(refusal -> "; last answer: " + refusal).orElse("");
         endedUnknown(Optional.ofNullable(request), "no answer in time" + heard);
     }
 

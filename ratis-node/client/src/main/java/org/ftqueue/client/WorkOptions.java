@@ -54,20 +54,22 @@ public record WorkOptions(
                     "a worker has 1 to " + QueueCommand.Take.MAX_QUEUES + " queues, not " + queues.size());
         }
         if (parallel < 1 || parallel > MAX_PARALLEL) {
-            throw new IllegalArgumentException("1 to " + MAX_PARALLEL + " items are worked at, not " + parallel);
+            throw new IllegalArgumentException(
+                    "a worker processes 1 to " + MAX_PARALLEL + " items at once, not " + parallel);
         }
         if (lease.compareTo(SHORTEST_LEASE) < 0 || lease.toMillis() > Lease.MAX_MILLIS) {
             throw new IllegalArgumentException("a worker's lease lasts 1 second to 7 days");
         }
         if (limit.toMillis() < 1) {
-            throw new IllegalArgumentException("a handler needs some time");
+            throw new IllegalArgumentException("the time limit of a handler must be at least 1 ms");
         }
         if (firstDelay.isNegative() || longestDelay.compareTo(firstDelay) < 0) {
             throw new IllegalArgumentException(
-                    "the longest delay is not shorter than the first one, nor that than none");
+                    "the first backoff delay must not be negative, and the longest must not be shorter"
+                            + " than the first");
         }
         if (count < 1) {
-            throw new IllegalArgumentException("a worker works at 1 item at least, not " + count);
+            throw new IllegalArgumentException("a worker processes at least 1 item at once, not " + count);
         }
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes < 1 || nameBytes > QueueCommand.TakeItems.MAX_WORKER_BYTES) {

@@ -35,7 +35,7 @@ final class DatagramBridge extends ChannelInboundHandlerAdapter implements Datag
                 .addListener(bound -> {
                     if (!bound.isSuccess()) {
                         loop.execute(() -> handler.failed(
-                                "no UDP socket can be had: " + bound.cause().getMessage()));
+                                "cannot open a UDP socket: " + bound.cause().getMessage()));
                     }
                 });
     }

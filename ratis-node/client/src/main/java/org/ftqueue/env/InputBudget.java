@@ -139,8 +139,7 @@ public final class InputBudget {
                 return;
             }
             silent.get()
-                    .cutOff("more messages have been begun here than there is memory for, and this one has waited"
-                            + " longest for its next byte");
+                    .cutOff("incomplete messages exceed this node's memory limit, and this one has been idle longest");
         }
     }
 
@@ -156,7 +155,7 @@ public final class InputBudget {
         for (Share share : shares) {
             if (share.bytes > 0) {
                 if (!share.blocked && share.silentNanos() >= TimeUnit.SECONDS.toNanos(SILENT_SECONDS)) {
-                    share.cutOff("the message that was begun has had no next byte for " + SILENT_SECONDS + " s");
+                    share.cutOff("the message is incomplete, and no further byte arrived for " + SILENT_SECONDS + " s");
                 } else {
                     checkLater();
                 }

@@ -84,7 +84,7 @@ public final class NameResolver {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while looking for the host " + host, e);
         } catch (TimeoutException e) {
-            throw new IOException("the name service does not say in time where the host " + host + " is", e);
+            throw new IOException("the DNS lookup timed out for the host " + host, e);
         } catch (ExecutionException e) {
             throw new IOException("no address is known for the host " + host, e.getCause());
         }

@@ -91,7 +91,7 @@ public final class PasswordHashing {
                         "a password has 1 to " + MAX_BYTES + " bytes of UTF-8, not " + bytes);
             }
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("a password is text; there is half a character in this one");
+            throw new IllegalArgumentException("the password is not valid text: it contains an unpaired surrogate");
         }
         return composed.toCharArray();
     }

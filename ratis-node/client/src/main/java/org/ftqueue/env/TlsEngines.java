@@ -80,7 +80,8 @@ record TlsEngines(SslContext client, SslContext server) {
                             .build(),
                     own ? server(tls, identity, chain) : null);
         } catch (SSLException e) {
-            throw new IllegalStateException("an identity that the JDK can use, and BoringSSL not: " + identity, e);
+            throw new IllegalStateException(
+                    "the JDK accepts this certificate and key, but BoringSSL does not: " + identity, e);
         }
     }
 

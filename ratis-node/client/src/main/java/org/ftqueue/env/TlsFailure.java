@@ -23,8 +23,7 @@ final class TlsFailure {
             }
         }
         if (cause instanceof NotSslRecordException) {
-            return Optional.of(
-                    "it does not speak TLS: connect without a certificate, or see whether that is the right port");
+            return Optional.of("it does not speak TLS: connect without a certificate, or check the port");
         }
         return alert(cause).map(name -> "it refuses the TLS handshake (" + name + ")");
     }

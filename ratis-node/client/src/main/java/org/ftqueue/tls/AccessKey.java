@@ -29,7 +29,7 @@ public record AccessKey(String text) {
     public AccessKey {
         if (!FORM.matcher(text).matches()) {
             // Whatever it is, it may be a secret.
-            throw new IllegalArgumentException("that is no access key: one begins with " + PREFIX + " and has "
+            throw new IllegalArgumentException("the access key is not valid: a key begins with " + PREFIX + " and has "
                     + (PREFIX.length() + 2 * RANDOM_BYTES + 1) + " characters, not " + text.length());
         }
     }

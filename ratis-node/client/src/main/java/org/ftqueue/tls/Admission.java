@@ -147,7 +147,7 @@ public final class Admission {
         List<X509Certificate> anchors = tls.identity().authorities();
         Caller caller = tls.caller(session);
         if (!caller.isNode()) {
-            throw new CertificateException(caller + " is no node, and this port is for nodes");
+            throw new CertificateException(caller + " is not a node, and this port is for nodes only");
         }
         Optional<String> refusal = nodeRefusal.apply(caller.name());
         if (refusal.isPresent()) {

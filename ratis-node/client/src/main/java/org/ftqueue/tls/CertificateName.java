@@ -48,7 +48,7 @@ public record CertificateName(String cluster, Role role, String name) {
                 }
             }
         } catch (InvalidNameException impossible) {
-            throw new IllegalArgumentException(subject + " is no name", impossible);
+            throw new IllegalArgumentException(subject + " is not a valid distinguished name", impossible);
         }
         return new CertificateName(
                 parts.getOrDefault("O", ""), role(parts.getOrDefault("OU", "")), parts.getOrDefault("CN", ""));

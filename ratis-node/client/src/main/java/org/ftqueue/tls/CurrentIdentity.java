@@ -97,11 +97,11 @@ final class CurrentIdentity {
             requireNoWorse(next);
             loaded = next;
             refusal = Optional.empty();
-            notices.accept("the certificate in " + files + " is a new one, of " + next.identity());
+            notices.accept("the certificate in " + files + " has changed, and now belongs to " + next.identity());
         } catch (IOException e) {
             Optional<String> why = Optional.of(String.valueOf(e.getMessage()));
             if (!why.equals(refusal)) {
-                warnings.accept(why.get() + "; the certificate that was there before stays in use");
+                warnings.accept(why.get() + "; the previous certificate stays in use");
             }
             refusal = why;
         }

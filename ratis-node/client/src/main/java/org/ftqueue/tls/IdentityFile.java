@@ -51,8 +51,8 @@ public record IdentityFile(PrivateKey key, List<X509Certificate> chain, List<X50
                 : certificates.stream().filter(IdentityFile::isSelfSigned).toList();
         if (authorities.isEmpty()) {
             throw files.certificate()
-                    .problem("it holds no authority, that is a self-signed CA certificate; append the root CA, or"
-                            + " name the trusted CAs with tls.authority or --authority");
+                    .problem("it holds no self-signed CA certificate; append the root CA, or name the trusted CAs"
+                            + " with tls.authority or --authority");
         }
         List<X509Certificate> chain = certificates.stream()
                 .filter(each -> each.equals(first) || !isSelfSigned(each))
@@ -70,7 +70,7 @@ public record IdentityFile(PrivateKey key, List<X509Certificate> chain, List<X50
         List<X509Certificate> roots =
                 all.stream().filter(IdentityFile::isSelfSigned).toList();
         if (roots.isEmpty() && all.stream().anyMatch(each -> each.getBasicConstraints() < 0)) {
-            throw files.certificate().problem("it holds no authority; name the certificate of the cluster's CA");
+            throw files.certificate().problem("it holds no CA certificate; name the certificate of the cluster's CA");
         }
         return new IdentityFile(null, List.of(), roots.isEmpty() ? all : roots);
     }

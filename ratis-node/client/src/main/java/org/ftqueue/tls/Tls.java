@@ -361,7 +361,7 @@ public final class Tls {
             throw new CertificateException(fault.get());
         }
         if (name.name().isEmpty()) {
-            throw new CertificateException(subject + " is of no use here: its subject needs a common name (CN)");
+            throw new CertificateException(subject + " cannot be used: its subject needs a common name (CN)");
         }
         if (name.role() != CertificateName.Role.NODE) {
             return Caller.client(name.name());

@@ -88,8 +88,8 @@ final class Trust {
                 String subject = (i == 0 ? "" : "an intermediate CA of ") + subject(chain);
                 return Optional.of(
                         now.isAfter(until)
-                                ? subject + " ended on " + until + "; it needs a new one"
-                                : subject + " begins on " + from + " only; is the clock right on both machines?");
+                                ? subject + " expired on " + until + "; it needs a new one"
+                                : subject + " is not valid before " + from + "; check the clocks of both machines");
             }
         }
         return Optional.empty();
@@ -172,8 +172,8 @@ final class Trust {
                 CertificateName.shown(chain.get(0).getIssuerX500Principal().getName());
         return subject(chain) + " was signed by '" + issuer + "', "
                 + (unknownIssuer
-                        ? "which is no authority that is trusted here"
+                        ? "which is not a trusted CA"
                                 + (chain.size() == 1 ? "; if that is an intermediate CA, append its certificate" : "")
-                        : "and fails: " + CertificateName.shown(String.valueOf(cause.getMessage())));
+                        : "and fails verification: " + CertificateName.shown(String.valueOf(cause.getMessage())));
     }
 }

@@ -108,7 +108,7 @@ class NameResolverTest {
 
     @Test
     void whoeverCannotWaitIsToldWhichNameItWas() {
-        assertThatThrownBy(() -> names.await(HOST, 1)).hasMessageContainingAll("does not say in time", HOST);
+        assertThatThrownBy(() -> names.await(HOST, 1)).hasMessageContainingAll("DNS lookup timed out", HOST);
         // That lookup hangs, and another name needs a thread of its own.
         service.forget();
         assertThatThrownBy(() -> names.await("other.test", PATIENCE_MILLIS))

@@ -66,7 +66,7 @@ class PasswordHashingTest {
                 .hasMessage("a password has 1 to 1024 bytes of UTF-8, not 1025");
         assertThatThrownBy(() -> hashing.create(new char[] {'h', '\ud800'}))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("half a character");
+                .hasMessageContaining("an unpaired surrogate");
         assertThatThrownBy(() -> hashing.create("e\u0301".repeat(2_049).toCharArray()))
                 .hasMessage("a password has 1 to 1024 bytes of UTF-8, this one has 4098 characters");
     }

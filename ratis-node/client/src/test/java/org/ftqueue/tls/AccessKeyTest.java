@@ -36,7 +36,7 @@ class AccessKeyTest {
     void whatIsNoKeyIsNotRepeated(String text) {
         assertThatThrownBy(() -> AccessKey.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "that is no access key: one begins with ftqkey_ and has 80 characters, not " + text.length());
+                .hasMessage("the access key is not valid: a key begins with ftqkey_ and has 80 characters, not "
+                        + text.length());
     }
 }

@@ -13,12 +13,12 @@ public final class CausalExample {
         ExampleText out = new ExampleText();
         out.comment(
                 "",
-                "A run of " + dataCentres + (dataCentres == 1 ? " data centre" : " data centres") + " on one machine."
-                        + " The same file goes to each of them; 'ftq config check FILE' looks it over.");
+                "A run of " + dataCentres + (dataCentres == 1 ? " data centre" : " data centres")
+                        + " on one machine. Give the same file to each of them; 'ftq config check FILE' validates it.");
         out.comment(
                 "",
-                "A # right in front of a key: what stands there is what holds anyway, but under links, where it"
-                        + " is an example.");
+                "A key with a # right in front of it shows the default, except under links, where it is an"
+                        + " example.");
         out.append("\n");
         out.key("", CausalKeys.RUN, "demo");
         out.leftOut("", CausalKeys.SEED, CausalConfig.USUAL_SEED);

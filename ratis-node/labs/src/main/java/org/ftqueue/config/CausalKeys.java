@@ -23,7 +23,7 @@ final class CausalKeys {
             "seed",
             ValueType.whole(0L, Long.MAX_VALUE, ""),
             CausalConfig.USUAL_SEED,
-            "What the random delays are drawn from; the same seed draws the same ones.");
+            "The seed of the random delays; the same seed gives the same delays.");
 
     static final ConfigKey<Integer> ID = required(
             Section.DATA_CENTRES, "id", dataCentreId(), "Which data centre this entry is: 1, 2, 3, … without a gap.");
@@ -48,8 +48,8 @@ final class CausalKeys {
             "FROM->TO",
             linkDelay(),
             "0s",
-            "How long what is written in data centre FROM is held back before it goes to data centre TO. A range draws"
-                    + " a delay for each message; none overtakes another.");
+            "The delay of writes from data centre FROM to data centre TO. A range gives each message a"
+                    + " random delay; messages stay in order.");
     static final ConfigKey<String> PREREQUISITE = follows(
             Section.PREREQUISITES,
             "KEY",

@@ -67,7 +67,8 @@ final class CausalRecords {
         }
         for (String key : needs.keySet()) {
             if (leadsBack(key, needs)) {
-                settings.reject(prefix + key, "leads round in a circle: nothing of it would ever be shown");
+                settings.reject(
+                        prefix + key, "is part of a cycle of prerequisites, so its writes would never be shown");
             }
         }
         return needs;

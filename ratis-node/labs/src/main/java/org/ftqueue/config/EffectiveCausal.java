@@ -17,6 +17,6 @@ public record EffectiveCausal(CausalConfig config, List<Setting> settings) {
         List<ConfigWarnings.Server> dataCentres = config.dataCentres().stream()
                 .map(each -> new ConfigWarnings.Server("data centre " + each.id(), each.host(), each.bind()))
                 .toList();
-        return ConfigWarnings.ofAddresses(dataCentres, "data centres", "'causal start' wants --insecure");
+        return ConfigWarnings.ofAddresses(dataCentres, "data centres", "'causal start' needs --insecure");
     }
 }

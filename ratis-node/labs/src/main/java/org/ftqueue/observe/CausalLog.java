@@ -45,7 +45,7 @@ public final class CausalLog {
         if (objections.size() < MAX_OBJECTIONS && objections.add(line)) {
             say(line);
             if (objections.size() == MAX_OBJECTIONS) {
-                say("said " + MAX_OBJECTIONS + " such things, and says no more of them");
+                say("has logged " + MAX_OBJECTIONS + " such warnings, and logs no further ones");
             }
         }
     }

@@ -102,8 +102,8 @@ class CausalConfigFileTest {
             links: {1->2: 5s..1s}      | 'links.1->2' must be a delay up to an hour such as 250ms, 5s or 1s..5s, not '5s..1s'
             links: {1->2: 2000000s}    | 'links.1->2' must be a delay up to an hour such as 250ms, 5s or 1s..5s, not '2000000s'
             links: [5s]                | links must be a mapping
-            prerequisites: {a: b, b: a} | 'prerequisites.a' leads round in a circle: nothing of it would ever be shown
-            prerequisites: {a: a}      | 'prerequisites.a' leads round in a circle: nothing of it would ever be shown
+            prerequisites: {a: b, b: a} | 'prerequisites.a' is part of a cycle of prerequisites, so its writes would never be shown
+            prerequisites: {a: a}      | 'prerequisites.a' is part of a cycle of prerequisites, so its writes would never be shown
             prerequisites: {a: [b]}    | 'prerequisites.a' must be a single value
             sed: 3                     | unknown key 'sed'; did you mean 'seed'?
             """)
@@ -113,10 +113,10 @@ class CausalConfigFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {id: 1, port: 9001} | data centre 1 stands here a second time
+            {id: 1, port: 9001} | data centre 1 is listed twice
             {id: 3, port: 9003} | 'dataCentres.3.id' cannot be 3: the ids of 2 data centres are 1 to 2, and data centre 2 is missing
             {id: 0, port: 9003} | 'dataCentres[1].id' must be the id of a data centre: 1, 2, 3 and so on, not '0'
-            {id: 2, port: 9001} | 'dataCentres.2.port' gives 127.0.0.1:9001, which is taken by data centre 1 already
+            {id: 2, port: 9001} | 'dataCentres.2.port' gives 127.0.0.1:9001, which is already used by data centre 1
             """)
     void dataCentresAreNumberedAndApart(String second, String mistake) {
         assertThat(mistakes("run: r\ndataCentres:\n  - {id: 1, port: 9001}\n  - " + second + "\n"))

@@ -42,8 +42,8 @@ final class BinaryConnection implements Connection.Handler {
             Outcome.rejected(Reason.BUSY, "too many bytes of answers wait to be read on this connection; ask again");
     private static final Outcome NODES_WITHOUT_TLS = Outcome.rejected(
             Reason.ACCESS_DENIED,
-            "this node talks without certificates, too: 'tls.certificate' with 'tls.mode: required' on every node"
-                    + " comes before access control");
+            "this node accepts connections without TLS; before you enable access control, set"
+                    + " 'tls.certificate' and 'tls.mode: required' on every node");
 
     private final NodeDirectory node;
     private final RequestRouter router;
@@ -199,7 +199,7 @@ final class BinaryConnection implements Connection.Handler {
         } else if (!welcomed) {
             goodbye(Reason.MALFORMED, helloExchange.impatient());
         } else if (relay != null) {
-            goodbye(Reason.MALFORMED, "the answer to a relay comes before more bytes");
+            goodbye(Reason.MALFORMED, "bytes arrived before the relay request was answered; wait for its answer");
         } else if (frame instanceof ClientFrame.Relay asked) {
             relay(asked);
         } else if (isWork(frame) && node.drained()) {
@@ -335,7 +335,9 @@ final class BinaryConnection implements Connection.Handler {
 
     private void forward(ClientFrame.Forward forward) {
         if (!nodeLink) {
-            goodbye(Reason.MALFORMED, "only a node forwards; its hello says that it is one");
+            goodbye(
+                    Reason.MALFORMED,
+                    "only nodes may forward requests, and this connection's hello did not name a node");
             return;
         }
         outstanding++;
@@ -357,7 +359,9 @@ final class BinaryConnection implements Connection.Handler {
         if (!inboxes.start(watch)) {
             reply(
                     watch.correlation(),
-                    Outcome.rejected(Reason.BUSY, InboxPushes.MAX_WATCHES + " inboxes are watched on this connection"));
+                    Outcome.rejected(
+                            Reason.BUSY,
+                            InboxPushes.MAX_WATCHES + " inboxes are watched on this connection, which is the limit"));
         }
     }
 
@@ -498,7 +502,9 @@ final class BinaryConnection implements Connection.Handler {
     private void leaveOnceAnswered() {
         leaving = true;
         if (outstanding == 0) {
-            goodbye(Reason.STOPPING, "node " + node.self() + " is about to stop and serves no clients; other nodes do");
+            goodbye(
+                    Reason.STOPPING,
+                    "node " + node.self() + " is about to stop and serves no clients; use another node");
         }
     }
 

@@ -89,8 +89,8 @@ final class HelloExchange {
         if (hello.nodeLink()
                 && !connection.caller().isNode()
                 && !connection.caller().equals(Caller.PLAIN)) {
-            return Optional.of(
-                    new RejectedException(Reason.ACCESS_DENIED, "only a node forwards, not " + connection.caller()));
+            return Optional.of(new RejectedException(
+                    Reason.ACCESS_DENIED, "only nodes may forward requests, not " + connection.caller()));
         }
         return Optional.empty();
     }
@@ -102,7 +102,9 @@ final class HelloExchange {
 
     /** What a client is told that does not wait for the answer. */
     String impatient() {
-        return heard ? "the answer to the hello comes before more frames" : "the first frame must be a hello";
+        return heard
+                ? "a frame arrived before the hello was answered; wait for its answer"
+                : "the first frame must be a hello";
     }
 
     /** With the connection. */

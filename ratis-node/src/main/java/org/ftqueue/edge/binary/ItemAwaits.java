@@ -34,7 +34,8 @@ public final class ItemAwaits {
      */
     public Optional<Outcome> start(ClientFrame.Await await, LongConsumer ready) {
         if (waiters.size() >= MAX_AWAITS) {
-            return Optional.of(Outcome.rejected(Reason.BUSY, MAX_AWAITS + " waits on one connection"));
+            return Optional.of(Outcome.rejected(
+                    Reason.BUSY, MAX_AWAITS + " requests are waiting on this connection, which is the limit"));
         }
         long ticket = await.ticket() == 0 ? local.nextTicket() : await.ticket();
         LocalView.Waiter waiter;

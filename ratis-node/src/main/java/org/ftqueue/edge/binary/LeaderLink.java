@@ -110,8 +110,7 @@ final class LeaderLink implements Connection.Handler {
             }
             if (next.envelope().kind() == Envelope.Kind.READ
                     && OutputBudget.ofProcess().room() < 0) {
-                next.answer()
-                        .accept(Outcome.rejected(Reason.BUSY, "more is read at once than this node has memory for"));
+                next.answer().accept(Outcome.rejected(Reason.BUSY, "concurrent reads exceed this node's memory limit"));
                 continue;
             }
             outstandingBytes += next.envelope().command().length;

@@ -34,7 +34,7 @@ public final class LeaderLinks implements Forwarding {
                 .ifPresentOrElse(
                         link -> link.forward(envelope, answer),
                         // It was removed from the cluster a moment ago.
-                        () -> answer.accept(Outcome.rejected(Reason.NO_LEADER, "node " + leader + " is no member")));
+                        () -> answer.accept(Outcome.rejected(Reason.NO_LEADER, "node " + leader + " is not a member")));
     }
 
     @Override

@@ -39,7 +39,7 @@ final class StateDownload {
         if (copy == null) {
             Optional<StateCopies.Copy> begun = copies.begin();
             if (begun.isEmpty()) {
-                return Outcome.rejected(Reason.BUSY, "another client backs up node " + node);
+                return Outcome.rejected(Reason.BUSY, "another client is backing up node " + node);
             }
             copy = begun.get();
         }
@@ -51,7 +51,7 @@ final class StateDownload {
         }
         if (progress.index() < index) {
             end();
-            return Outcome.rejected(Reason.NO_SUCH_POSITION, "node " + node + " has not come to position " + index);
+            return Outcome.rejected(Reason.NO_SUCH_POSITION, "node " + node + " has not reached position " + index);
         }
         used();
         return new Outcome.Applied(new Position(progress.index(), 0), StatusCodec.encode(progress));
@@ -62,9 +62,10 @@ final class StateDownload {
         if (copy == null) {
             answer.accept(Outcome.rejected(
                     Reason.NO_SUCH_POSITION,
-                    "there is no copy to read; it is given up when nobody asks for " + IDLE_MILLIS / 1000 + " s"));
+                    "there is no copy to read; a copy is discarded after " + IDLE_MILLIS / 1000
+                            + " s without a request"));
         } else if (parts >= MAX_PARTS) {
-            answer.accept(Outcome.rejected(Reason.BUSY, MAX_PARTS + " parts are on their way"));
+            answer.accept(Outcome.rejected(Reason.BUSY, MAX_PARTS + " parts are in flight, which is the limit"));
         } else {
             used();
             parts++;

@@ -53,7 +53,7 @@ final class ChatRequests {
      */
     static Envelope logIn(LogInRequest request, long accountId, Optional<byte[]> hash) {
         if (request.getSecret() == 0) {
-            throw new IllegalArgumentException("a login needs a secret: a number by chance, not 0");
+            throw new IllegalArgumentException("a login needs a secret: a random number other than 0");
         }
         byte[] said = new WireWriter()
                 .bytes16(name(request).bytes())
@@ -142,7 +142,7 @@ final class ChatRequests {
         try {
             return ChatCodec.decodeLogin(login.toByteArray());
         } catch (WireException e) {
-            throw new IllegalArgumentException("these " + login.size() + " bytes are no login; LogIn gives one");
+            throw new IllegalArgumentException("these " + login.size() + " bytes are not a login; LogIn returns one");
         }
     }
 

@@ -154,10 +154,10 @@ final class ChatResponses {
 
     static ReceiveResponse.Ended ended(Reason why) {
         String hint = switch (why) {
-            case FENCED -> "the account logged in elsewhere; this login is ended";
+            case FENCED -> "the account logged in elsewhere, which closed this login";
             case NO_SUCH_ACCOUNT -> "the account was deleted";
             case ACCESS_DENIED -> "this client may not chat; 'ftq access chat' shows why";
-            default -> "this login is ended: it was logged out, or not heard of for too long";
+            default -> "this login is no longer valid: it was logged out, or it expired";
         };
         return ReceiveResponse.Ended.newBuilder()
                 .setReasonValue(why.code())

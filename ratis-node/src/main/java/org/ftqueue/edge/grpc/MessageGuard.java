@@ -51,7 +51,7 @@ final class MessageGuard implements ServerInterceptor {
             try {
                 super.onMessage(message);
             } catch (StatusRuntimeException unreadable) {
-                refuse(Status.INVALID_ARGUMENT.withDescription("the bytes are no message of "
+                refuse(Status.INVALID_ARGUMENT.withDescription("the bytes are not a valid message of "
                         + call.getMethodDescriptor().getFullMethodName()));
             }
         }

@@ -61,7 +61,8 @@ final class LineAnswer {
     /** No name fits a pattern. */
     static String partFits(String name, NamePattern ofParts) {
         return error(
-                Reason.NO_SUCH_ACCOUNT, "no whole name fits, but a part of '" + name + "' does: 0|" + ofParts.text());
+                Reason.NO_SUCH_ACCOUNT,
+                "no whole name matches, but a part of '" + name + "' does: 0|" + ofParts.text());
     }
 
     /** The login has ended, and not because the user wanted that. */
@@ -73,7 +74,7 @@ final class LineAnswer {
                     case FENCED -> "this user logged in elsewhere";
                     case NO_SUCH_ACCOUNT -> "the account was deleted";
                     case ACCESS_DENIED -> "this client may not chat; 'ftq access chat' shows why";
-                    default -> "the cluster has not heard of this connection for too long; log in again";
+                    default -> "the login of this connection has expired; log in again";
                 });
     }
 

@@ -102,7 +102,7 @@ sealed interface LineCommand {
                 case "6" -> alone(word, rest, new Deliver());
                 case "quit" -> alone(word, rest, new Quit());
                 case "key" -> new ShowKey(rest);
-                default -> throw malformed("that is no command: " + ALL);
+                default -> throw malformed("unknown command: " + ALL);
             };
         } catch (IllegalArgumentException e) {
             throw malformed(e.getMessage());
@@ -125,7 +125,7 @@ sealed interface LineCommand {
             throw malformed("the line is not UTF-8; a telnet client sends bytes of its own, nc does not");
         }
         if (text.indexOf('\0') >= 0) {
-            throw malformed("a line has no NUL in it; in a message a backslash and u{0} stand for one");
+            throw malformed("a line must not contain NUL; in a message, write it as a backslash and u{0}");
         }
         return text;
     }
@@ -134,7 +134,7 @@ sealed interface LineCommand {
         if (text.isEmpty()) {
             return new Nothing();
         }
-        throw malformed("that is no command: " + ALL);
+        throw malformed("unknown command: " + ALL);
     }
 
     private static NamePattern pattern(String regex) {
@@ -156,7 +156,7 @@ sealed interface LineCommand {
             return Optional.empty();
         }
         if (bar == rest.length() - 1) {
-            throw malformed("the password is empty; without one, leave the last | away");
+            throw malformed("the password is empty; for no password, leave out the last |");
         }
         return Optional.of(rest.substring(bar + 1).toCharArray());
     }
@@ -187,7 +187,7 @@ sealed interface LineCommand {
         }
         throw malformed(
                 word.equals("4")
-                        ? "4| takes nothing but the word force, to delete the account with the messages that wait"
+                        ? "4| takes only the word force, which deletes the account with its undelivered messages"
                         : word + "| takes nothing after it");
     }
 

@@ -118,7 +118,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
     private void requireKey() {
         if (!identified && !closing) {
             keys.refused(Origin.of(connection), new RejectedException(Reason.ACCESS_DENIED, ShownKey.MISSING));
-            goodbye(Reason.ACCESS_DENIED.name(), ShownKey.MISSING + "; the first line is to be key|KEY");
+            goodbye(Reason.ACCESS_DENIED.name(), ShownKey.MISSING + "; the first line must be key|KEY");
         }
     }
 
@@ -135,7 +135,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
             if (!busy && !desk.loggedIn() && silentNanos >= TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS)) {
                 goodbye(
                         LineAnswer.IDLE,
-                        "nobody is logged in and no line came for " + IDLE_MILLIS / 60_000 + " minutes");
+                        "no user is logged in and no line arrived for " + IDLE_MILLIS / 60_000 + " minutes");
             }
         });
     }
@@ -226,7 +226,7 @@ final class LineConnection implements Connection.Handler, ChatConnection.Visitor
                 acknowledge(() -> answer(line.get()));
             } else if (inputEnded) {
                 if (lines.pendingBytes() > 0) {
-                    write(LineAnswer.error(Reason.MALFORMED, "the last line has no end, so it was not looked at"));
+                    write(LineAnswer.error(Reason.MALFORMED, "the last line has no line feed, so it was ignored"));
                 }
                 hangUp();
             } else {

@@ -96,6 +96,7 @@ final class LineText {
     private static RejectedException noEscape() {
         return new RejectedException(
                 Reason.MALFORMED,
-                "after a backslash comes another one, n, r, t or u{HEX} with the number of a character");
+                "a backslash must be followed by a backslash, n, r, t or u{HEX} with the code point of a"
+                        + " character");
     }
 }

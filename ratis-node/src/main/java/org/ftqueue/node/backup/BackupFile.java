@@ -49,7 +49,7 @@ public final class BackupFile {
             throw new Interruption(e);
         }
         if (written != header.bytes()) {
-            throw new IOException("the state came to " + written + " bytes instead of " + header.bytes());
+            throw new IOException("the state has " + written + " bytes instead of " + header.bytes());
         }
         blocks.finish();
     }

@@ -41,7 +41,7 @@ public final class OpenBackup implements Closeable {
             blocks.expectEnd();
         }
         if (frozen.index() != header.index() || !Arrays.equals(frozen.contentDigest(), header.content())) {
-            throw new IOException("holds another state than its header says");
+            throw new IOException("holds a state that does not match its header");
         }
     }
 

@@ -85,11 +85,13 @@ final class EntrySubmission implements EntryBatcher.Submission {
 
     private static Outcome outcome(Batch batch, Throwable cause) {
         if (batch.mayBeLogged()) {
-            return new Outcome.Unknown("the node lost its leadership while the request was on its way ("
+            return new Outcome.Unknown("the node lost its leadership while the request was in flight ("
                     + (cause == null ? "no reason given" : cause.getClass().getSimpleName()) + ")");
         }
         return cause instanceof ResourceUnavailableException
-                ? Outcome.rejected(Reason.BUSY, "the leader has too much on its way to the others; send it again later")
+                ? Outcome.rejected(
+                        Reason.BUSY,
+                        "the leader has too much data in flight to the followers; send the request again later")
                 : Outcome.rejected(Reason.NO_LEADER, "this node does not lead");
     }
 }

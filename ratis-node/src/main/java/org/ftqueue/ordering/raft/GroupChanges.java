@@ -116,13 +116,13 @@ public final class GroupChanges {
     private Outcome notChanged(Throwable failure) {
         if (failure instanceof ReconfigurationInProgressException) {
             return Outcome.rejected(
-                    Reason.CHANGE_GOING_ON, "the members are being changed already; one change at a time");
+                    Reason.CHANGE_GOING_ON, "another membership change is in progress; wait until it is done");
         }
         if (failure instanceof ReconfigurationTimeoutException) {
-            return Outcome.rejected(Reason.NOT_JOINING, "the new node fell silent before it had caught up");
+            return Outcome.rejected(Reason.NOT_JOINING, "the new node stopped answering before it had caught up");
         }
         if (failure instanceof SetConfigurationException) {
-            return Outcome.rejected(Reason.MEMBERS_DIFFER, "somebody else has changed the members a moment ago");
+            return Outcome.rejected(Reason.MEMBERS_DIFFER, "another request has just changed the members");
         }
         if (failure instanceof LeaderNotReadyException || failure instanceof LeaderSteppingDownException) {
             return notLeading();
@@ -175,8 +175,8 @@ public final class GroupChanges {
         if (successor.isEmpty()) {
             return CompletableFuture.completedFuture(Outcome.rejected(
                     Reason.QUORUM_AT_RISK,
-                    change.to().map(node -> node + " cannot be heard").orElse("no other node can be heard") + "; "
-                            + self + " leads on"));
+                    change.to().map(node -> node + " does not answer").orElse("no other node answers") + "; " + self
+                            + " remains the leader"));
         }
         Member chosen = successor.get();
         return presence.answers(chosen)
@@ -188,7 +188,7 @@ public final class GroupChanges {
     private CompletableFuture<Outcome> handOver(Member successor) {
         if (!handingOver.compareAndSet(false, true)) {
             return CompletableFuture.completedFuture(
-                    Outcome.rejected(Reason.CHANGE_GOING_ON, self + " is handing over already"));
+                    Outcome.rejected(Reason.CHANGE_GOING_ON, self + " is already transferring the leadership"));
         }
         context.pause();
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();

@@ -40,7 +40,7 @@ final class LeaderStepDown {
         Set<NodeId> before = cutOff;
         cutOff = watch.leads() ? division.get().map(this::cutOff).orElse(Set.of()) : Set.of();
         if (watch.refused()) {
-            because("Ratis refuses to write for it");
+            because("Ratis rejects its writes");
         } else if (!cutOff.isEmpty() && cutOff.equals(before)) {
             // Twice, since Ratis may be replacing a sender at the moment.
             because("it sends nothing to " + cutOff.stream().map(NodeId::value).collect(Collectors.joining(", ")));
@@ -52,7 +52,7 @@ final class LeaderStepDown {
         long term = watch.leadership().term();
         if (saidInTerm != term) {
             saidInTerm = term;
-            events.notice("node " + self + " gives up leading term " + term + ": " + why);
+            events.notice("node " + self + " steps down as leader of term " + term + ": " + why);
         }
         ratis.stepDown(STEP_DOWN_MILLIS);
     }

@@ -29,7 +29,7 @@ final class MemberRules {
     static Optional<Outcome> refusal(
             ClusterChange.Members change, Membership now, RaftStatus raft, long patienceMillis) {
         if (now.changing()) {
-            return refused(Reason.CHANGE_GOING_ON, "the members are being changed already; one change at a time");
+            return refused(Reason.CHANGE_GOING_ON, "another membership change is in progress; wait until it is done");
         }
         Set<String> before = names(now.members());
         Set<String> after = names(change.after());
@@ -69,7 +69,7 @@ final class MemberRules {
                 : refused(
                         Reason.QUORUM_AT_RISK,
                         "of the " + left + " nodes that would be left, " + listed(silent)
-                                + " cannot be heard; nothing could be decided any more");
+                                + " cannot be reached; the cluster would lose its quorum");
     }
 
     private static Optional<Outcome> refused(Reason reason, String hint) {

@@ -134,7 +134,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             EventLog events)
             throws IOException {
         if (tls.isPresent() && config.throughGrpc()) {
-            throw new IOException("raft.throughGrpc knows no TLS: leave it out, on every node");
+            throw new IOException("raft.throughGrpc does not support TLS: remove it on every node");
         }
         RatisVersion.require(RaftServer.class.getClassLoader());
         this.raftMember = raftMember;
@@ -303,7 +303,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         try {
             look();
         } catch (RuntimeException e) {
-            halt("it cannot look after its log any more", e);
+            halt("it can no longer maintain its log", e);
         }
     }
 
@@ -326,7 +326,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
 
     private void requireOpen(DivisionInfo division) {
         if (closed.look(division.getLifeCycleState())) {
-            halt("Ratis has closed its log by itself; what it logged before says why", null);
+            halt("Ratis closed its log unexpectedly; its earlier log lines say why", null);
         }
     }
 

@@ -102,7 +102,7 @@ final class RatisStateMachine extends BaseStateMachine {
         try {
             snapshots.forceReceived();
         } catch (IOException e) {
-            listener.fatal("a snapshot of the leader cannot be brought to disk", e);
+            listener.fatal("a snapshot from the leader cannot be fsynced", e);
         }
         if (getLifeCycleState() == LifeCycle.State.RUNNING) {
             getLifeCycle().transition(LifeCycle.State.PAUSING);

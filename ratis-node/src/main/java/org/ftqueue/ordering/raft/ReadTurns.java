@@ -28,8 +28,8 @@ final class ReadTurns {
     private static final long PATIENCE_MILLIS = 500;
 
     /** For whoever reads and is to ask again. */
-    static final Outcome TOO_MUCH = Outcome.rejected(
-            Reason.BUSY, "more is read at once than this node has memory for; it goes out in turn, so ask again");
+    static final Outcome TOO_MUCH =
+            Outcome.rejected(Reason.BUSY, "concurrent reads exceed this node's memory limit; ask again");
 
     private final OutputBudget output;
     private final Clock clock;

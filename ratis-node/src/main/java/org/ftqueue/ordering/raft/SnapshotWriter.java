@@ -107,7 +107,7 @@ final class SnapshotWriter {
             }
         } catch (IOException | RuntimeException e) {
             if (!listener.installing()) {
-                listener.failed("the chunks that it needs no more cannot be freed", e);
+                listener.failed("the chunks that it no longer needs cannot be freed", e);
             }
         }
     }

@@ -53,9 +53,8 @@ final class Admission {
         if (members.packed().get(id).equals(address)) {
             return Optional.of(new Objection(
                     JoinRefusal.RESTARTED,
-                    "member " + id
-                            + " was started again while its group runs, and has forgotten what the others rely on:"
-                            + " restart the whole group"));
+                    "member " + id + " was restarted while its group was running, and has lost state that the"
+                            + " others need: restart the whole group"));
         }
         return Optional.of(new Objection(
                 JoinRefusal.SAME_ID,
@@ -113,7 +112,7 @@ final class Admission {
         if (givenUp.contains(query.incarnation())) {
             return Optional.of(new Objection(
                     JoinRefusal.GIVEN_UP,
-                    "member " + id + " was given up while it joined, and the log of member " + group.self()
+                    "the join of member " + id + " was aborted, and the log of member " + group.self()
                             + " says why: start it again"));
         }
         Optional<Objection> taken = objection(id, query.address());

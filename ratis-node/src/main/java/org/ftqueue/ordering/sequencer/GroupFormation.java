@@ -184,9 +184,10 @@ final class GroupFormation {
                     : turnAway(
                             nowNanos,
                             JoinRefusal.RESTARTED,
-                            "member " + sender + " was started again while its group runs, and has forgotten what the"
-                                    + " others rely on: restart the whole group",
-                            who + " was started again and cannot take part: restart the whole group");
+                            "member " + sender
+                                    + " was restarted while its group was running, and has lost state that the"
+                                    + " others need: restart the whole group",
+                            who + " was restarted and cannot take part: restart the whole group");
         }
         Heard before = heard.get(sender);
         boolean another = before != null && before.incarnation() != hello.incarnation();
@@ -196,7 +197,7 @@ final class GroupFormation {
                     JoinRefusal.SAME_ID,
                     "member " + sender + " runs already at " + text(before.from())
                             + ": each process needs an id of its own",
-                    who + " says that it is what " + text(before.from()) + " is already");
+                    who + " claims the member id that " + text(before.from()) + " already has");
         }
         return Optional.empty();
     }
@@ -219,7 +220,7 @@ final class GroupFormation {
             return "waiting for " + names(unheard) + " of " + ids();
         }
         List<Integer> unsettled = others(member -> !heard.get(member).heard().equals(incarnations));
-        return "waiting until " + names(unsettled) + " of " + ids() + " heard everybody";
+        return "waiting until " + names(unsettled) + " of " + ids() + " heard from all members";
     }
 
     /** Members that have said nothing yet, by ascending id. */

@@ -34,7 +34,7 @@ final class JoinHandler {
 
     /** One line for a person, until the group runs. */
     String waitingFor() {
-        return formation.running() ? "waiting to hear whether it runs already" : formation.waitingFor();
+        return formation.running() ? "waiting to hear whether the group is already running" : formation.waitingFor();
     }
 
     /** Whether the sender is a member of this group, as far as is known. */

@@ -14,8 +14,8 @@ import org.ftqueue.wire.datagram.Packet;
 final class MembershipHandler {
     private static final Admission.Objection FIXED = new Admission.Objection(
             JoinRefusal.FIXED_GROUP,
-            "the members of this group are those that it was started with; a group that grows begins with"
-                    + " 'ftq sequencer start --id 0 --port PORT'");
+            "this group has a fixed list of members; start a group that can grow with 'ftq sequencer"
+                    + " start --id 0 --port PORT'");
 
     private final GroupSettings group;
     private final MemberList members;
@@ -95,12 +95,11 @@ final class MembershipHandler {
         }
         String who = "member " + sender + " at " + MemberList.text(from);
         if (runs) {
-            log.turnedAway(who + " belongs to an earlier life of this group: end it");
+            log.turnedAway(who + " belongs to an earlier run of this group: stop it");
             return Optional.empty();
         }
-        return Optional.of(
-                "member 0 was started again while its group runs, and has forgotten what the others rely on: end " + who
-                        + " and any others, then the group can begin anew");
+        return Optional.of("member 0 was restarted while its group was running, and has lost state that the others"
+                + " need: stop " + who + " and any other members, then start the group again");
     }
 
     /** A process that was started with a list of members has found a group that grows. */

@@ -83,7 +83,8 @@ final class Newcomer {
                 // One after the other.
             }
         } catch (WireException broken) {
-            refusal.accept("what " + MemberList.text(way.contact()) + " sends is no state: " + broken.getMessage());
+            refusal.accept(
+                    "the state from " + MemberList.text(way.contact()) + " is not valid: " + broken.getMessage());
             return;
         }
         if (!isMember) {
@@ -131,7 +132,7 @@ final class Newcomer {
                 && datagram.packet() instanceof Packet.Protocol packet) {
             following.follow(datagram.header().sender(), packet, nowNanos);
         } else {
-            throw new WireException("a datagram in it is none");
+            throw new WireException("it contains an unexpected datagram");
         }
         if (members.size() > self) {
             isMember = following.hasJoined();

@@ -112,7 +112,7 @@ public final class OwnRequests implements FrameSource {
         refused.addAll(building);
         building.clear();
         refused.forEach(request -> request.answer().accept(STOPPING));
-        Outcome unknown = new Outcome.Unknown("the member stopped while the request was on its way");
+        Outcome unknown = new Outcome.Unknown("the member stopped while the request was in flight");
         sent.forEach(frame -> frame.forEach(request -> request.answer().accept(unknown)));
         sent.clear();
     }

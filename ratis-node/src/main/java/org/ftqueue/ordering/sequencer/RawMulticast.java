@@ -55,8 +55,8 @@ public final class RawMulticast implements FrameSource, OrderedFrames {
     /** Sends a message to all members, this one included. Blocks while too many wait. */
     public void multicast(byte[] message) throws InterruptedException {
         if (message.length > maxMessageBytes()) {
-            throw new IllegalArgumentException(
-                    "a message of " + message.length + " bytes does not fit a frame; " + maxMessageBytes() + " do");
+            throw new IllegalArgumentException("a message of " + message.length
+                    + " bytes does not fit a frame; the limit is " + maxMessageBytes() + " bytes");
         }
         synchronized (this) {
             if (!hasRoom(message.length)) {

@@ -139,7 +139,7 @@ final class RunningMember {
             return Optional.of(new Admission.Objection(
                     JoinRefusal.NOT_THE_LAST,
                     members.size() == 1
-                            ? "member 0 is the only one: end its process instead"
+                            ? "member 0 is the only member: stop its process instead"
                             : "member " + group.self() + " cannot leave: only the last one can, which is member "
                                     + (members.size() - 1)));
         }
@@ -318,14 +318,14 @@ final class RunningMember {
                         refuse.attempt(),
                         refuse.to(),
                         RefusalReason.BUSY,
-                        "many requests wait for their turn already");
+                        "too many requests are already waiting for their turn");
             case UNKNOWN_CLIENT ->
                 replies.refuse(
                         refuse.frame(),
                         refuse.attempt(),
                         refuse.to(),
                         RefusalReason.UNKNOWN_CLIENT,
-                        "this client was forgotten: begin anew under another id");
+                        "the group no longer knows this client: connect again with another client id");
         }
     }
 }

@@ -296,7 +296,7 @@ public final class SequencerMember implements AutoCloseable {
                 running == null ? RefusalReason.JOINING : RefusalReason.OTHER_EPOCH,
                 running == null
                         ? "the group is " + waitingFor()
-                        : "the group was restarted: what became of earlier requests is not known");
+                        : "the group was restarted: the outcome of earlier requests is unknown");
     }
 
     // ---- founding

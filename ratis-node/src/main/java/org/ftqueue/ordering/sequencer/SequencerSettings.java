@@ -38,7 +38,7 @@ public record SequencerSettings(
                     "member " + self + " does not exist; the ids of " + members + " members are 0 to " + (members - 1));
         }
         if (maxOrderFrames < 1 || maxOrderBytes < 1 || history < 1 || maxWaitingFrames < 1 || maxWaitingBytes < 1) {
-            throw new IllegalArgumentException("there must be room for one frame at least");
+            throw new IllegalArgumentException("the limit on frames must be at least 1");
         }
     }
 

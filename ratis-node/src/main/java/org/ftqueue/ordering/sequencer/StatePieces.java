@@ -70,7 +70,7 @@ final class StatePieces implements StateSource {
     @Override
     public byte[] next() throws IOException {
         if (broken != null) {
-            throw new IOException("the state cannot be written down: " + broken.getMessage(), broken);
+            throw new IOException("the state cannot be serialized: " + broken.getMessage(), broken);
         }
         return pieces.poll();
     }

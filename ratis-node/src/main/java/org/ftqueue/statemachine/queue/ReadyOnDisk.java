@@ -54,7 +54,7 @@ final class ReadyOnDisk {
 
     /** Returns one line about a queue for which {@link #isMissing} holds. Replicas compare it. */
     static String describeMissing(Queue queue) {
-        return "queue '" + queue.label() + "' is stalled: no node that answers has a good copy of chunk "
+        return "queue '" + queue.label() + "' is stalled: no node that answers has a valid copy of chunk "
                 + queue.missingChunk()
                 + ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
     }

@@ -106,7 +106,7 @@ final class SqsTasks {
             }
         }
         if (start.destination().equals(Optional.of(label))) {
-            return malformed(label, "cannot be moved to its own end; name another destination");
+            return malformed(label, "cannot be moved to itself; name another destination");
         } else if (queues.read(QueueRef.of(label)).sqs().moves().isRunning()) {
             return malformed(label, "has a move task that is running; wait for it, or cancel it");
         }

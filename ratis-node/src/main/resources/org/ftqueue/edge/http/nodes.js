@@ -17,10 +17,10 @@ export const showNodes = figures => {
   // The user may be about to follow a link.
   if (!body.contains(document.activeElement)) body.replaceChildren(...figures.nodes.map(node => row(node, figures)));
   say($('nodes-note'), figures.role === 'leader' || !figures.leader ? ''
-    : `${figures.node} hears its leader only. The console of ${figures.leader} knows of all nodes, and of most waiting consumers.`);
+    : `${figures.node} hears only from its leader. The console of ${figures.leader} knows of all nodes, and of most waiting consumers.`);
 };
 
 /** Returns a problem for each node that the leader does not hear. The table may be far down the page. */
 export const silentNodes = figures => figures.nodes
   .filter(node => node.silent && figures.role === 'leader')
-  .map(node => ({ check: `silent ${node.id}`, text: `The leader has not heard ${node.id} for ${duration(node.lastHeardMillis)}.` }));
+  .map(node => ({ check: `silent ${node.id}`, text: `The leader has not heard from ${node.id} for ${duration(node.lastHeardMillis)}.` }));

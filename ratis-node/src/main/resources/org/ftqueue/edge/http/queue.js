@@ -21,7 +21,7 @@ let changedMillis = -Infinity;
 let paused = false;
 
 const diagnosis = queue => {
-  if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; leases go on.';
+  if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; existing leases stay valid.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
   if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn. If none leaves in that time, check that its workers run.`;
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `

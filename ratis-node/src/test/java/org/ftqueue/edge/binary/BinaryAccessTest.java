@@ -280,7 +280,8 @@ class BinaryAccessTest {
         Way admin = submitting(Rights.ALL);
         assertThat(send(enable, admin)).isInstanceOf(Outcome.Applied.class);
         node.takesPlainConnections = true;
-        assertThat(send(enable, admin).toString()).contains("'tls.mode: required' on every node comes before");
+        assertThat(send(enable, admin).toString())
+                .contains("before you enable access control, set 'tls.certificate' and 'tls.mode: required'");
     }
 
     /** In the mode that takes connections without TLS, anybody can say that it is a node. */

@@ -144,6 +144,6 @@ class LeaderLinkTest {
         CompletableFuture<Outcome> answer = new CompletableFuture<>();
         nowhere.forward(STOPPED, Envelope.open(), answer::complete);
         assertThat(answer.get(10, TimeUnit.SECONDS))
-                .isEqualTo(Outcome.rejected(Reason.NO_LEADER, "node n2 is no member"));
+                .isEqualTo(Outcome.rejected(Reason.NO_LEADER, "node n2 is not a member"));
     }
 }

@@ -268,7 +268,7 @@ class StateDownloadTest {
         assertThat(refusal(refused)).isEqualTo(Reason.BUSY);
         assertThat(((Outcome.Rejected) refused).hint())
                 .isEqualTo("the node cannot copy its state to " + directory
-                        + ": its disk has no room for that beside the log");
+                        + ": its disk has too little free space for the copy and the log");
         assertThat(thread.scheduled()).isZero();
     }
 

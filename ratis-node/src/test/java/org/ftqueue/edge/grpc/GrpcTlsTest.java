@@ -74,9 +74,9 @@ class GrpcTlsTest {
     void aClientIsServedOrReadsWhyNot() throws IOException {
         try (GrpcTestServer server = server(false)) {
             call(server, as(TestIdentities.BILLING, directory));
-            assertRefused(server, as(TestIdentities.EXPIRED, directory), "client billing ended on 2021-01-01");
+            assertRefused(server, as(TestIdentities.EXPIRED, directory), "client billing expired on 2021-01-01");
             assertRefused(server, as(TestIdentities.OTHER_BILLING, directory), "for cluster 'other'");
-            assertRefused(server, anonymous(directory), "wants a certificate");
+            assertRefused(server, anonymous(directory), "requires a certificate");
             assertRefused(server, InsecureChannelCredentials.create(), "speaks TLS only");
         }
     }

@@ -79,7 +79,7 @@ class MessageGuardTest {
         pushes.onNext(NO_MESSAGE);
         assertThat(answers.end().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(answers.end().getDescription())
-                .isEqualTo("the bytes are no message of ftqueue.v1.Queues/PushStream");
+                .isEqualTo("the bytes are not a valid message of ftqueue.v1.Queues/PushStream");
 
         Outcome pushed = new Outcome.Applied(new Position(7, 0), QueueReplies.number(1));
         server.node.submitted.get(0).outcome().complete(pushed);
@@ -119,7 +119,7 @@ class MessageGuardTest {
                 () -> ClientCalls.blockingUnaryCall(
                         channel, Octets.method(MethodType.UNARY, method), CallOptions.DEFAULT, NO_MESSAGE));
         assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
-        assertThat(refusal.getStatus().getDescription()).isEqualTo("the bytes are no message of " + method);
+        assertThat(refusal.getStatus().getDescription()).isEqualTo("the bytes are not a valid message of " + method);
         assertThat(server.node.submitted).isEmpty();
         assertStillServed(channel);
     }

@@ -199,7 +199,7 @@ class ConsoleAccessTest {
                 .isEqualTo(401);
         connection.caller = Caller.PLAIN;
         assertThat(askWith(Rights.ALL, "GET", "/item?queue=jobs").text())
-                .startsWith("access keys are taken over TLS only");
+                .startsWith("access keys are accepted over TLS only");
     }
 
     /** A browser sends the field for pages of this port only, and a form of another page cannot have it. */

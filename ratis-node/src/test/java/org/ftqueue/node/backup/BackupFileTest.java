@@ -96,7 +96,7 @@ class BackupFileTest {
         }
         Files.write(file, Arrays.copyOf(good, good.length + 1));
         assertThatThrownBy(() -> BackupFile.load(file))
-                .hasMessage(file + ": goes on behind its end, at byte " + good.length);
+                .hasMessage(file + ": has extra bytes after its end, at byte " + good.length);
     }
 
     @Test
@@ -134,7 +134,8 @@ class BackupFileTest {
         byte[] other = header.content().clone();
         other[0] ^= 1;
         BackupFile.write(file, new BackupHeader(BACKUP, CLUSTER, "demo", 303, 1, other, STATE.length), pieces(STATE));
-        assertThatThrownBy(() -> BackupFile.load(file)).hasMessage(file + ": holds another state than its header says");
+        assertThatThrownBy(() -> BackupFile.load(file))
+                .hasMessage(file + ": holds a state that does not match its header");
     }
 
     @Test

@@ -65,7 +65,7 @@ class ClosedDivisionTest {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(cluster.halted).containsOnlyKeys(follower));
-            assertThat(cluster.halted.get(follower)).startsWith("Ratis has closed its log by itself");
+            assertThat(cluster.halted.get(follower)).startsWith("Ratis closed its log unexpectedly");
         }
     }
 

@@ -72,7 +72,7 @@ class GroupFormationTest {
         tell(0, 1, 0);
         tell(0, 2, 0);
         assertThat(members[0].running()).isFalse();
-        assertThat(members[0].waitingFor()).isEqualTo("waiting until members 1, 2 of 0..2 heard everybody");
+        assertThat(members[0].waitingFor()).isEqualTo("waiting until members 1, 2 of 0..2 heard from all members");
     }
 
     @Test
@@ -119,7 +119,7 @@ class GroupFormationTest {
         GroupFormation.Verdict.TurnAway away = turnedAway(tell(0, 1, 0));
         assertThat(away.tell()).isTrue();
         assertThat(away.why()).isEqualTo(JoinRefusal.RESTARTED);
-        assertThat(away.hint()).contains("member 1 was started again").contains("restart the whole group");
+        assertThat(away.hint()).contains("member 1 was restarted").contains("restart the whole group");
         assertThat(away.line()).contains("member 1 at 127.0.0.1:9001");
         assertThat(members[0].running()).isTrue();
     }

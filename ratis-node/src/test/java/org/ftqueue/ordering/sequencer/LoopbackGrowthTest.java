@@ -180,7 +180,7 @@ class LoopbackGrowthTest {
         assertThat(again.end)
                 .succeedsWithin(LoopbackGroup.LONGEST)
                 .asString()
-                .startsWith("member 0 was started again while its group runs");
+                .startsWith("member 0 was restarted while its group was running");
         assertThat(again.isRunning()).isFalse();
     }
 }

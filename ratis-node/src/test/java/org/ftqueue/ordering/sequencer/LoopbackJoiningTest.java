@@ -62,12 +62,12 @@ class LoopbackJoiningTest {
             LoopbackMember again = group.another(1);
             again.start();
             assertThat(again.end.get(60, TimeUnit.SECONDS))
-                    .startsWith("member 1 was started again while its group runs");
+                    .startsWith("member 1 was restarted while its group was running");
             again.close();
             assertThat(again.lines)
                     .filteredOn(said -> said.startsWith("member 1 is refused: "))
                     .hasSize(1);
-            String line = "member 1 at 127.0.0.1:" + group.address(1).getPort() + " was started again";
+            String line = "member 1 at 127.0.0.1:" + group.address(1).getPort() + " was restarted";
             group.member(0).awaitLine(line);
             group.member(2).awaitLine(line);
             assertThat(again.delivered).isEmpty();

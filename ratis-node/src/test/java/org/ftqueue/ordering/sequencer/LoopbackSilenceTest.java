@@ -23,14 +23,14 @@ class LoopbackSilenceTest {
             for (int push = 0; push < 50; push++) {
                 last = session.push("item");
             }
-            group.member(0).awaitLine("member 0 has not heard member 2");
-            group.member(1).awaitLine("member 1 has not heard member 2");
+            group.member(0).awaitLine("member 0 has not heard from member 2");
+            group.member(1).awaitLine("member 1 has not heard from member 2");
             MemberReport report = group.member(0).report();
             assertThat(report.silent()).extracting(MemberReport.Silent::member).containsExactly(2);
             resume.complete(null);
             assertThat(last.join()).isInstanceOf(Outcome.Applied.class);
             session.awaitApplied();
-            group.member(0).awaitLine("member 0 hears member 2 again");
+            group.member(0).awaitLine("member 0 hears from member 2 again");
             group.awaitAgreement();
             assertThat(LoopbackSession.sizeAt(group.member(2))).isEqualTo(50);
             assertThat(group.member(0).report().silent()).isEmpty();

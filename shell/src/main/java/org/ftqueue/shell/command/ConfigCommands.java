@@ -50,7 +50,7 @@ final class ConfigCommands extends CommandGroup {
 
         Path file() {
             if ((word == null) == (option == null)) {
-                throw Failure.usage("one configuration file is wanted: a word, or --config FILE");
+                throw Failure.usage("give exactly one configuration file, as an argument or with --config FILE");
             }
             return word == null ? option : word;
         }

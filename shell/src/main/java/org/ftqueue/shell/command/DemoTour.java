@@ -69,7 +69,7 @@ final class DemoTour {
         runs("local", "heal");
         runs("cluster", "verify");
 
-        step("Let a program do the work. An item is gone when its program succeeds, and comes again if not:");
+        step("Let a program do the work. An item is removed when its program succeeds, and redelivered if not:");
         runs("work", LABEL, "--until-empty", "--", "tr", "a-z", "A-Z");
     }
 

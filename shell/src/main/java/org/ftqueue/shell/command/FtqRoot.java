@@ -118,8 +118,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     public static int run(Environment environment, List<String> arguments) {
         ErrorLines errors = new ErrorLines(environment.err());
         if (arguments.stream().anyMatch(TextLines::isDamaged)) {
-            errors.failure("a word of the command line is not UTF-8 text; items of any bytes can be pushed with"
-                    + " --file FILE --raw");
+            errors.failure("an argument is not UTF-8 text; push items of any bytes with --file FILE --raw");
             return ExitCode.USAGE.code();
         }
         int code;
@@ -234,8 +233,8 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     /** From the next command on. */
     void timing(boolean on) {
         if (outer.isEmpty()) {
-            throw Failure.usage(
-                    "timing is for the shell and for scripts, where commands follow: ftq -e 'timing on; …'");
+            throw Failure.usage("timing works only in the shell and in scripts, for the commands after it: ftq -e"
+                    + " 'timing on; …'");
         }
         timing = on;
     }
@@ -249,7 +248,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
     @Override
     public Integer call() throws IOException {
         if (outer.isPresent()) {
-            throw Failure.usage("options alone are no command; 'help' lists the commands");
+            throw Failure.usage("options were given without a command; 'help' lists the commands");
         }
         if (version) {
             return new VersionCommand().run(invocation()).code();

@@ -86,7 +86,7 @@ final class WatchCommand extends ShellCommand {
 
     private void check(Duration pause, List<String> command, Environment environment) {
         if (command.isEmpty()) {
-            throw Failure.usage("what is to be watched? For example: watch 2 status");
+            throw Failure.usage("no command to watch was given; for example: watch 2 status");
         }
         if (command.get(0).equals("watch")) {
             throw Failure.usage("watch cannot watch itself");
@@ -95,7 +95,7 @@ final class WatchCommand extends ShellCommand {
             throw Failure.usage("a pause of " + words.get(0) + " is too short; 100ms is the shortest");
         }
         if (count != null && count < 1) {
-            throw Failure.usage("--count " + count + ": at least one time");
+            throw Failure.usage("--count " + count + ": must be at least 1");
         }
         if (count == null && !environment.terminal().output()) {
             throw Failure.usage("watch runs until Ctrl-C, which needs a terminal; give --count N here");

@@ -32,7 +32,7 @@ public final class Durations {
     public static Duration parsePositive(String text) {
         Duration duration = parse(text);
         if (duration.isZero()) {
-            throw new IllegalArgumentException("'" + text + "' leaves no time at all; 1ms is the shortest");
+            throw new IllegalArgumentException("'" + text + "' is too short; 1ms is the shortest");
         }
         return duration;
     }

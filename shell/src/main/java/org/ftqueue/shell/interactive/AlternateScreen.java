@@ -144,7 +144,7 @@ final class AlternateScreen implements FullScreen {
             }
             Key key = reader.readBinding(keys);
             if (key == null) {
-                throw new InterruptedIOException("the terminal has gone");
+                throw new InterruptedIOException("the terminal was closed");
             }
             return key == IGNORED ? Optional.empty() : Optional.of(key);
         } catch (IOError | EndOfFileException ended) {

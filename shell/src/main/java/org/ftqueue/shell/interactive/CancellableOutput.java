@@ -47,7 +47,7 @@ final class CancellableOutput extends FilterOutputStream {
 
     private void check() throws IOException {
         if (cut) {
-            throw new IOException("nobody listens to this command any more");
+            throw new IOException("the output of this command is no longer read");
         }
     }
 }

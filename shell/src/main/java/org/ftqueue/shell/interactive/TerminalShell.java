@@ -222,7 +222,7 @@ public final class TerminalShell {
 
         @Override
         public void leftBehind(List<String> words) {
-            line("ftq: '" + words.get(0) + "' did not end and was left behind; what it does may still happen");
+            line("ftq: '" + words.get(0) + "' did not stop and was abandoned; it may still take effect");
         }
 
         private void line(String text) {

@@ -108,7 +108,7 @@ public final class FailureReport {
         String line = "'" + command.getCommandSpec().qualifiedName() + "' has no option '" + option + "'";
         return line + "; "
                 + Nearest.option(command, DashedWords.withHyphens(option))
-                        .orElse("words that start with - and are no options go after --");
+                        .orElse("put arguments that start with - after --");
     }
 
     private static String unmatched(UnmatchedArgumentException thrown, CommandLine command, String name) {
@@ -122,7 +122,7 @@ public final class FailureReport {
             return "'" + name + "' has no command '" + word + "'; "
                     + Nearest.command(command, word).orElse(see);
         }
-        return "'" + word + "' is a word too many for '" + name + "'; " + see;
+        return "unexpected argument '" + word + "' for '" + name + "'; " + see;
     }
 
     /** The command line that asks for this request. */

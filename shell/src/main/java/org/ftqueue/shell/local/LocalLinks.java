@@ -165,8 +165,8 @@ public final class LocalLinks {
             if (System.nanoTime() > deadlineNanos) {
                 throw new Failure(
                         ExitCode.UNAVAILABLE,
-                        node + " has not heard of it in " + PATIENCE.toSeconds() + " s; 'ftq local restart " + node
-                                + "' makes it do so");
+                        node + " has not applied the change within " + PATIENCE.toSeconds() + " s; 'ftq local restart "
+                                + node + "' applies it");
             }
             TimeUnit.NANOSECONDS.sleep(BETWEEN_LOOKS.toNanos());
         }

@@ -156,7 +156,7 @@ public record LocalProcess(Path pidFile, Path log, List<String> words) {
             throw new Failure(
                     ExitCode.UNAVAILABLE,
                     waiting.stream().map(LocalProcess::named).collect(Collectors.joining(", "))
-                            + " did not end yet, though killed: a disk that it writes to does not answer");
+                            + " was killed but has not exited yet: a disk that it writes to does not answer");
         }
         return running;
     }

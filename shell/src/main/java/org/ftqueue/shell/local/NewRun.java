@@ -31,7 +31,7 @@ public record NewRun(String name, int dataCentres, List<LinkConfig> links) {
         for (String other : List.of(ClusterChoice.FILE, ClusterChoice.GROUP_FILE)) {
             if (Files.exists(root.resolve(other))) {
                 throw Failure.configuration(root + " holds " + other
-                        + ", which is of something else; another --dir makes a run of data centres");
+                        + ", which belongs to a cluster or group; choose another --dir for a run of data centres");
             }
         }
         List<DataCentreConfig> all = new ArrayList<>();

@@ -20,7 +20,7 @@ public enum Format {
         try {
             return valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException unknown) {
-            throw new IllegalArgumentException("'" + text + "' is no format; there are table, plain, json and csv");
+            throw new IllegalArgumentException("'" + text + "' is not a format; use table, plain, json or csv");
         }
     }
 

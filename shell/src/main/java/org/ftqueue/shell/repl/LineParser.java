@@ -73,8 +73,8 @@ public final class LineParser {
     private void refuseLookalike(char c) throws LineSyntaxException {
         if (Character.isSpaceChar(c)) {
             throw new LineSyntaxException(String.format(
-                    "column %d has a no-break space (U+%04X), which separates no words; type a blank, or quotes around"
-                            + " the text that it belongs to",
+                    "column %d has a no-break space (U+%04X), which does not separate words; type a normal"
+                            + " space, or put the text in quotes",
                     at, (int) c));
         }
         if (isTypographicQuote(c) && (word == null || word.toString().endsWith("="))) {

@@ -38,9 +38,9 @@ class BadInputTest {
             2 | has no option '—as'; did you mean '--as'? | chat send bob hi —as ann
             2 | nothing to push | queue push –x
             2 | has no option '--nodse'; did you mean '--nodes'? | local start --nodse 3
-            2 | 'x' is a word too many for 'ftq cluster status' | cluster status x
+            2 | unexpected argument 'x' for 'ftq cluster status' | cluster status x
             2 | '5q' is not a duration; one looks like | queue pop q --wait 5q
-            2 | 'xml' is no format; there are table, plain, json and csv | -o xml version
+            2 | 'xml' is not a format; use table, plain, json or csv | -o xml version
             2 | '3' is not a request id; one looks like 1042-3.1 | --request-id 3 qPush 1 2
             2 | '99999999999' is not an int | qPush 1 99999999999
             2 | ITEM is missing; see | qPush 1
@@ -81,9 +81,9 @@ class BadInputTest {
             2 | add --yes | queue purge q --connect h:1
             2 | 'ftq chat' has no command 'snd'; did you mean 'send'? | chat snd bob hi
             2 | 'ftq' has no command 'login'; did you mean 'chat login'? | login alice
-            2 | a password is no word of the command line | chat create alice hunter2
-            2 | a password is no word of the command line | chat login alice --password hunter2
-            2 | a password is no word of the command line | chat whoami --password=hunter2
+            2 | a password is not accepted on the command line | chat create alice hunter2
+            2 | a password is not accepted on the command line | chat login alice --password hunter2
+            2 | a password is not accepted on the command line | chat whoami --password=hunter2
             2 | a user name has at least one character | chat send '' hi
             2 | starts nor ends with a space | chat whoami --as 'alice '
             2 | NAME is missing; see | chat open
@@ -105,14 +105,14 @@ class BadInputTest {
             2 | 'fast' is not a duration; one looks like | top --interval fast
             2 | --count 0: at least one sample | top --count 0 --connect h:1
             2 | 'many' is not an int | top --count many
-            2 | 'colour' is no order of queues; there are busy | top --sort colour --connect h:1
-            2 | 'x' is a word too many for 'ftq top' | top x
+            2 | 'colour' is not a sort order; use busy | top --sort colour --connect h:1
+            2 | unexpected argument 'x' for 'ftq top' | top x
             2 | has no option '--intervall'; did you mean '--interval'? | top --intervall 1s
             7 | no cluster is chosen: start one with 'ftq local start' | top --count 1
             2 | 'ftq' has no command 'statsu'; did you mean 'status'? | statsu
             2 | 'ftq' has no command 'QPUSH'; did you mean 'qPush'? | QPUSH 1 2
             2 | 'ftq' has no command 'list'; did you mean 'queue list' or 'chat list'? | list
-            2 | 'spin' is no operation | bench queue --operation spin --connect h:1
+            2 | 'spin' is not an operation | bench queue --operation spin --connect h:1
             2 | a local cluster has 1 to 9 nodes, not 0 | local start --nodes 0
             2 | --config=FILE is missing; see | node start --id n1
             2 | is not a node id | node start --config no.yaml --id x1
@@ -120,14 +120,14 @@ class BadInputTest {
             2 | 'ftq' has no option '--nosuch'; see 'ftq --help' | --nosuch
             2 | --connect needs a value: HOST:PORT,…; see | --connect
             2 | --output needs a value: FORMAT; see | -o
-            2 | '3' is a word too many for 'ftq qPush' | qPush 1 2 3
+            2 | unexpected argument '3' for 'ftq qPush' | qPush 1 2 3
             2 | 'one' is not an int | qPush one 2
             2 | 'x' is not a whole number or 'none' | queue limits --max-bytes x
             2 | a label has 1 to 255 bytes of UTF-8, this one has 0 | queue create ''
             2 | '99999999999h' is not a duration | queue pop q --wait 99999999999h
             2 | '-1s' is not a duration; one looks like | queue pop q --wait=-1s
             2 | has no option '-1s' | queue pop q -1s
-            2 | '0s' leaves no time at all; 1ms is the shortest | queue list --deadline 0s
+            2 | '0s' is too short; 1ms is the shortest | queue list --deadline 0s
             2 | --connect: '' is not an address | queue list --connect ,,
             2 | 'soon' is not a duration | queue list --deadline soon
             2 | --connect: '127.0.0.1:99999' is not an address | queue list --connect 127.0.0.1:99999
@@ -137,13 +137,13 @@ class BadInputTest {
             2 | NODE is missing; see | local isolate
             2 | --only: 'x' is not a node id | queue size q --only x
             2 | --only needs a Raft cluster | queue size q --only 1 --connect udp://h:1
-            2 | what is to be watched? For example: watch 2 status | watch 1
+            2 | no command to watch was given; for example: watch 2 status | watch 1
             2 | a pause of 1ms is too short; 100ms is the shortest | watch 1ms status
             2 | watch runs until Ctrl-C, which needs a terminal; give --count N here | watch status
-            2 | --count 0: at least one time | watch --count 0 status
+            2 | --count 0: must be at least 1 | watch --count 0 status
             2 | watch cannot watch itself | watch watch status
             2 | 'ftq' has no command 'nosuch' | watch --count 1 nosuch
-            2 | timing is for the shell and for scripts | timing on
+            2 | timing works only in the shell and in scripts | timing on
             2 | timing is on or off, not 'maybe' | -e 'timing maybe'
             2 | --seconds is at least 1, not 0 | bench queue --seconds 0 --connect h:1
             2 | --outstanding is 1 to 256, not 257 | bench queue --outstanding 257
@@ -171,8 +171,8 @@ class BadInputTest {
             7 | --set entriesInFlight: unknown key; did you mean | config show ../conf/raft-3.yaml --set entriesInFlight=2
             7 | --set nodes: unknown key | config check ../conf/raft-3.yaml --set nodes=5
             2 | --set needs a value: KEY=VALUE; see | config show ../conf/raft-3.yaml --set
-            2 | one configuration file is wanted: a word, or --config FILE | config check
-            2 | one configuration file is wanted | config show a.yaml --config b.yaml
+            2 | give exactly one configuration file, as an argument or with --config FILE | config check
+            2 | give exactly one configuration file | config show a.yaml --config b.yaml
             2 | an example has 1 to 9 nodes, not 0 | config example --nodes 0
             2 | 'ftq config' has no command 'validate' | config validate x
             2 | for which cluster? --cluster NAME, or --config FILE | cert init
@@ -185,7 +185,7 @@ class BadInputTest {
             2 | --host is for one node, and these are 2 | cert node 1 2 --host h
             7 | there is no CA in certs; 'ftq cert init' makes one | cert node 1
             2 | a client cannot be called 'n1': that name is reserved for a node or the CA | cert client n1
-            2 | a client's file has its name: 'a/b' must not | cert client a/b
+            2 | a client's name is also its file name: 'a/b' must not | cert client a/b
             2 | a client's name has 1 to 64 characters, not none | cert client ''
             2 | NAME is missing; see | cert client
             7 | there is no directory certs; 'ftq cert init' makes one | cert show
@@ -222,16 +222,16 @@ class BadInputTest {
             2 | 'n1' is not a member id; members are 0, 1, 2 and so on | sequencer start --config ../conf/sequencer-3.yaml --id n1
             2 | '-1' is not a member id | sequencer start --config ../conf/sequencer-3.yaml --id=-1
             2 | --id=MEMBER is missing; see | sequencer start --config ../conf/sequencer-3.yaml
-            2 | a group is wanted: --config FILE, or --members | sequencer start --id 0
-            2 | a group is wanted | sequencer start --config ../conf/sequencer-3.yaml --id 0 --members h:1
+            2 | no group is given: use --config FILE, or --members | sequencer start --id 0
+            2 | no group is given | sequencer start --config ../conf/sequencer-3.yaml --id 0 --members h:1
             2 | --port is for a group that grows | sequencer start --config ../conf/sequencer-3.yaml --id 0 --port 9
             2 | --join needs --port | sequencer start --id 1 --join h:1
             2 | a port is a number from 1 to 65535, not 0 | sequencer start --id 0 --port 0
             2 | leave out --join | sequencer start --id 0 --port 9 --join h:1
             2 | member 1 joins one: add --join | sequencer start --id 1 --port 9
-            2 | --strict is for the member | sequencer start --id=1 --port=9 --join=h:1 --strict
+            2 | --strict is only for the member | sequencer start --id=1 --port=9 --join=h:1 --strict
             7 | member 0 would listen on 10.0.0.1 | sequencer start --id 0 --port 9 --host 10.0.0.1
-            2 | --strict goes with --members; what a file says | sequencer start --config ../conf/sequencer-3.yaml --id 0 --strict
+            2 | --strict goes with --members; use --set to override | sequencer start --config ../conf/sequencer-3.yaml --id 0 --strict
             2 | --datagram goes with --members | sequencer start --config ../conf/sequencer-3.yaml --id 0 --datagram 60000
             2 | --group goes with --members | sequencer start --config ../conf/sequencer-3.yaml --id 0 --group g
             2 | a datagram has 512 to 60000 bytes, not 9 | sequencer start --id 0 --members h:1 --datagram=9
@@ -240,11 +240,11 @@ class BadInputTest {
             7 | member 0 would listen on 10.0.0.1, beyond | sequencer start --id 0 --members 10.0.0.1:1
             7 | add --insecure if only machines | sequencer start --config ../conf/sequencer-3.yaml --id 0 --set members.0.bind=0.0.0.0
             7 | --set members.9.port: unknown key | sequencer start --config ../conf/sequencer-3.yaml --id 0 --set members.9.port=1
-            2 | '11' is not a share; a tenth is 0.1 or 10% | sequencer start --config ../conf/sequencer-3.yaml --id 0 --loss 11
-            2 | 'most' is not a share | sequencer start --config ../conf/sequencer-3.yaml --id 0 --duplicate most
+            2 | '11' is not a fraction; write a tenth as 0.1 or 10% | sequencer start --config ../conf/sequencer-3.yaml --id 0 --loss 11
+            2 | 'most' is not a fraction | sequencer start --config ../conf/sequencer-3.yaml --id 0 --duplicate most
             2 | '5-20' is not a range of milliseconds; one looks like 5..20 | sequencer start --config ../conf/sequencer-3.yaml --delay 5-20
             2 | the smaller number first, not 20 to 5 | sequencer start --config ../conf/sequencer-3.yaml --delay 20..5
-            2 | 'up' is no direction; there are in, out, both | sequencer start --config ../conf/sequencer-3.yaml --direction up
+            2 | 'up' is not a direction; use in, out or both | sequencer start --config ../conf/sequencer-3.yaml --direction up
             2 | --seed has no effect by itself; add --loss | sequencer start --config ../conf/sequencer-3.yaml --id 0 --seed 7
             2 | a local group has 1 to 9 members, not 0 | sequencer local start --members 0
             7 | there is no sequencer group in /nowhere | sequencer local stop --dir /nowhere
@@ -268,7 +268,7 @@ class BadInputTest {
             2 | --machines is a whole number from 2 to 26, not '1' | clocks run --machines 1
             2 | --die is a whole number from 4 to 1000000, not '3' | clocks run --die 3
             2 | --rate-range is a range such as 1..6 | clocks run --rate-range 1-6
-            2 | --wait: '0s' leaves no time at all | clocks run --wait 0s
+            2 | --wait: '0s' is too short | clocks run --wait 0s
             2 | --port is the first of 3 ports up to 65535 | clocks run --port 65534
             7 | src is not empty; --out names | clocks run --out src --force
             7 | pom.xml: is a file, not a directory | clocks run --out pom.xml
@@ -277,8 +277,8 @@ class BadInputTest {
             2 | so they are random; use --rate-range, not | clocks experiment --rates 1,2
             2 | --small-die is a whole number from 4 | clocks experiment --small-die 3
             2 | --dice are at least 4, not 3 | clocks sweep --dice 3
-            2 | '6-1' is no list of numbers such as 1,2,4 or 1..6 | clocks sweep --dice 6-1
-            2 | a sweep makes 2 runs of 4 seconds at least | clocks sweep --runs 1
+            2 | '6-1' is not a list of numbers such as 1,2,4 or 1..6 | clocks sweep --dice 6-1
+            2 | a sweep needs at least 2 runs of 4 seconds | clocks sweep --runs 1
             7 | nowhere: no such directory; 'ftq clocks run' makes one | clocks report nowhere
             7 | src holds no run: there is no run.yaml | clocks report src
             2 | which data centre is this? --dc 1, 2, 3 | causal start --config ../conf/causal-3.yaml
@@ -341,7 +341,7 @@ class BadInputTest {
                                 "x".repeat(65_537)),
                         bad(2, "a pattern has at most 256 characters", "chat", "list", "x".repeat(257)),
                         bad(2, "-e, line 1: the ' in column 6 is not closed", "-e", "help 'x"),
-                        bad(2, "a word of the command line is not UTF-8 text", "queue", "push", "q", "\uFFFD"),
+                        bad(2, "an argument is not UTF-8 text", "queue", "push", "q", "\uFFFD"),
                         bad(7, "there is no sequencer group in ", "sequencer", "local", "status"),
                         bad(7, "there are no data centres in ", "causal", "status")));
     }

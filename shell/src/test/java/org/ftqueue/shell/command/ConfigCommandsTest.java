@@ -125,7 +125,8 @@ class ConfigCommandsTest {
     void aWarningIsNoMistake() {
         assertThat(world.run("config", "check", THREE, "--set", "raft.electionTimeoutMinMillis=100", "-o", "json"))
                 .isZero();
-        String warning = "--set raft.electionTimeoutMinMillis: is 100; below 300 ms a busy machine loses its leader";
+        String warning =
+                "--set raft.electionTimeoutMinMillis: is 100; below 300 ms a busy machine causes needless elections";
         assertThat(world.err().lines()).contains("warning: " + warning);
         assertThat(world.out()).contains("\"" + warning + "\"");
     }

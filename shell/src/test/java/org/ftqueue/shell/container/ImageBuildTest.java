@@ -156,7 +156,7 @@ class ImageBuildTest {
                 .isEqualTo(new Ended(
                         7,
                         "build: " + directory
-                                + " is no distribution of FTQueue: it has no bin/ftq and lib/shell-VERSION.jar\n"));
+                                + " is not a distribution of FTQueue: it has no bin/ftq and lib/shell-VERSION.jar\n"));
         assertThat(run(BUILD, "--rot", "x"))
                 .isEqualTo(new Ended(2, "build: unknown option --rot; there are --root and --output\n"));
     }

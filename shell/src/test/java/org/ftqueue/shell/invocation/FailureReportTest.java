@@ -39,9 +39,9 @@ class FailureReportTest {
     @Test
     void aCommandOfSeveralStepsIsAskedForFromTheStepInQuestionOn() {
         Failure second =
-                UNKNOWN.at(new Failure.Step("item 2 is in question", List.of("queue", "push", "--", "jobs", "b")));
+                UNKNOWN.at(new Failure.Step("the error concerns item 2", List.of("queue", "push", "--", "jobs", "b")));
         assertThat(report(second, new GlobalOptions(), "queue", "push", "jobs", "a", "b"))
-                .contains("\nftq: item 2 is in question\n")
+                .contains("\nftq: the error concerns item 2\n")
                 .endsWith(" ftq --request-id 12-0.1 queue push -- jobs b\n");
     }
 

@@ -99,7 +99,7 @@ class LineParserTest {
                 "push q „zwei“     | the „ in column 8 quotes nothing here",
                 "push q « deux »   | the « in column 8 quotes nothing here",
                 "chat read --as=“x”| the “ in column 16 quotes nothing here",
-                "push\u00A0q a    | column 5 has a no-break space (U+00A0), which separates no words; type a blank",
+                "push\u00A0q a    | column 5 has a no-break space (U+00A0), which does not separate words; type a normal space",
             })
     void mistakesAreToldWithTheirPlace(String line, String message) {
         assertThatThrownBy(() -> LineParser.parse(line))

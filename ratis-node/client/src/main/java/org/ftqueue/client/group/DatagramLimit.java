@@ -28,8 +28,8 @@ public final class DatagramLimit {
         int datagramBytes = maxPayloadBytes + PacketCodec.DATA_OVERHEAD_BYTES;
         return Outcome.rejected(
                 Reason.TOO_LARGE,
-                "the request takes " + commandBytes + " bytes; in a datagram of " + datagramBytes
-                        + " bytes, as this group uses them, " + maxCommandBytes(maxPayloadBytes)
-                        + " bytes have room: smaller items, or fewer at once");
+                "the request takes " + commandBytes + " bytes; this group's datagrams of " + datagramBytes
+                        + " bytes hold at most " + maxCommandBytes(maxPayloadBytes)
+                        + " bytes of a request; send smaller items, or fewer at once");
     }
 }

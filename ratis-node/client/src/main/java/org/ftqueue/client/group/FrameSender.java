@@ -257,7 +257,7 @@ public final class FrameSender {
             }
             case UNKNOWN_CLIENT -> beginAnew(nowNanos);
             case REPLY_GONE -> {
-                answerAll(frame, new Outcome.Unknown("it was executed, but its answer is not kept any more"));
+                answerAll(frame, new Outcome.Unknown("the request was executed, but its answer is no longer stored"));
                 settled(frame, nowNanos);
             }
             // Of no consequence for this frame; what the group is like is found out by a hello.
@@ -284,7 +284,7 @@ public final class FrameSender {
                 && outcome instanceof Outcome.Rejected refusal
                 && (refusal.position().isEmpty() || refusal.reason() == Reason.SESSION_EXPIRED);
         actions.add(new SenderAction.Answer(
-                request.correlation(), unknown ? new Outcome.Unknown("sent again, and refused: " + outcome) : outcome));
+                request.correlation(), unknown ? new Outcome.Unknown("the retry was rejected: " + outcome) : outcome));
     }
 
     /** The group has forgotten this client: what was not answered is asked under another name. */

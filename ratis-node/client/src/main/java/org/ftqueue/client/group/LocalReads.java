@@ -117,7 +117,7 @@ public final class LocalReads {
     private static Outcome outcome(byte[] answer) {
         try {
             List<Outcome> outcomes = ReplyList.decode(answer);
-            return outcomes.size() == 1 ? outcomes.get(0) : new Outcome.Unknown("not one answer to one question");
+            return outcomes.size() == 1 ? outcomes.get(0) : new Outcome.Unknown("expected exactly one answer");
         } catch (WireException e) {
             return new Outcome.Unknown("the member's answer cannot be understood: " + e.getMessage());
         }

@@ -245,7 +245,7 @@ public final class CausalReplica {
         if (greeting.received().highest() > last) {
             throw new IllegalStateException("data centre " + peer + " has write "
                     + greeting.received().highest() + " of data centre " + settings.self()
-                    + ", whose own log ends at write " + last + ": the log is not complete");
+                    + ", whose own log ends at write " + last + ": the log is incomplete");
         }
         learn(peer, greeting.applied());
         outbox.linkUp(peer, greeting.received()).forEach(write -> send(peer, new PeerMessage.Replicate(write)));

@@ -15,7 +15,7 @@ public record Held(long through, List<Long> beyond) {
     public Held {
         beyond = List.copyOf(beyond);
         if (through < 0) {
-            throw new IllegalArgumentException("writes count from 1, so nobody has them through " + through);
+            throw new IllegalArgumentException("writes are numbered from 1, so they cannot be held through " + through);
         }
         long last = through + 1;
         for (long number : beyond) {

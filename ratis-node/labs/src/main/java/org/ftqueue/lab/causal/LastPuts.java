@@ -49,17 +49,18 @@ final class LastPuts {
         if (last == null) {
             return hasForgotten && number > 1
                     ? Optional.of("client " + put.client() + " is not among the last " + MAX_CLIENTS
-                            + " that wrote here, so nobody knows whether its put " + number
-                            + " was made; look before you write it again, as a new client")
+                            + " that wrote here, so it is unknown whether its put " + number
+                            + " was applied; read the key, then write it again as a new client if needed")
                     : Optional.empty();
         }
         if (number < last.request().number()) {
-            return Optional.of("put " + number + " of client " + put.client() + " comes after its put "
-                    + last.request().number() + ", which ended the time to repeat it");
+            return Optional.of("put " + number + " of client " + put.client() + " arrived after its later put "
+                    + last.request().number() + ", and can no longer be retried");
         }
         boolean isAnother = !last.key().equals(put.key()) || !last.value().equals(put.value());
         return number == last.request().number() && isAnother
-                ? Optional.of("put " + number + " of client " + put.client() + " was another: " + last)
+                ? Optional.of(
+                        "put " + number + " of client " + put.client() + " was sent before with other content: " + last)
                 : Optional.empty();
     }
 }

@@ -24,7 +24,7 @@ public record Prerequisites(Map<String, String> needs) {
             String key = first;
             for (int steps = 0; key != null; steps++) {
                 if (steps > needs.size()) {
-                    throw new IllegalArgumentException("the prerequisites of " + first + " lead round in a circle");
+                    throw new IllegalArgumentException("the prerequisites of " + first + " form a cycle");
                 }
                 key = needs.get(key);
             }

@@ -82,7 +82,7 @@ public sealed interface ReplicaEvent {
     record Repeated(String client, Write write) implements ReplicaEvent {
         @Override
         public String text() {
-            return "asked again by client " + client + ": " + write + " is made already";
+            return "retry by client " + client + ": " + write + " is already written";
         }
     }
 

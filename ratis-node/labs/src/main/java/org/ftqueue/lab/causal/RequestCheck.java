@@ -40,7 +40,8 @@ final class RequestCheck {
                     "a client's Lamport time is 0 to " + (Version.MAX_TIME - 1) + " when it writes, not " + put.time());
         }
         if (time >= Version.MAX_TIME) {
-            return Optional.of("Lamport time has come to its end, " + Version.MAX_TIME + ": nothing can be later");
+            return Optional.of(
+                    "the Lamport time has reached its maximum, " + Version.MAX_TIME + ": no later write is possible");
         }
         return Write.objection(put.key(), put.value(), put.dependencies().size());
     }

@@ -54,7 +54,7 @@ public record Write(
         }
         if (dependencies > MAX_DEPENDENCIES) {
             return Optional.of("a write depends on at most " + MAX_DEPENDENCIES + " others, not " + dependencies
-                    + "; a client that has read so much writes something in between");
+                    + "; write something between long series of reads");
         }
         return Optional.empty();
     }

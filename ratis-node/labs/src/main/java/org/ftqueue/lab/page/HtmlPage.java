@@ -44,7 +44,7 @@ public final class HtmlPage {
         html.open("header").element("h1", report.title()).element("p", report.subtitle());
         html.close().line();
         html.open("noscript")
-                .element("p", "Charts need script. Every figure of theirs is in report.md.", "class", "notice")
+                .element("p", "The charts need JavaScript. report.md has all their figures.", "class", "notice")
                 .close()
                 .line();
         for (Report.Section section : report.sections()) {

@@ -74,7 +74,7 @@ final class Arrows {
             double y = Math.max(from.y() + LEAST_FALL, layout.axis().y(lost.lostAtNanos()));
             line = between(from, from.x() + SHARE_OF_LOST * across, y, 0);
         } else {
-            became = "on its way at the end of the record";
+            became = "in flight at the end of the record";
             line = between(from, from.x() + STUB_SHARE * across, from.y() + STUB_FALL, 0);
         }
         return new Placed.OfMessage(message, from.number(), to, line, became, Optional.empty());

@@ -79,7 +79,7 @@ final class Legend {
                     "message lost"));
         }
         if (run.messages().stream().anyMatch(Message.UnderWay.class::isInstance)) {
-            entries.add(new Entry("<g class=\"m away\"><path d=\"M2 10H21\"/></g>", "message under way at the end"));
+            entries.add(new Entry("<g class=\"m away\"><path d=\"M2 10H21\"/></g>", "message in flight at the end"));
         }
         for (Span.Kind kind : Span.Kind.values()) {
             if (run.spans().stream().anyMatch(span -> span.kind() == kind)) {

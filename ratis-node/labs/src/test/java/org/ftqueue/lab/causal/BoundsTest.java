@@ -44,9 +44,9 @@ class BoundsTest {
                 .map(Write::asDependency)
                 .toArray(Dependency[]::new);
         assertThat(Replicas.answers(one.onPut(put("b", 0, many), 0)))
-                .containsExactly(
-                        new Answer.Refused("a write depends on at most 2048 others, not 2049; a client that has"
-                                + " read so much writes something in between"));
+                .containsExactly(new Answer.Refused(
+                        "a write depends on at most 2048 others, not 2049; write something between long series"
+                                + " of reads"));
     }
 
     /** It reads a board when its context is not long yet, and still writes. */
@@ -95,8 +95,8 @@ class BoundsTest {
                 .extracting(Write::version)
                 .isEqualTo(new Version(Version.MAX_TIME, 1));
         assertThat(Replicas.answers(one.onPut(put("a", 0), 0)))
-                .containsExactly(
-                        new Answer.Refused("Lamport time has come to its end, 9007199254740992: nothing can be later"));
+                .containsExactly(new Answer.Refused(
+                        "the Lamport time has reached its maximum, 9007199254740992: no later write is possible"));
         assertThat(Replicas.shown(one.onReplicate(2, write("b", Version.MAX_TIME, 2, 2), 0)))
                 .containsExactly("b");
         assertThat(Replicas.answers(one.onGet(new Request.Get(1, "b", List.of()))))

@@ -20,7 +20,7 @@ class PutOnceTest {
         assertThat(Replicas.kept(again)).isEmpty();
         assertThat(Replicas.shown(again)).isEmpty();
         assertThat(Replicas.answers(again)).containsExactly(new Answer.Written(first));
-        assertThat(Replicas.lines(again)).containsExactly("asked again by client alice: a 1@1 is made already");
+        assertThat(Replicas.lines(again)).containsExactly("retry by client alice: a 1@1 is already written");
     }
 
     @Test
@@ -51,15 +51,15 @@ class PutOnceTest {
         one.onPut(put(request(7, 1), "glad", 0), 0);
         one.onPut(put(request(7, 2), "lost", 0), 0);
         assertThat(Replicas.shown(one.onPut(put("found", 0), 0))).containsExactly("found", "glad");
-        refused("put 1 of client alice comes after its put 2, which ended the time to repeat it", 7, 1, "glad");
+        refused("put 1 of client alice arrived after its later put 2, and can no longer be retried", 7, 1, "glad");
     }
 
     @Test
     void anOlderNumberIsRefusedAndALaterOneIsAnother() {
         one.onPut(put(request(7, 1), "a", 0), 0);
         assertThat(Replicas.kept(one.onPut(put(request(7, 3), "a", 0), 0))).hasSize(1);
-        refused("put 1 of client alice comes after its put 3, which ended the time to repeat it", 7, 1, "a");
-        refused("put 3 of client alice was another: a 2@1", 7, 3, "b");
+        refused("put 1 of client alice arrived after its later put 3, and can no longer be retried", 7, 1, "a");
+        refused("put 3 of client alice was sent before with other content: a 2@1", 7, 3, "b");
     }
 
     @Test
@@ -82,8 +82,8 @@ class PutOnceTest {
         assertThat(Replicas.answers(one.onPut(put(request(9, 2), "a", 0), 0)))
                 .containsExactly(new Answer.Written(again));
         refused(
-                "client alice is not among the last 10000 that wrote here, so nobody knows whether its put 2 was made;"
-                        + " look before you write it again, as a new client",
+                "client alice is not among the last 10000 that wrote here, so it is unknown whether its"
+                        + " put 2 was applied; read the key, then write it again as a new client if needed",
                 7,
                 2,
                 "a");

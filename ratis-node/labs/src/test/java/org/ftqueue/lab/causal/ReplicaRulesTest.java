@@ -137,8 +137,8 @@ class ReplicaRulesTest {
                 new PeerMessage.Greeting(new Held(4, List.of()), new PeerMessage.Applied(Map.of()));
         assertThatThrownBy(() -> one.onLinkUp(2, greeting))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("data centre 2 has write 4 of data centre 1, whose own log ends at write 1:"
-                        + " the log is not complete");
+                .hasMessage("data centre 2 has write 4 of data centre 1, whose own log ends at write 1: the log is"
+                        + " incomplete");
     }
 
     // ---- bad input
@@ -203,7 +203,7 @@ class ReplicaRulesTest {
         assertThatThrownBy(() -> write("a", 2, 1, 1, write("b", 1, 1, 1).asDependency()))
                 .hasMessage("write 1 of data centre 1 cannot depend on its write 1");
         assertThatThrownBy(() -> new Held(1, List.of(2L))).hasMessageContaining("leave a gap");
-        assertThatThrownBy(() -> new Prerequisites(Map.of("a", "b", "b", "a"))).hasMessageContaining("in a circle");
+        assertThatThrownBy(() -> new Prerequisites(Map.of("a", "b", "b", "a"))).hasMessageContaining("form a cycle");
         assertThatThrownBy(() -> new CausalSettings(4, 3, Prerequisites.NONE))
                 .hasMessage("data centre 4 does not exist; the ids of 3 are 1 to 3");
     }

@@ -67,7 +67,7 @@ final class ChunkReads {
             CompletableFuture<byte[]> here, ChunkName name, Throwable elsewhere, CompletableFuture<byte[]> result) {
         CompletableFuture<?> unused = here.whenComplete((bytes, failure) -> {
             if (failure != null) {
-                result.completeExceptionally(new IOException("no good copy of chunk " + name + " was found; here: "
+                result.completeExceptionally(new IOException("no valid copy of chunk " + name + " was found; here: "
                         + ChunkThreads.reason(failure) + "; on other nodes: " + ChunkThreads.reason(elsewhere)));
             }
         });

@@ -141,7 +141,7 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     public void put(ChunkName name, byte[] bytes) throws IOException {
         requireWritable();
         if (!room.fits(bytes.length)) {
-            throw new IOException("the disk has no room for chunk " + name);
+            throw new IOException("the disk has no free space for chunk " + name);
         }
         writer.put(name, LocalReads.checked(name, bytes));
     }

@@ -33,7 +33,7 @@ final class MissingChunks {
         if (added && lines < MOST_LINES) {
             lines++;
             listener.warning(what + "; it is fetched from another node"
-                    + (lines == MOST_LINES ? "; further chunks are not named here, but by 'ftq log verify'" : ""));
+                    + (lines == MOST_LINES ? "; further chunks are not logged, but 'ftq log verify' lists them" : ""));
         }
         return added;
     }
@@ -55,7 +55,7 @@ final class MissingChunks {
     /** Forgets the chunks that are needed no more. */
     synchronized void forget(Predicate<ChunkName> needless) {
         if (names.removeIf(needless) && names.isEmpty()) {
-            listener.notice("the missing chunks are needed no more");
+            listener.notice("the missing chunks are no longer needed");
             lines = 0;
         }
     }

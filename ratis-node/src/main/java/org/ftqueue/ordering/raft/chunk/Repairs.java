@@ -26,7 +26,7 @@ final class Repairs {
     private final Runnable start = ChunkThreads.trigger("chunk-repair", this::round);
 
     private volatile Function<ChunkName, CompletableFuture<byte[]>> peers =
-            name -> CompletableFuture.failedFuture(new IOException("there is none to ask"));
+            name -> CompletableFuture.failedFuture(new IOException("there is no other node to ask"));
 
     private volatile boolean unforced;
 

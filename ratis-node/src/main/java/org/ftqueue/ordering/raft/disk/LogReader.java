@@ -92,7 +92,7 @@ public final class LogReader implements Closeable {
             throw DamagedFileException.at(
                     record.file(),
                     record.position(),
-                    "entry " + record.index() + " stands where entry " + nextIndex() + " should");
+                    "found entry " + record.index() + " where entry " + nextIndex() + " was expected");
         }
         if (previous != null && record.term() < previous.term()) {
             throw DamagedFileException.at(

@@ -49,7 +49,7 @@ final class SegmentReader implements Closeable {
         }
         Varint length = Varint.read(in, position);
         if (length.value() > MAX_ENTRY_BYTES) {
-            throw damaged("an entry of " + length.value() + " bytes, longer than any");
+            throw damaged("an entry of " + length.value() + " bytes, which is above the limit");
         }
         int checked = length.bytes() + (int) length.value();
         if (length.cut() || in.available(position, checked + CRC_BYTES) < checked + CRC_BYTES) {
@@ -90,7 +90,7 @@ final class SegmentReader implements Closeable {
 
     private void requireZerosFrom(long end) throws IOException {
         if (in.lastByteThatIsNotZero() >= end) {
-            throw DamagedFileException.at(segment.path(), end, "the log ends here, but there are bytes behind its end");
+            throw DamagedFileException.at(segment.path(), end, "the log ends here, but more bytes follow");
         }
     }
 
@@ -114,7 +114,7 @@ final class SegmentReader implements Closeable {
             case CONFIGURATIONENTRY -> members(entry.getConfigurationEntry());
             case METADATAENTRY ->
                 new LogRecord.Committed(entry.getMetadataEntry().getCommitIndex());
-            case LOGENTRYBODY_NOT_SET -> throw damaged("an entry about nothing");
+            case LOGENTRYBODY_NOT_SET -> throw damaged("an entry without a body");
         };
     }
 

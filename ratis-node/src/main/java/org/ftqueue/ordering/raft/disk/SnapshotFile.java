@@ -82,7 +82,7 @@ public record SnapshotFile(Path path, long term, long index) {
             blocks.expectEnd();
         } catch (EOFException e) {
             // Its blocks are whole, so it was written like this.
-            throw new IOException(file + ": it holds less than this version reads; which version wrote it?", e);
+            throw new IOException(file + ": it is shorter than this version expects; check which version wrote it", e);
         } catch (IOException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
@@ -129,7 +129,8 @@ public record SnapshotFile(Path path, long term, long index) {
                 ? Optional.of(DamagedFileException.at(
                         path,
                         0,
-                        "its blocks are whole and do not have the MD5 beside it: it ends early, or that is wrong"))
+                        "its blocks are intact but do not match its MD5 file: the snapshot is truncated,"
+                                + " or the MD5 file is wrong"))
                 : Optional.empty();
     }
 

@@ -202,7 +202,8 @@ public final class StorageVerifier {
         }
         lastOfAll = Optional.of(new CrashLeftover(
                 replaced.get(0),
-                replaced.get(0) + " was to be replaced by a snapshot of the leader, which did not come to its end",
+                replaced.get(0)
+                        + " was to be replaced by a snapshot from the leader, whose installation did not finish",
                 () -> {
                     Files.move(replaced.get(0), usual);
                     DurableFiles.forceDirectory(directory.root());
@@ -228,7 +229,7 @@ public final class StorageVerifier {
             }
             remains.add(new CrashLeftover(
                     snapshot.path(),
-                    wrong.get().getMessage() + "; the log still holds what it held",
+                    wrong.get().getMessage() + "; the log still holds all its entries",
                     snapshot::putAside));
         }
         long next = good.map(SnapshotFile::index).orElse(-1L) + 1;
@@ -276,7 +277,7 @@ public final class StorageVerifier {
             MetadataChecksum found = MetadataChecksum.of(directory);
             if (seal.isPresent() && !seal.get().allowsVote(found)) {
                 throw DamagedFileException.at(
-                        file, 0, "not the last term and vote that this node gave, by its " + directory.seal());
+                        file, 0, "the term and vote are not this node's latest, according to " + directory.seal());
             }
             if (vote.term() >= reached) {
                 return vote;
@@ -290,7 +291,7 @@ public final class StorageVerifier {
         TermAndVote next = new TermAndVote(known + MORE_TERMS, "");
         remains.add(new CrashLeftover(
                 file,
-                file + " could not be written, as on a full disk; the node goes on in term " + next.term(),
+                file + " could not be written, as on a full disk; the node continues in term " + next.term(),
                 () -> next.write(file)));
         return next;
     }
@@ -305,7 +306,7 @@ public final class StorageVerifier {
         Optional<LogEntryProto> stored = directory.members();
         if (stored.isEmpty()) {
             if (log.first() > 0 && members.isEmpty()) {
-                throw DamagedFileException.missing(file, "who belongs to the group is not known without it");
+                throw DamagedFileException.missing(file, "the members of the cluster are not known without it");
             }
             if (Files.exists(file)) {
                 remains.add(
@@ -322,13 +323,14 @@ public final class StorageVerifier {
                     file,
                     0,
                     "these are not the members that the log had at that entry; if 'ftq node readdress' was"
-                            + " interrupted, do that again");
+                            + " interrupted, run it again");
         }
         boolean rightTerm = entry.getTerm() == 0
                 || (inLog == null ? entry.getTerm() <= vote.term() : entry.getTerm() == inLog.term());
         if (!rightTerm
                 || seal.isPresent() && !seal.get().allowsMembers(MetadataChecksum.of(directory), inLog != null)) {
-            throw DamagedFileException.at(file, 0, "not the members that this node knew, by its " + directory.seal());
+            throw DamagedFileException.at(
+                    file, 0, "the members are not those that this node knew, according to " + directory.seal());
         }
         if (withoutSnapshot) {
             remains.add(new CrashLeftover(

@@ -205,7 +205,7 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
         int lost = puller.requireDurable(snapshot.chunks());
         if (lost > 0) {
             events.warning("node " + peers.self() + " installs a snapshot without " + lost
-                    + " of its chunks, of which no node that answers has a good copy; it keeps asking for them");
+                    + " of its chunks, of which no node that answers has a valid copy; it keeps asking for them");
         }
     }
 

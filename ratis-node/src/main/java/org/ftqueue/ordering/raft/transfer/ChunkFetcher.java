@@ -65,8 +65,8 @@ final class ChunkFetcher implements AutoCloseable {
         /** Returns one line about the first of them. */
         String describe() {
             return silent.isEmpty()
-                    ? "no other node has a good copy of chunk " + names.get(0)
-                    : "no node that answers has a good copy of chunk " + names.get(0) + ", and "
+                    ? "no other node has a valid copy of chunk " + names.get(0)
+                    : "no node that answers has a valid copy of chunk " + names.get(0) + ", and "
                             + String.join(
                                     ", ",
                                     silent.stream().map(RaftPeerId::toString).toList())

@@ -48,7 +48,7 @@ final class CopySpace {
     /** Notes that the copying goes on, or is over. */
     synchronized void resume() {
         if (shortage().isPresent()) {
-            events.notice("node " + self + " goes on catching up");
+            events.notice("node " + self + " continues to catch up");
         }
         stopped = false;
     }

@@ -150,7 +150,7 @@ class ChunkDamageTest {
         assertThatThrownBy(store.read(name)::join)
                 .cause()
                 .isInstanceOf(IOException.class)
-                .hasMessage("no good copy of chunk " + name + " was found; here: chunk " + name
+                .hasMessage("no valid copy of chunk " + name + " was found; here: chunk " + name
                         + " is damaged, in chunks.1 at byte 24: " + wrong + "; on other nodes: " + wrong);
 
         store.repairFrom(ChunkDamageTest::fromPeer);
@@ -239,7 +239,7 @@ class ChunkDamageTest {
                 name -> name.number() > 100 ? fromPeer(name) : CompletableFuture.failedFuture(new IOException("no")));
         store.require(list(500, names));
         lookUntil(store, () -> store.figures().missing() == 100);
-        assertThat(node.warnings).hasSize(40).last().asString().contains("further chunks are not named");
+        assertThat(node.warnings).hasSize(40).last().asString().contains("further chunks are not logged");
 
         store.keepFor(List.of(list(500, names.subList(100, 500)), list(500, names)));
         store.sweep();

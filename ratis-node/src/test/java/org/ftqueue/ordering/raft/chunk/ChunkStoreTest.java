@@ -147,7 +147,8 @@ class ChunkStoreTest {
         ChunkName large = name(2, 101);
 
         assertThatThrownBy(() -> store.put(small, new byte[100])).hasMessageContaining("CRC32C of chunk " + small);
-        assertThatThrownBy(() -> store.put(large, bytes(large))).hasMessage("the disk has no room for chunk " + large);
+        assertThatThrownBy(() -> store.put(large, bytes(large)))
+                .hasMessage("the disk has no free space for chunk " + large);
         store.put(small, bytes(small));
 
         assertThat(store.names()).containsExactly(small);

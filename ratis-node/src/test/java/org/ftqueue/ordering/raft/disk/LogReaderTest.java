@@ -189,7 +189,7 @@ class LogReaderTest {
         // In the sector in which the log ends, which therefore is not as it was before a write.
         long stray = records.get(8).position() + records.get(8).length() + 10;
         Bytes.flip(last, stray, 1);
-        assertThatThrownBy(written::read).hasMessageContaining("bytes behind its end");
+        assertThatThrownBy(written::read).hasMessageContaining("but more bytes follow");
         Bytes.flip(last, stray, 1);
 
         Path aside = Files.move(second, root.resolve("aside"));

@@ -20,6 +20,6 @@ class SnapshotFileTest {
         }
         assertThatThrownBy(() -> SnapshotFile.load(file, state -> new DataInputStream(state).readLong()))
                 .isInstanceOf(IOException.class)
-                .hasMessage(file + ": it holds less than this version reads; which version wrote it?");
+                .hasMessage(file + ": it is shorter than this version expects; check which version wrote it");
     }
 }

@@ -415,7 +415,7 @@ class StorageVerifierTest {
         for (String older : List.of("term=4\nvotedFor=n1\n", "term=4\nvotedFor=\n", "term=3\nvotedFor=n2\n")) {
             Files.writeString(meta, older);
             assertThat(refusal(older).file()).isEqualTo(meta);
-            assertThat(refusal(older)).hasMessageContaining("not the last term and vote");
+            assertThat(refusal(older)).hasMessageContaining("the term and vote are not this node's latest");
         }
     }
 

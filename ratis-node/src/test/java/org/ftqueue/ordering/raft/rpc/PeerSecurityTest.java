@@ -169,12 +169,12 @@ class PeerSecurityTest {
         try (Socket socket = client.clientSocket(new Socket(port.getInetAddress(), port.getLocalPort()))) {
             Frames.Frame answer = new Frames(socket).read();
             assertThat(answer.kind()).isEqualTo(Frames.NOT_ADMITTED);
-            assertThat(answer.text()).contains("client billing is no node");
+            assertThat(answer.text()).contains("client billing is not a node");
         } finally {
             port.close();
             answered.handle((nothing, failure) -> nothing).join();
         }
-        assertThat(logOfCalled).singleElement().asString().contains("client billing is no node");
+        assertThat(logOfCalled).singleElement().asString().contains("client billing is not a node");
     }
 
     /** As a port scan does. */

@@ -132,7 +132,7 @@ class ChunkFetcherTest {
         };
 
         assertThatThrownBy(() -> group.node("n1").exchange.repair(lost).join())
-                .hasMessageEndingWith("no other node has a good copy of chunk " + lost);
+                .hasMessageEndingWith("no other node has a valid copy of chunk " + lost);
 
         assertThat(calls).containsExactlyInAnyOrder("n1 asks n2", "n1 asks n3");
     }

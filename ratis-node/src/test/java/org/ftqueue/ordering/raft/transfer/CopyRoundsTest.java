@@ -208,7 +208,7 @@ class CopyRoundsTest {
         };
 
         assertThatThrownBy(() -> group.catchUp("n3"))
-                .hasMessage("no node that answers has a good copy of chunk " + chunk + ", and " + good
+                .hasMessage("no node that answers has a valid copy of chunk " + chunk + ", and " + good
                         + " cannot be asked; start that node, or remove it from the cluster");
         assertThatThrownBy(() -> group.node("n3").exchange.requireDurable(file(group.newest())))
                 .hasMessage("it takes no snapshot before it has chunk " + chunk);

@@ -18,7 +18,7 @@ final class MemberProcess implements AutoCloseable {
     private final Process process;
     private final PrintStream input;
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    private volatile String lastWords = "it said nothing";
+    private volatile String lastWords = "it printed nothing";
 
     MemberProcess(String name, ProcessBuilder builder) throws IOException {
         this.name = name;

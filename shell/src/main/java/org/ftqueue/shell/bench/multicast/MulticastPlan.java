@@ -32,7 +32,7 @@ public record MulticastPlan(
 
     public MulticastPlan {
         require(members >= 1 && members <= MAX_MEMBERS, "--members is 1 to " + MAX_MEMBERS + ", not " + members);
-        require(loss >= 0 && loss < 1, "--loss is a share below 1, not " + loss);
+        require(loss >= 0 && loss < 1, "--loss must be a fraction below 1, not " + loss);
         require(
                 messageBytes >= Message.MIN_BYTES && messageBytes <= datagramBytes / 2,
                 "--size is " + Message.MIN_BYTES + " to half a datagram, " + datagramBytes / 2 + ", not "

@@ -57,7 +57,7 @@ final class AccessShow extends ShellCommand {
                     .remark(
                             rules.enabled()
                                     ? "access control is on"
-                                    : "access control is off: everybody may do everything; 'ftq access enable'");
+                                    : "access control is off: every client has all rights; 'ftq access enable'");
             if (chat.mode() == ChatRules.Mode.OFF) {
                 shell.output().remark("chat is off");
             } else if (chat.mode() == ChatRules.Mode.OPEN && rules.enabled()) {

@@ -69,9 +69,9 @@ final class BackupRestore extends ShellCommand {
                 .filter(status -> status.appliedIndex() > cluster.index())
                 .findFirst()
                 .ifPresent(status -> {
-                    throw Failure.configuration(
-                            "the cluster that begins with this backup is at work already (" + status.id()
-                                    + " answers), and a node cannot begin a second time; 'ftq cluster replace' makes it a new one");
+                    throw Failure.configuration("the cluster restored from this backup is already running ("
+                            + status.id() + " answers), so this node cannot be restored again; replace it with"
+                            + " 'ftq cluster replace'");
                 });
     }
 

@@ -70,11 +70,12 @@ public final class RecoverCommand extends ShellCommand {
                 return ExitCode.APPLIED;
             }
             Recovery.Survivor newest = recovery.newest();
-            shell.confirm("give up " + names(recovery.lost()) + " and make " + newest.id()
+            shell.confirm("abandon " + names(recovery.lost()) + " and make " + newest.id()
                     + " the only node of a new cluster");
             Recovery.Recovered recovered = apply(recovery);
             story.add(newest.id() + " is cluster " + recovered.clusterId()
-                    + " now. Start it, and add nodes to it. What its" + " directory held is in " + recovered.kept()
+                    + " now. Start it, and add nodes to it. The earlier content of its directory is in "
+                    + recovered.kept()
                     + ".");
             if (!recovered.lostChunks().isEmpty()) {
                 String loss = loss(recovered.lostChunks());
@@ -135,18 +136,19 @@ public final class RecoverCommand extends ShellCommand {
         Recovery.Survivor newest = recovery.newest();
         List<String> story = new ArrayList<>();
         story.add(newest.id() + " has the newest log, up to entry "
-                + newest.log().index() + ", and is the one to go on" + " with.");
-        story.add("What may be lost: whatever " + names(recovery.lost()) + " acknowledged and " + newest.id()
-                + " did not get. That is everything after entry "
+                + newest.log().index() + ", so the new cluster starts from it.");
+        story.add("What may be lost: operations that " + names(recovery.lost()) + " acknowledged and " + newest.id()
+                + " did not receive. That is everything after entry "
                 + newest.log().index()
                 + ", usually the last moment, and all that happened while " + newest.id() + " was down or cut off.");
         long open = newest.log().index() - recovery.committedIndex();
         if (open > 0) {
-            story.add("What may become true: the last " + open + " entries, from " + (recovery.committedIndex() + 1)
-                    + " on, are not known to be committed. Most were acknowledged; if one was not, it happens now.");
+            story.add("What may take effect: the last " + open + " entries, from " + (recovery.committedIndex() + 1)
+                    + " on, are not known to be committed. Most were acknowledged; any that were not are"
+                    + " applied now.");
         }
         story.add("Never start " + names(recovery.lost())
-                + " with their old data again: they would be the old cluster, beside the new one.");
+                + " with their old data again: they would form the old cluster, beside the new one.");
         return story;
     }
 
@@ -160,7 +162,7 @@ public final class RecoverCommand extends ShellCommand {
     }
 
     private static String loss(List<ChunkName> chunks) {
-        return "No survivor has a good copy of " + LostChunksException.describe(chunks)
+        return "No survivor has a valid copy of " + LostChunksException.describe(chunks)
                 + ". A queue stalls at such a chunk until 'ftq queue skip-lost' deletes its items; the other queues work.";
     }
 

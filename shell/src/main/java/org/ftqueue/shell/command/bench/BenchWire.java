@@ -44,7 +44,7 @@ final class BenchWire extends ShellCommand {
     @Override
     protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
         if (repetitions < 1 || seconds < 1) {
-            throw Failure.usage("repetitions and seconds count from 1");
+            throw Failure.usage("repetitions and seconds must be at least 1");
         }
         Path program = shell.environment()
                 .home()

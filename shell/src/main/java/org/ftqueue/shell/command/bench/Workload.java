@@ -20,7 +20,7 @@ enum Workload {
         try {
             return List.of(valueOf(text.toUpperCase(Locale.ROOT)));
         } catch (IllegalArgumentException unknown) {
-            throw new IllegalArgumentException("'" + text + "' is no operation; there are push, pop, pairs and all");
+            throw new IllegalArgumentException("'" + text + "' is not an operation; use push, pop, pairs or all");
         }
     }
 

@@ -61,7 +61,7 @@ final class CausalDemo extends ShellCommand {
     private static void requireEmpty(Path root) throws IOException {
         try (Stream<Path> entries = Files.list(root)) {
             if (entries.findAny().isPresent()) {
-                throw Failure.configuration(root + " is not empty; the demo wants a directory of its own");
+                throw Failure.configuration(root + " is not empty; the demo needs a directory of its own");
             }
         }
     }

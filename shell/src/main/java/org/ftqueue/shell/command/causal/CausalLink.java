@@ -53,7 +53,7 @@ final class CausalLink extends ShellCommand {
             Column.everywhere("to"),
             Column.everywhere("state"),
             Column.everywhere("delay"),
-            Column.everywhere("onTheWay").titled("on the way"));
+            Column.everywhere("onTheWay").titled("in flight"));
 
     private static final List<String> ACTIONS = List.of("delay", "cut", "heal", "show");
 
@@ -132,7 +132,7 @@ final class CausalLink extends ShellCommand {
                     + " delay 5s");
         }
         if (!wanted.equals("delay") && delay != null) {
-            throw Failure.usage("'" + delay + "' is a word too many; only 'delay' takes one");
+            throw Failure.usage("unexpected argument '" + delay + "'; only 'delay' takes one");
         }
         return switch (wanted) {
             case "delay" -> Optional.of(new LinkChange.Delay(Invocation.checked(() -> LinkDelay.parse(delay))));

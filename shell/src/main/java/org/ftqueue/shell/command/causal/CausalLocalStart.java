@@ -96,7 +96,7 @@ final class CausalLocalStart extends ShellCommand {
     private static void delete(LocalRun run, Invocation shell) throws IOException {
         if (!run.running().isEmpty()) {
             throw Failure.configuration(
-                    "data centres of the run in " + run.root() + " are running; 'ftq causal local stop' ends them");
+                    "data centres of the run in " + run.root() + " are running; 'ftq causal local stop' stops them");
         }
         shell.confirm("delete all that the run in " + run.root() + " has written");
         for (int id : run.ids()) {

@@ -59,8 +59,8 @@ final class CertClient extends ShellCommand {
             throw Failure.usage("a client cannot be called '" + name + "': that name is reserved for a node or the CA");
         }
         if (NO_FILE_NAME.matcher(name).matches()) {
-            throw Failure.usage("a client's file has its name: '" + name
-                    + "' must not begin with a dot, and have neither slashes nor control characters");
+            throw Failure.usage("a client's name is also its file name: '" + name
+                    + "' must not begin with a dot, or contain slashes or control characters");
         }
     }
 }

@@ -68,7 +68,7 @@ record CertificateDirectory(Path path) {
         }
         IdentityFile identity = IdentityFile.read(file);
         if (!isAuthority(identity.certificate())) {
-            throw Failure.configuration("the certificate in " + file + " is not allowed to certify others");
+            throw Failure.configuration("the certificate in " + file + " is not a CA certificate that may sign others");
         }
         try {
             return new CertificateAuthority(certified(identity));

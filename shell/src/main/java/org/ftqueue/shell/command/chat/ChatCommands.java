@@ -154,8 +154,8 @@ public final class ChatCommands extends CommandGroup {
             if (shell.inputUse() == Invocation.InputUse.COMMAND
                     && shell.output().forPeople()) {
                 shell.output()
-                        .remark("ftq: this process ends, and the login with it; 'ftq chat open NAME', the shell or --as"
-                                + " NAME are of more use");
+                        .remark("ftq: the login lasts only until this process exits; use 'ftq chat open NAME', the"
+                                + " shell or --as NAME instead");
             }
             return ExitCode.APPLIED;
         }

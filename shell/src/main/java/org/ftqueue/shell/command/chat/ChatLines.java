@@ -42,7 +42,7 @@ record ChatLines(Clock clock) {
     /** Those who are logged in come first. */
     static List<String> accounts(List<AccountSummary> accounts) {
         if (accounts.isEmpty()) {
-            return List.of("nobody has such a name");
+            return List.of("no account has such a name");
         }
         return List.of("logged in: " + names(accounts, true), "not logged in: " + names(accounts, false));
     }

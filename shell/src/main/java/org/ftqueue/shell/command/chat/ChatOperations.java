@@ -71,7 +71,7 @@ final class ChatOperations {
      */
     static void refuseRequestId(Invocation shell) {
         if (shell.options().requestId().isPresent()) {
-            throw Failure.usage("--request-id does not go with chat, where a login is another one each time");
+            throw Failure.usage("--request-id cannot be used with chat, because each command has a new login");
         }
     }
 

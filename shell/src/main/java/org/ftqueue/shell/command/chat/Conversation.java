@@ -210,12 +210,10 @@ final class Conversation implements AutoCloseable {
     private Failure ending(Reason why) {
         String name = "'" + Cell.visible(user.name()) + "'";
         String line = switch (why) {
-            case FENCED -> name + " logged in elsewhere, which ends this login";
+            case FENCED -> name + " logged in elsewhere, which closed this login";
             case NO_SUCH_ACCOUNT -> "the account " + name + " was deleted";
             case ACCESS_DENIED -> "this client may not chat any more; 'ftq access chat' shows why";
-            default ->
-                "this login of " + name
-                        + " is over: it was logged out, or the cluster heard nothing of it for too long";
+            default -> "this login of " + name + " is no longer valid: it was logged out, or it expired";
         };
         return new Failure(ExitCode.of(why), line + " (" + why + ")");
     }

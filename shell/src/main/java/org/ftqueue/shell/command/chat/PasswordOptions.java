@@ -68,8 +68,8 @@ final class PasswordOptions {
 
     /** Without the word that was typed, which may be one. */
     static Failure refusal() {
-        return Failure.usage("a password is no word of the command line; --password-file FILE or " + VARIABLE
-                + " hold it, or it is asked for");
+        return Failure.usage("a password is not accepted on the command line; give --password-file FILE, set "
+                + VARIABLE + ", or type it at the prompt");
     }
 
     private static Optional<char[]> asked(String question, Invocation shell) throws IOException {

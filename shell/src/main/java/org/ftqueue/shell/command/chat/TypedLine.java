@@ -66,7 +66,7 @@ sealed interface TypedLine {
     }
 
     private static TypedLine surplus(String rest, String command) {
-        return new Mistake("'" + rest + "' is a word too many for " + command);
+        return new Mistake("unexpected argument '" + rest + "' for " + command);
     }
 
     private static TypedLine message(String text, boolean toOne) {

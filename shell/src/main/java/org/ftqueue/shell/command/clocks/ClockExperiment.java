@@ -105,7 +105,7 @@ final class ClockExperiment extends ShellCommand {
             int begun = made.stream().mapToInt(series -> series.runs().size()).sum();
             if (code == ExitCode.INTERRUPTED || begun < runs * conditions.size()) {
                 shell.output()
-                        .remark("ftq: the experiment was ended after %d of %d runs had begun"
+                        .remark("ftq: the experiment was stopped after %d of %d runs had begun"
                                 .formatted(begun, runs * conditions.size()));
             }
             if (shell.output().forPeople()) {

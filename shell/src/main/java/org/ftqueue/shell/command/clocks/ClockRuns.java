@@ -83,7 +83,7 @@ record ClockRuns(Invocation shell, int firstPort, Duration patience) {
 
             @Override
             public void died(ProcessExit exit) {
-                shell.output().remark("ftq: " + exit + "; the others go on");
+                shell.output().remark("ftq: " + exit + "; the others continue");
             }
         };
     }

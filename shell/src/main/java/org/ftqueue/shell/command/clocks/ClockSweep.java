@@ -142,7 +142,7 @@ final class ClockSweep extends ShellCommand {
             }
             if (code == ExitCode.INTERRUPTED) {
                 shell.output()
-                        .remark("ftq: the sweep was ended after %d of %d combinations"
+                        .remark("ftq: the sweep was stopped after %d of %d combinations"
                                 .formatted(cells.size(), sweep.size()));
             }
             if (shell.output().forPeople()) {

@@ -38,6 +38,6 @@ final class NumberList implements ITypeConverter<NumberList.Numbers> {
         } catch (NumberFormatException none) {
             // Told as any other text that is no list.
         }
-        throw new TypeConversionException("'" + text + "' is no list of numbers such as 1,2,4 or 1..6");
+        throw new TypeConversionException("'" + text + "' is not a list of numbers such as 1,2,4 or 1..6");
     }
 }

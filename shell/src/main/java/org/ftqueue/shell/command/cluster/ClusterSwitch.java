@@ -116,7 +116,7 @@ public final class ClusterSwitch {
         String there = shell.outer().isPresent()
                 ? "'use " + ShellWord.of(current.name()) + "' changes that"
                 : "for " + current.name() + " add " + option(current.place()) + ", or unset " + ClusterChoice.VARIABLE;
-        remark("commands go on to " + NodeAddress.join(next.nodes()) + ", because " + why + "; " + there);
+        remark("commands still go to " + NodeAddress.join(next.nodes()) + ", because " + why + "; " + there);
     }
 
     private static String option(ClusterPlace place) {

@@ -115,7 +115,7 @@ final class LeaderCommands {
                     throw new Failure(
                             ExitCode.REJECTED,
                             "without " + leaving + " only " + ready + " of " + nodes
-                                    + " nodes would be there and up to date: no quorum");
+                                    + " nodes would be running and up to date: no quorum");
                 }
                 if (!told && System.nanoTime() > tellNanos && shell.output().forPeople()) {
                     told = true;

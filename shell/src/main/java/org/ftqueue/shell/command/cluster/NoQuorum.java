@@ -118,7 +118,7 @@ public final class NoQuorum {
         if (view.availability() != GroupView.Availability.STALLED || silent.isEmpty()) {
             return failure;
         }
-        String line = certainty(failure) + "the group stands still: " + view.countOfAnswering()
+        String line = certainty(failure) + "the group is blocked: " + view.countOfAnswering()
                 + ", all are needed; not answering: " + String.join(", ", silent);
         return failure.because(line);
     }

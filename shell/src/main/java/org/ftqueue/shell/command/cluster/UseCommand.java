@@ -118,7 +118,7 @@ public final class UseCommand extends ShellCommand {
             return new ClusterPlace(NodeAddress.join(NodeAddress.parseList(cluster)));
         } catch (IllegalArgumentException notOne) {
             String names = known.stream().map(Known::name).collect(Collectors.joining(", "));
-            throw Failure.usage("'" + cluster + "' is no cluster that you have started, no directory and no HOST:PORT; "
+            throw Failure.usage("'" + cluster + "' is not a cluster that you have started, a directory or HOST:PORT; "
                     + (known.isEmpty() ? "'ftq local start' starts one" : "there are " + names));
         }
     }

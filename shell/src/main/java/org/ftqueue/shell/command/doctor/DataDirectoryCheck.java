@@ -46,7 +46,7 @@ record DataDirectoryCheck(String name, String subject, Path directory, String us
                     "run nodes as " + owner() + ", or chown the directory");
         }
         if (permissions().contains(PosixFilePermission.OTHERS_WRITE)) {
-            return warning(directory + " can be written by everybody", "chmod o-w " + ShellWord.of(directory));
+            return warning(directory + " can be written by every user", "chmod o-w " + ShellWord.of(directory));
         }
         String readers = permissions().contains(PosixFilePermission.OTHERS_READ) ? "; every user may look into it" : "";
         return ok(directory + " can be written" + readers);

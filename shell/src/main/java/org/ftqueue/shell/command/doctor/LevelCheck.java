@@ -34,7 +34,7 @@ record LevelCheck(Supplier<ClusterView> look) implements Check {
         String backlog = now.isAtLeast(Level.THIRD) ? "" : "; until then a backlog must fit in the heap";
         return all && common.isAbove(now)
                 ? warning(
-                        "at level " + now.number() + ", and every node can do " + common.number() + backlog,
+                        "at level " + now.number() + ", and every node supports " + common.number() + backlog,
                         "'ftq cluster upgrade', once you are sure that you will not go back to the version before")
                 : ok("at level " + now.number());
     }

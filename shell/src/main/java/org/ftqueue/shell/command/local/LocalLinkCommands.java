@@ -108,7 +108,7 @@ final class LocalLinkCommands {
                 throw Failure.usage("'" + wanted + "' cannot be done to a link; there are cut, slow, heal and show");
             }
             if (!wanted.equals("slow") && delay != null) {
-                throw Failure.usage("'" + delay + "' is a word too many; only 'slow' takes one");
+                throw Failure.usage("unexpected argument '" + delay + "'; only 'slow' takes one");
             }
             switch (wanted) {
                 case "cut" -> links.set(Set.of(link), LinkFault.CUT);
@@ -147,9 +147,10 @@ final class LocalLinkCommands {
             Duration answer = each.multipliedBy(2);
             if (answer.compareTo(links.electionTimeout()) >= 0 && shell.output().forPeople()) {
                 shell.output()
-                        .remark("an answer takes " + Durations.format(answer)
+                        .remark("a round trip takes " + Durations.format(answer)
                                 + " now, longer than the election timeout of "
-                                + Durations.format(links.electionTimeout()) + ": these two lose each other");
+                                + Durations.format(links.electionTimeout())
+                                + ": these two nodes will time out on each other");
             }
         }
     }

@@ -47,7 +47,7 @@ public abstract class SignalCommand extends ShellCommand {
             throw LocalProcess.notAllowed(List.of(process));
         }
         if (signal == Signal.KILL && !process.awaitDead(System.nanoTime() + LocalProcess.GRACE.toNanos())) {
-            throw new Failure(ExitCode.REJECTED, target.name() + " (pid " + pid + ") does not die");
+            throw new Failure(ExitCode.REJECTED, target.name() + " (pid " + pid + ") has not exited");
         }
         return shell.print(Result.one(
                 Field.everywhere("id", target.id()),

@@ -60,8 +60,8 @@ final class ItemChanges {
             throw states.isEmpty()
                     ? failure
                     : failure.at(new Failure.Step(
-                            "the first " + states.size() + " ids are done; those from " + ids.get(0)
-                                    + " on are in question",
+                            "the first " + states.size() + " ids are done; the error concerns those from " + ids.get(0)
+                                    + " on",
                             Stream.concat(Stream.of("queue", name), arguments.words(left).stream())
                                     .toList()));
         }

@@ -87,8 +87,8 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         if (why != null) {
             throw settlements.size() == 1
                     ? why
-                    : why.because("of " + settlements.size() + " leases, these were over: " + String.join(", ", lost)
-                            + " (" + Reason.LEASE_LOST + ")");
+                    : why.because("of " + settlements.size() + " leases, these were no longer valid: "
+                            + String.join(", ", lost) + " (" + Reason.LEASE_LOST + ")");
         }
         return operations.print(done, givenBack.withItems(Field.notPlain("settled", settlements.size())));
     }
@@ -137,8 +137,9 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         }
         again.addAll(words.subList(at, words.size()));
         String line = "the " + before + " before were settled"
-                + (lost.isEmpty() ? "" : ", but for those that were over: " + String.join(", ", lost)) + "; lease "
-                + words.get(at) + " is in question";
+                + (lost.isEmpty() ? "" : ", except for those that were no longer valid: " + String.join(", ", lost))
+                + "; the error concerns lease "
+                + words.get(at);
         return failure.at(new Failure.Step(line, again));
     }
 }

@@ -69,11 +69,11 @@ final class PushSteps {
             return failure;
         }
         String line = (before == 0 ? "" : before + (before == 1 ? " item was" : " items were") + " pushed before; ")
-                + span() + (lines == 1 ? " is" : " are") + " in question";
+                + "the error concerns " + span();
         if (file != null && !unknown) {
-            line += "; go on with --from-line " + first();
+            line += "; continue with --from-line " + first();
         } else if (isStream()) {
-            line += "; when that is known, go on with --from-line " + nextLine();
+            line += "; once the outcome is known, continue with --from-line " + nextLine();
         }
         return failure.at(new Failure.Step(line, again()));
     }

@@ -150,7 +150,8 @@ final class QueuePush extends ShellCommand implements DashedWords {
         Operations.Done done = null;
         List<byte[]> batch = next(batches, steps);
         if (options.key().isPresent() && !next(batches, steps).isEmpty()) {
-            throw Failure.usage("--key is for items that go in one step, and these are too many; nothing was pushed");
+            throw Failure.usage(
+                    "--key needs all items to fit in one request, and these are too many; nothing was pushed");
         }
         for (; !batch.isEmpty(); batch = next(batches, steps)) {
             var push = new QueueCommand.Push(queue, batch, options);
@@ -196,7 +197,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
                 batches,
                 steps.items() == 0
                         ? NOTHING_PUSHED
-                        : "; the " + steps.items() + " items before were pushed, so go on with --from-line "
+                        : "; the " + steps.items() + " items before were pushed, so continue with --from-line "
                                 + steps.nextLine());
     }
 
@@ -213,7 +214,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
 
     private ItemBatches open(Invocation shell) throws IOException {
         if (fromLine < 1) {
-            throw Failure.usage("lines are counted from 1, so --from-line " + fromLine + " is no line");
+            throw Failure.usage("lines are counted from 1, so --from-line " + fromLine + " is not valid");
         }
         if (toLine != null && toLine < fromLine) {
             throw Failure.usage("--to-line " + toLine + " is before the first line to push, " + fromLine);

@@ -76,7 +76,7 @@ public final class FaultOptions {
                     return share;
                 }
             }
-            throw new TypeConversionException("'" + text + "' is not a share; a tenth is 0.1 or 10%");
+            throw new TypeConversionException("'" + text + "' is not a fraction; write a tenth as 0.1 or 10%");
         }
     }
 
@@ -120,7 +120,7 @@ public final class FaultOptions {
                 case "in" -> DatagramFaults.Direction.IN;
                 case "out" -> DatagramFaults.Direction.OUT;
                 case "both" -> DatagramFaults.Direction.BOTH;
-                default -> throw new TypeConversionException("'" + text + "' is no direction; there are in, out, both");
+                default -> throw new TypeConversionException("'" + text + "' is not a direction; use in, out or both");
             };
         }
     }

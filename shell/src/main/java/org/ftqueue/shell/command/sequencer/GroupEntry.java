@@ -87,7 +87,8 @@ final class GroupEntry {
         }
         Optional<String> flag = group.isPresent() ? Optional.of("--group") : shape.given();
         if (flag.isPresent()) {
-            throw Failure.usage(flag.get() + " is for the member that begins the group; this one takes it from there");
+            throw Failure.usage(flag.get()
+                    + " is only for the member that starts the group; a joining member gets it from the group");
         }
         List<NodeAddress> one = Invocation.checked(() -> NodeAddress.parseList(contact));
         if (one.size() != 1) {

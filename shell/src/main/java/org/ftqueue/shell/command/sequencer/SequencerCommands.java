@@ -30,7 +30,7 @@ public final class SequencerCommands extends CommandGroup {
     /** The choice, if it is a group. */
     static ClusterChoice group(ClusterChoice choice) {
         if (choice.nodes().stream().anyMatch(node -> node.protocol() != NodeAddress.Protocol.UDP)) {
-            throw Failure.usage("this is about a sequencer group, and "
+            throw Failure.usage("this command needs a sequencer group, and "
                     + NodeAddress.join(choice.nodes())
                     + " is a Raft cluster, which 'ftq cluster status' shows; a group's address begins with udp://");
         }

@@ -83,7 +83,7 @@ final class SequencerLocalStart extends ShellCommand {
                 || shape.given().isPresent()
                 || !faults.words().isEmpty()) {
             throw Failure.configuration("the group in " + group.root() + " is running already, with " + all
-                    + " members; 'ftq sequencer local stop' ends it, and another --dir makes another group");
+                    + " members; 'ftq sequencer local stop' stops it, and another --dir makes another group");
         }
         if (shell.output().forPeople()) {
             shell.output().remark("it is running already");

@@ -141,9 +141,8 @@ final class SequencerStart extends ShellCommand {
 
     private GroupConfig config(Invocation shell) {
         if ((file == null) == (members == null)) {
-            throw Failure.usage(
-                    "a group is wanted: --config FILE, or --members HOST:PORT,…, or --port PORT for one that"
-                            + " grows");
+            throw Failure.usage("no group is given: use --config FILE, or --members HOST:PORT,…, or --port PORT for"
+                    + " one that grows");
         }
         if (entry.given().isPresent()) {
             throw Failure.usage(entry.given().get() + " is for a group that grows, without --config and --members");
@@ -151,7 +150,7 @@ final class SequencerStart extends ShellCommand {
         if (file != null) {
             Optional<String> flag = group == null ? shape.given() : Optional.of("--group");
             if (flag.isPresent()) {
-                throw Failure.usage(flag.get() + " goes with --members; what a file says is changed by --set");
+                throw Failure.usage(flag.get() + " goes with --members; use --set to override a configuration file");
             }
             return overrides.readGroup(file, shell).config();
         }

@@ -153,7 +153,7 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
         if (local.isPresent()) {
             LocalProcess process = local.get().process(id);
             if (process.state() == LocalProcess.State.PAUSED) {
-                throw new Missing(id + " is paused, so it cannot tell");
+                throw new Missing(id + " is paused, so it cannot answer");
             }
             OptionalLong pid = process.pid();
             return pid.orElseThrow(() -> new Missing(id + " does not run"));

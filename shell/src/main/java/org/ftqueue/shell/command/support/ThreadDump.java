@@ -35,7 +35,7 @@ final class ThreadDump {
             process.getOutputStream().close();
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {
-                throw new Missing("jcmd failed: " + text.lines().findFirst().orElse("it said nothing"));
+                throw new Missing("jcmd failed: " + text.lines().findFirst().orElse("it printed nothing"));
             }
             return text;
         } finally {
@@ -51,7 +51,7 @@ final class ThreadDump {
             throw new Missing("pid " + pid + " belongs to " + info.user().orElse("another user"));
         }
         if (!info.commandLine().orElse("").contains(PROGRAM)) {
-            throw new Missing("pid " + pid + " is no node on this machine");
+            throw new Missing("pid " + pid + " is not a node on this machine");
         }
     }
 }

@@ -53,7 +53,7 @@ enum Sort {
             return valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException unknown) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no order of queues; there are busy, size, age, pushes, pops and label");
+                    "'" + text + "' is not a sort order; use busy, size, age, pushes, pops or label");
         }
     }
 

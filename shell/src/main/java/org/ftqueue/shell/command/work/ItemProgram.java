@@ -59,7 +59,7 @@ record ItemProgram(
             if (waits.heldUpTheRun()) {
                 throw new WorkerFaultException(UNREAD);
             }
-            throw ProgramFailure.of("it was ended").withErrors(errors.text(program.secrets()));
+            throw ProgramFailure.of("it was terminated").withErrors(errors.text(program.secrets()));
         } catch (IOException ownFault) {
             throw new WorkerFaultException(Failures.of(ownFault).getMessage());
         }

@@ -148,7 +148,8 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
             throw Failure.usage("which queue, and which program? 'ftq work LABEL -- PROGRAM'");
         }
         if ((lines || raw) && to == null || lines && raw) {
-            throw Failure.usage("--lines or --raw says how --to pushes what the program prints");
+            throw Failure.usage(
+                    "give --lines or --raw, not both, and only with --to: they say how the program's output is pushed");
         }
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--request-id asks about one request, and a worker sends many");

@@ -81,7 +81,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
             return Optional.of(
                     runs + "; " + dead + (dead == 1 ? " item is now a dead letter" : " items are now dead letters"));
         }
-        return all == 0 ? Optional.empty() : Optional.of(lost > 0 ? runs : runs + "; their items come again");
+        return all == 0 ? Optional.empty() : Optional.of(lost > 0 ? runs : runs + "; their items will be redelivered");
     }
 
     /** Waits for the readers of both streams. Always throws if the thread is interrupted. */
@@ -184,7 +184,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
 
     @Override
     public void overdue(WorkItem item) {
-        remark(name(item) + " runs longer than --limit allows; it is ended");
+        remark(name(item) + " runs longer than --limit allows; it is terminated");
     }
 
     @Override
@@ -200,7 +200,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     /** Ctrl-C was pressed. */
     synchronized void finishing() {
         if (!startNanos.isEmpty()) {
-            remark("finishing " + startNanos.size() + "; Ctrl-C again ends them and gives their items back");
+            remark("finishing " + startNanos.size() + "; Ctrl-C again terminates them and releases their items");
         }
     }
 
@@ -276,7 +276,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
     /** Without the program's standard error, which was shown already. */
     static String reason(Throwable why) {
         return why instanceof InterruptedException
-                ? "it was ended"
+                ? "it was terminated"
                 : ofProgram(why).map(ProgramFailure::getMessage).orElse(String.valueOf(why.getMessage()));
     }
 

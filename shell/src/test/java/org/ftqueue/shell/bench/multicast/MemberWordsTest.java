@@ -36,7 +36,7 @@ class MemberWordsTest {
         assertThatThrownBy(() -> new MulticastPlan(0, 0, 1400, false, 32, 0, 0, 1))
                 .hasMessage("--members is 1 to 64, not 0");
         assertThatThrownBy(() -> new MulticastPlan(3, 1, 1400, false, 32, 0, 0, 1))
-                .hasMessage("--loss is a share below 1, not 1.0");
+                .hasMessage("--loss must be a fraction below 1, not 1.0");
         assertThatThrownBy(() -> new MulticastPlan(3, 0, 1400, false, 8, 0, 0, 1))
                 .hasMessage("--size is 16 to half a datagram, 700, not 8");
         assertThatThrownBy(() -> new MulticastPlan(3, 0, 1400, false, 32, 0, 0, 0))

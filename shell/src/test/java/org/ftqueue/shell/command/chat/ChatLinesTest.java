@@ -52,7 +52,7 @@ class ChatLinesTest {
                 .containsExactly("logged in: alice, carol", "not logged in: bob");
         assertThat(ChatLines.accounts(List.of(new AccountSummary(2, "bob", false))))
                 .containsExactly("logged in: nobody", "not logged in: bob");
-        assertThat(ChatLines.accounts(List.of())).containsExactly("nobody has such a name");
+        assertThat(ChatLines.accounts(List.of())).containsExactly("no account has such a name");
     }
 
     private static Message message(String sender, boolean deleted, long ageSeconds, String text) {

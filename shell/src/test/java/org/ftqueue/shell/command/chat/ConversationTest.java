@@ -170,7 +170,7 @@ class ConversationTest {
 
     private static void isFenced(Failure failure) {
         assertThat(failure.code()).isEqualTo(ExitCode.AUTHENTICATION);
-        assertThat(failure).hasMessage("'alice' logged in elsewhere, which ends this login (FENCED)");
+        assertThat(failure).hasMessage("'alice' logged in elsewhere, which closed this login (FENCED)");
     }
 
     private void happens(Consumer<InboxListener> call) {

@@ -56,7 +56,7 @@ class NoQuorumTest {
     void aGroupThatWaitsForAMemberSaysForWhich() {
         Failure explained = NoQuorum.explained(UNAVAILABLE, Groups.view(true, false, true));
         assertThat(explained)
-                .hasMessage("the group stands still: 2 of 3 members answer, all are needed;"
+                .hasMessage("the group is blocked: 2 of 3 members answer, all are needed;"
                         + " not answering: 1 (127.0.0.1:9001)");
         assertThat(explained.code()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(NoQuorum.explained(UNAVAILABLE, Groups.view(true, true))).isSameAs(UNAVAILABLE);

@@ -145,7 +145,7 @@ class UseCommandTest {
         assertThat(world.run("use", "three")).isEqualTo(2);
         assertThat(world.run("use", temporary.toString())).isEqualTo(7);
         assertThat(world.err())
-                .contains("'three' is no cluster that you have started, no directory and no HOST:PORT; there are")
+                .contains("'three' is not a cluster that you have started, a directory or HOST:PORT; there are")
                 .contains("there is no cluster in " + temporary);
         assertThat(current()).isEqualTo(one.toString());
     }
@@ -156,7 +156,7 @@ class UseCommandTest {
         world.variable("FTQ_CONNECT", "127.0.0.1:9");
         assertThat(world.run("use", "two")).isZero();
         assertThat(world.err())
-                .isEqualTo("commands go on to 127.0.0.1:9, because FTQ_CONNECT is set; for two add --dir " + two
+                .isEqualTo("commands still go to 127.0.0.1:9, because FTQ_CONNECT is set; for two add --dir " + two
                         + ", or unset FTQ_CONNECT\n");
         assertThat(world.run("use")).isZero();
         assertThat(world.out()).doesNotContain("yes");

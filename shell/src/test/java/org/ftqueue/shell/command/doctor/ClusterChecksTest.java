@@ -52,7 +52,7 @@ class ClusterChecksTest {
     void belowLevel3ABacklogIsSaidToNeedHeap() {
         ClusterView view = Views.of(member(Node.of(1).leads().levels(new NodeLevels(Level.SECOND, Level.THIRD))));
         assertThat(only(new LevelCheck(() -> view)).finding())
-                .isEqualTo("at level 2, and every node can do 3; until then a backlog must fit in the heap");
+                .isEqualTo("at level 2, and every node supports 3; until then a backlog must fit in the heap");
     }
 
     @Test

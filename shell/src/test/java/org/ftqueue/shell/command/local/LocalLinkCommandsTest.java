@@ -98,7 +98,7 @@ class LocalLinkCommandsTest {
                     local link n1 n2 slow 200        | '200' has no unit; a delay looks like 200ms or 1s
                     local link n1 n2 slow soon       | 'soon' is not a duration; one looks like 500ms, 10s or 2m
                     local link n1 n2 slow 2h         | a link is slow by 0 to 3600000 ms, not by 7200000
-                    local link n1 n2 cut 200ms       | '200ms' is a word too many; only 'slow' takes one
+                    local link n1 n2 cut 200ms       | unexpected argument '200ms'; only 'slow' takes one
                     local isolate n7                 | there is no node 'n7' in this cluster; there are n1, n2, n3 and leader
                     local isolate n1 n2 n3           | there is no other node to cut off from n1 n2 n3
                     """)

@@ -39,7 +39,7 @@ class PushStepsTest {
 
         assertTold(
                 steps.interrupted(UNKNOWN),
-                "2 items were pushed before; item 3 is in question",
+                "2 items were pushed before; the error concerns item 3",
                 "queue push -- jobs c");
         assertThat(steps.items()).isEqualTo(3);
     }
@@ -52,9 +52,9 @@ class PushStepsTest {
         steps.next(5, 25);
 
         String again = "queue push --id 7 --file " + file + " --from-line 21 --to-line 99";
-        String told = "10 items were pushed before; items 21 to 25 are in question";
+        String told = "10 items were pushed before; the error concerns items 21 to 25";
         assertTold(steps.interrupted(UNKNOWN), told, again);
-        assertTold(steps.interrupted(REJECTED), told + "; go on with --from-line 21", again);
+        assertTold(steps.interrupted(REJECTED), told + "; continue with --from-line 21", again);
         assertTold(steps.unanswered(UNKNOWN), "it is the answer for items 21 to 25", again);
     }
 
@@ -65,7 +65,7 @@ class PushStepsTest {
 
         assertTold(
                 steps.interrupted(UNKNOWN),
-                "items 1 to 3 are in question; when that is known, go on with --from-line 4",
+                "the error concerns items 1 to 3; once the outcome is known, continue with --from-line 4",
                 "queue push --file - --from-line 1 --raw --to-line 3 -- jobs");
         assertThat(steps.interrupted(REJECTED)).isSameAs(REJECTED);
     }
@@ -79,7 +79,7 @@ class PushStepsTest {
 
         assertTold(
                 steps.interrupted(UNKNOWN),
-                "3 items were pushed before; lines 6 to 9 are in question; when that is known, go on with --from-line 10",
+                "3 items were pushed before; the error concerns lines 6 to 9; once the outcome is known, continue with --from-line 10",
                 "queue push --skip-empty --file - --from-line 6 --to-line 9 -- jobs");
     }
 

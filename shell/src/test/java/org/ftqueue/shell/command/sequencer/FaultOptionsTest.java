@@ -73,7 +73,8 @@ class FaultOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"1.1", "10", "101%", "-0.1", "%", ".", "a", "1e-1", ""})
     void nothingElseIsAShare(String text) {
-        assertThatThrownBy(() -> parse("--loss=" + text)).hasMessageContaining("is not a share; a tenth is 0.1 or 10%");
+        assertThatThrownBy(() -> parse("--loss=" + text))
+                .hasMessageContaining("is not a fraction; write a tenth as 0.1 or 10%");
     }
 
     @ParameterizedTest

@@ -106,7 +106,7 @@ class SupportDumpTest {
         long self = ProcessHandle.current().pid();
         assertThatThrownBy(() -> ThreadDump.of(self, LONG))
                 .isInstanceOf(Part.Missing.class)
-                .hasMessage("pid " + self + " is no node on this machine");
+                .hasMessage("pid " + self + " is not a node on this machine");
         assertThatThrownBy(() -> ThreadDump.of(Integer.MAX_VALUE, LONG))
                 .isInstanceOf(Part.Missing.class)
                 .hasMessage("there is no process " + Integer.MAX_VALUE + " on this machine");

@@ -32,7 +32,8 @@ final class AppliedOrder {
         Set<Version> before = new HashSet<>();
         for (History.Applied one : applied) {
             Integer write = order.write(one.version());
-            Violation.unless(write != null, "data centre %s applied %s, which nobody wrote", dataCentre, one.version());
+            Violation.unless(
+                    write != null, "data centre %s applied %s, which no client wrote", dataCentre, one.version());
             Violation.unless(
                     before.add(one.version()), "data centre %s applied %s twice", dataCentre, order.operation(write));
             for (int session = 0; session < order.sessions(); session++) {

@@ -90,7 +90,7 @@ final class CausalOrder {
         Integer write = writes.get(operation.version());
         Violation.unless(
                 write != null && operations.get(write).key().equals(operation.key()),
-                "ThinAirRead: nobody wrote what %s saw",
+                "ThinAirRead: no client wrote what %s saw",
                 operation);
         return write;
     }

@@ -163,7 +163,7 @@ final class Conversation implements HomeLink.Listener {
         if (first && sent && !closed) {
             // Its answer, should it still come, must not be taken for that of the next.
             link.ifPresent(HomeLink::close);
-            down("the connection was given up", false);
+            down("the connection was abandoned", false);
         }
     }
 
@@ -194,8 +194,9 @@ final class Conversation implements HomeLink.Listener {
             return Write.objection(put.key(), put.value(), known);
         }
         return context.isLong()
-                ? Optional.of("this client has read " + known + " values that are not known to be everywhere; it has to"
-                        + " write something before it reads more")
+                ? Optional.of("this client has read " + known
+                        + " values that are not known to be replicated everywhere; it must write something before it"
+                        + " reads more")
                 : Optional.empty();
     }
 
@@ -303,6 +304,6 @@ final class Conversation implements HomeLink.Listener {
     }
 
     private static WireException unexpected(Object answer) {
-        return new WireException("nobody asked for " + answer.getClass().getSimpleName());
+        return new WireException("unexpected answer " + answer.getClass().getSimpleName());
     }
 }

@@ -87,7 +87,7 @@ final class HomeLink implements Connection.Handler {
         try {
             assembler.drain(this::frame);
         } catch (WireException e) {
-            end(address + " is no causal data centre, or another version: " + e.getMessage(), true);
+            end(address + " is not a causal data centre, or runs another version: " + e.getMessage(), true);
         }
     }
 

@@ -34,7 +34,7 @@ public record LogOwner(String run, int dataCentre, int dataCentres) {
     static Header of(byte[] front) {
         WireReader in = new WireReader(front);
         if (in.i32("magic") != MAGIC) {
-            throw new WireException("it does not begin as a log of writes does");
+            throw new WireException("it does not begin with the header of a write log");
         }
         int format = in.u16("format");
         if (format != FORMAT) {

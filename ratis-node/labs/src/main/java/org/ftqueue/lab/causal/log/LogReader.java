@@ -118,6 +118,6 @@ final class LogReader {
 
     private LogException damaged(String what) {
         return new LogException(file + " is damaged at byte " + position + ": " + what
-                + "; put a good copy of the file in its place, or start the whole run again on empty directories");
+                + "; replace the file with a valid copy, or start the whole run again on empty directories");
     }
 }

@@ -34,8 +34,8 @@ public final class PeerLogs {
                 }
             } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                 throw new LogException(
-                        peers.file + " is damaged: each line is the id of a data centre and that of its log;"
-                                + " put a good copy in its place");
+                        peers.file + " is damaged: each line must hold the id of a data centre and the id of its log;"
+                                + " replace the file with a valid copy");
             }
         }
         return peers;

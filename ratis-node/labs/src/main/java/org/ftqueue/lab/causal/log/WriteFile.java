@@ -44,7 +44,7 @@ final class WriteFile implements Closeable {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
         if (content.end() < content.bytes()) {
             lines.accept("cuts " + (content.bytes() - content.end()) + " bytes off the end of " + file + ", at byte "
-                    + content.end() + ": a write that a crash cut short and that nobody was told of");
+                    + content.end() + ": a crash interrupted this write before it was acknowledged");
             channel.truncate(content.end());
         }
         channel.position(content.end());

@@ -54,7 +54,7 @@ final class ClientSession implements Visitor {
         if (!(frame instanceof ToDataCentre.Put
                 || frame instanceof ToDataCentre.Get
                 || frame instanceof ToDataCentre.Board)) {
-            throw new WireException("a client does not say " + frame.getClass().getSimpleName());
+            throw new WireException("a client must not send " + frame.getClass().getSimpleName());
         }
         requests.add(frame);
         next();

@@ -15,7 +15,8 @@ record ConnectionLimits(int connections, long helloMillis) {
 
     ConnectionLimits {
         if (connections < 1 || helloMillis < 1) {
-            throw new IllegalArgumentException("nobody could come in: " + connections + ", " + helloMillis);
+            throw new IllegalArgumentException(
+                    "the connection limit and the hello timeout must be positive: " + connections + ", " + helloMillis);
         }
     }
 }

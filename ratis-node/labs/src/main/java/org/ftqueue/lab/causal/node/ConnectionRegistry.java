@@ -84,11 +84,13 @@ final class ConnectionRegistry {
             return "a data centre of run " + quoted(hello.run()) + " does not belong to run " + config.name();
         }
         if (hello.dataCentres() != config.dataCentres().size()) {
-            return "data centre " + hello.from() + " knows of " + hello.dataCentres() + " data centres, this one of "
-                    + config.dataCentres().size() + "; all need the same file";
+            return "data centre " + hello.from() + " is configured for " + hello.dataCentres()
+                    + " data centres, this one for " + config.dataCentres().size()
+                    + "; give all the same configuration file";
         }
         if (hello.to() != id) {
-            return "data centre " + hello.from() + " looks for data centre " + hello.to() + " here, but this is " + id;
+            return "data centre " + hello.from() + " expects data centre " + hello.to()
+                    + " at this address, but this is " + id;
         }
         if (hello.from() < 1 || hello.from() > config.dataCentres().size() || hello.from() == id) {
             return "there is no other data centre " + hello.from() + "; there are 1 to "
@@ -100,7 +102,7 @@ final class ConnectionRegistry {
     private Optional<Visitor> client(IncomingConnection connection, ToDataCentre.ClientHello hello) {
         String name = hello.name();
         if (name.isBlank() || name.length() > MAX_NAME_CHARACTERS || !name.equals(quoted(name))) {
-            connection.turnAway("a client's name has 1 to " + MAX_NAME_CHARACTERS + " characters that can be shown");
+            connection.turnAway("a client's name has 1 to " + MAX_NAME_CHARACTERS + " printable characters");
             return Optional.empty();
         }
         ClientSession client = new ClientSession(self, connection, name, hello.session());

@@ -209,8 +209,8 @@ final class DataCentre {
     void linkUp(int peer, PeerMessage.Greeting greeting, long known) {
         if (known != disk.id()) {
             throw new IllegalStateException("data centre " + peer
-                    + " has writes that were made here and are from another log than this one: that one was lost; put it"
-                    + " back in its place, or start the whole run again on empty directories");
+                    + " has writes from an earlier log of this data centre, and that log was lost; restore"
+                    + " it, or start the whole run again on empty directories");
         }
         log.link(peer, "is up");
         perform(replica.onLinkUp(peer, greeting));

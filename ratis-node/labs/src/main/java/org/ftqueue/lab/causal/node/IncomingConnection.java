@@ -110,7 +110,7 @@ final class IncomingConnection implements Connection.Handler {
             String address = address();
             int colon = address.lastIndexOf(':');
             self.log()
-                    .turnedAway("turns away a connection from " + (colon < 0 ? address : address.substring(0, colon))
+                    .turnedAway("rejects a connection from " + (colon < 0 ? address : address.substring(0, colon))
                             + ": " + why);
             end(why);
         }

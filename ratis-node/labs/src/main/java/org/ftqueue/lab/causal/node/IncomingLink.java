@@ -38,7 +38,7 @@ final class IncomingLink implements Visitor {
         connection.send(new FromDataCentre.Greeting(greeting, known));
         if (known != log) {
             connection.turnAway(
-                    "data centre " + peer + " comes with another log than the one that its writes here are from");
+                    "data centre " + peer + " has a different log than the one that its earlier writes came from");
         }
     }
 
@@ -58,7 +58,7 @@ final class IncomingLink implements Visitor {
             self.replicated(peer, replicate.write());
         } else {
             throw new WireException(
-                    "data centre " + peer + " does not say " + frame.getClass().getSimpleName() + " on a link");
+                    "data centre " + peer + " must not send " + frame.getClass().getSimpleName() + " on a link");
         }
     }
 

@@ -26,7 +26,7 @@ final class OperatorSession implements Visitor {
             }
         } else if (!(frame instanceof ToDataCentre.AskStatus)) {
             throw new WireException(
-                    "an operator does not say " + frame.getClass().getSimpleName());
+                    "an operator must not send " + frame.getClass().getSimpleName());
         }
         answer(new FromDataCentre.Status(self.status()));
     }

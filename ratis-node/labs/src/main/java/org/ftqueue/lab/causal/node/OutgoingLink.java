@@ -153,7 +153,7 @@ final class OutgoingLink {
                 pauseMillis = LONGEST_PAUSE_MILLIS;
                 end();
             } else {
-                throw new WireException("a data centre does not say this on a link: "
+                throw new WireException("a data centre must not send this on a link: "
                         + frame.getClass().getSimpleName());
             }
         }

@@ -36,11 +36,11 @@ final class JsonLine {
     static JsonLine parse(String line) {
         try (JsonParser parser = JSON.createParser(line)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw new IllegalArgumentException("is no JSON object");
+                throw new IllegalArgumentException("is not a JSON object");
             }
             JsonLine object = new JsonLine((Map<?, ?>) value(parser, 0));
             if (parser.nextToken() != null) {
-                throw new IllegalArgumentException("goes on after its JSON object");
+                throw new IllegalArgumentException("has text after its JSON object");
             }
             return object;
         } catch (JsonEOFException e) {
@@ -50,11 +50,11 @@ final class JsonLine {
                 throw new CutOffException(e);
             }
             throw new IllegalArgumentException(
-                    "is no JSON object: "
+                    "is not a JSON object: "
                             + e.getOriginalMessage().lines().findFirst().orElse(""),
                     e);
         } catch (IOException e) {
-            throw new IllegalArgumentException("is no JSON object", e);
+            throw new IllegalArgumentException("is not a JSON object", e);
         }
     }
 
@@ -83,7 +83,7 @@ final class JsonLine {
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case VALUE_STRING -> parser.getText();
-            default -> throw new IllegalArgumentException("has " + parser.getText() + " where a value is wanted");
+            default -> throw new IllegalArgumentException("has " + parser.getText() + " where a value is expected");
         };
     }
 

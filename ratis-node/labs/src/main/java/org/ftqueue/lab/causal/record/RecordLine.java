@@ -49,7 +49,7 @@ final class RecordLine {
     private static Recorded.Start start(JsonLine line, long nanos, long time) {
         long form = line.number("form");
         if (form != RecordForm.FORM) {
-            throw new IllegalArgumentException("is of form " + form + "; this program reads form " + RecordForm.FORM);
+            throw new IllegalArgumentException("has format " + form + "; this program reads format " + RecordForm.FORM);
         }
         return new Recorded.Start(
                 nanos, time, line.text("run"), line.id("dataCentre"), line.id("dataCentres"), line.number("kept"));

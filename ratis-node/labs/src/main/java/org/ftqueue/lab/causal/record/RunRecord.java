@@ -323,7 +323,7 @@ public final class RunRecord implements Closeable {
 
     private void end(IOException cause) {
         ended = true;
-        complaints.accept(file + " ends here, what follows is not recorded: " + cause.getMessage());
+        complaints.accept(file + " ends here; later events are not recorded: " + cause.getMessage());
     }
 
     @Override
@@ -336,7 +336,7 @@ public final class RunRecord implements Closeable {
                 json.close();
             } catch (IOException e) {
                 if (wasWhole) {
-                    complaints.accept(file + " may lack its end: " + e.getMessage());
+                    complaints.accept(file + " may be incomplete: " + e.getMessage());
                 }
             }
         }

@@ -63,7 +63,7 @@ final class StatusCodec {
         if (state >= states.length) {
             throw new WireException("state " + state + " of a link does not exist");
         }
-        return new LinkStatus(to, states[state], delay(in), in.count32("on the way", Integer.MAX_VALUE));
+        return new LinkStatus(to, states[state], delay(in), in.count32("writes in flight", Integer.MAX_VALUE));
     }
 
     static WireWriter delay(WireWriter out, LinkDelay delay) {

@@ -46,12 +46,12 @@ public final class ClockCondition {
     private void receive(Event event) {
         Event send = underway.remove(new Message(event.peers().get(0), event.message(), event.machine()));
         if (send == null) {
-            violations.add("nobody sent, or it was received before: " + event);
+            violations.add("the message was never sent, or was received before: " + event);
             return;
         }
         int position = send.peers().indexOf(event.machine());
         if (event.stamp() != send.stampOfSend(position)) {
-            violations.add("another stamp than was sent: " + event + " of " + send);
+            violations.add("the timestamp differs from the one that was sent: " + event + " of " + send);
         }
         if (event.clock() <= send.clockOfSend(position)) {
             violations.add("C2: " + event + " of " + send);

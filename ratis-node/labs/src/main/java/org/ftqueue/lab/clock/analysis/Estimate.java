@@ -25,7 +25,7 @@ public record Estimate(
     /** @throws IllegalArgumentException if there is none */
     public static Estimate of(double... values) {
         if (values.length == 0) {
-            throw new IllegalArgumentException("no run, no estimate");
+            throw new IllegalArgumentException("an estimate needs at least one run");
         }
         double[] sorted = values.clone();
         Arrays.sort(sorted);

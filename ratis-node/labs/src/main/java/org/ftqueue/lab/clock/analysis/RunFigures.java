@@ -9,7 +9,7 @@ public record RunFigures(long durationNanos, List<MachineFigures> machines, List
         machines = List.copyOf(machines);
         moments = List.copyOf(moments);
         if (moments.size() < 2) {
-            throw new IllegalArgumentException("a run has two moments at least: sample it more often");
+            throw new IllegalArgumentException("a run needs at least two samples: sample it more often");
         }
     }
 

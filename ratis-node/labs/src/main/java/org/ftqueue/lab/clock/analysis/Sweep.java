@@ -33,7 +33,7 @@ public record Sweep(
         machines = List.copyOf(machines);
         if (runs < 2 || seconds < 4) {
             throw new IllegalArgumentException(
-                    "a sweep makes 2 runs of 4 seconds at least, not %d of %d".formatted(runs, seconds));
+                    "a sweep needs at least 2 runs of 4 seconds, not %d of %d".formatted(runs, seconds));
         }
     }
 

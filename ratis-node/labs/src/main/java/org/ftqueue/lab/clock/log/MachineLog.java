@@ -34,7 +34,7 @@ record MachineLog(List<Event> events, List<String> missing) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         if (!text.isEmpty() && !text.endsWith("\n")) {
             lines.remove(lines.size() - 1);
-            missing.add("the last line of " + file.getFileName() + " is half a line");
+            missing.add("the last line of " + file.getFileName() + " is incomplete");
         }
         if (lines.isEmpty()) {
             missing.add(file.getFileName() + " is empty");
@@ -60,7 +60,7 @@ record MachineLog(List<Event> events, List<String> missing) {
         boolean later = before.isEmpty()
                 || event.timeNanos() >= before.get(before.size() - 1).timeNanos();
         if (event.machine() != machine || event.number() != before.size() + 1 || !later) {
-            throw new IllegalArgumentException("%s: is not event %d of machine %s, which should stand here"
+            throw new IllegalArgumentException("%s: expected event %d of machine %s here"
                     .formatted(where, before.size() + 1, MachineNames.name(machine)));
         }
         return event;

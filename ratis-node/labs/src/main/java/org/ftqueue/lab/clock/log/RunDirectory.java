@@ -153,9 +153,9 @@ public record RunDirectory(Path path) {
         long lastNanos = events.isEmpty() ? 0 : events.get(events.size() - 1).timeNanos();
         long lastedNanos = Math.max(record.lastedNanos().orElse(lastNanos), lastNanos + 1);
         if (record.lastedNanos().isEmpty()) {
-            missing.add("nobody noted the end of the run, so its last event is taken for it");
+            missing.add("the end of the run was not recorded, so the time of its last event is used");
         } else if (lastedNanos < settings.durationNanos()) {
-            missing.add("the run was ended after %s of %s"
+            missing.add("the run was stopped after %s of %s"
                     .formatted(seconds(lastedNanos), seconds(settings.durationNanos())));
         }
         for (int machine = 0; machine < settings.machines(); machine++) {
@@ -193,6 +193,8 @@ public record RunDirectory(Path path) {
                 lost++;
             }
         }
-        return lost == 0 ? List.of() : List.of(lost + " messages were received that no log sends before");
+        return lost == 0
+                ? List.of()
+                : List.of(lost + " messages were received, but no log has an earlier send for them");
     }
 }

@@ -49,7 +49,7 @@ public final class RunRecordYaml {
         }
         PlanWords words = PlanYaml.words(file, values);
         if (!words.says(PlanKey.SEED) || !words.says(PlanKey.RATES)) {
-            throw new IllegalArgumentException(file + ": a run that was made has 'seed' and 'rates'");
+            throw new IllegalArgumentException(file + ": the record of a finished run must have 'seed' and 'rates'");
         }
         try {
             return new RunRecord(

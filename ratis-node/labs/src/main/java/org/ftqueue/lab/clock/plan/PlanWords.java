@@ -87,7 +87,8 @@ public final class PlanWords {
     private static void checkTicks(RunSettings settings) {
         if (settings.ticks() > MOST_TICKS) {
             throw new IllegalArgumentException(
-                    "%d s with rates of %s are %d ticks, and a report has room for %d: fewer seconds or lower rates"
+                    ("%d s with rates of %s are %d ticks, and a report holds at most %d: use fewer seconds"
+                                    + " or lower rates")
                             .formatted(
                                     settings.durationNanos() / RunSettings.SECOND,
                                     settings.rates(),

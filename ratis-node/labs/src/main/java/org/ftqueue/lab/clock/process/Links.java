@@ -125,7 +125,7 @@ final class Links implements AutoCloseable {
         @Override
         public void closed() {
             complete.completeExceptionally(
-                    new IOException("machine " + MachineNames.name(to) + " was gone before the run began"));
+                    new IOException("machine " + MachineNames.name(to) + " exited before the run began"));
         }
     }
 

@@ -18,7 +18,7 @@ final class MachineHandle {
 
     private final int machine;
     private final Process process;
-    private volatile String lastWords = "it said nothing";
+    private volatile String lastWords = "it printed nothing";
     private volatile boolean ended;
 
     /**
@@ -81,7 +81,7 @@ final class MachineHandle {
             process.destroyForcibly().waitFor();
         }
         int code = process.exitValue();
-        String how = code > SIGNAL_BASE ? "it was ended by signal " + (code - SIGNAL_BASE) : lastWords;
+        String how = code > SIGNAL_BASE ? "it was killed by signal " + (code - SIGNAL_BASE) : lastWords;
         return new ProcessExit(machine, code, how);
     }
 

@@ -165,7 +165,7 @@ public final class RealRun implements AutoCloseable {
             if (interrupted) {
                 throw new InterruptedException();
             }
-            throw new IOException("no machine has logged a single tick, so nothing is left of the run");
+            throw new IOException("no machine has logged a tick, so the run has no record");
         }
         return new Outcome(record.lasting(lastedNanos), deaths, interrupted);
     }

@@ -73,7 +73,8 @@ final class StartWait {
         if (passedNanos >= patience.toNanos()) {
             long millis = patience.toMillis();
             String time = millis < 1_000 ? millis + " ms" : Figure.whole(millis / 1_000.0) + " s";
-            throw new IOException("%s did not %s within %s; --wait gives them longer".formatted(names, step, time));
+            throw new IOException(
+                    "%s did not %s within %s; raise the timeout with --wait".formatted(names, step, time));
         }
         if (passedNanos >= tellNanos) {
             tellNanos *= 2;

@@ -128,7 +128,7 @@ final class ExperimentReport {
             row.add(Figure.of(group.derivedLeadingSpeed()));
             rows.add(row);
         }
-        return new Block.Table("The same as theory has it, mean of the runs", header, rows);
+        return new Block.Table("The same figures from theory, mean of the runs", header, rows);
     }
 
     private static Block conditions(List<Group> groups) {

@@ -68,7 +68,7 @@ record Group(String name, List<Measured> runs) {
                         sides,
                         sides - Die.TO_ALL,
                         rates(),
-                        hasOneSetOfRates() ? "" : ", drawn anew for each run");
+                        hasOneSetOfRates() ? "" : ", random for each run");
     }
 
     /** {@code 1, 3 and 6}, or {@code 1 to 6} if they differ from run to run. */

@@ -17,9 +17,9 @@ final class GroupComparison {
     private static final int ENOUGH_RUNS = 5;
 
     private static final String HOW_TO_READ =
-            ("Means over the slowest machine of each run, with 95 %% confidence intervals. What is called a difference is more"
-                            + " than chance explains: of all ways to deal the same runs to two groups, fewer than 1 in %.0f leave"
-                            + " the means so far apart.")
+            ("Means over the slowest machine of each run, with 95 %% confidence intervals. A difference"
+                            + " is reported only if it is statistically significant in a permutation test: of all ways to"
+                            + " split the same runs into two groups, fewer than 1 in %.0f put the means so far apart.")
                     .formatted(1 / LEVEL);
 
     private static final List<Subject> SUBJECTS = List.of(
@@ -90,7 +90,7 @@ final class GroupComparison {
         int others = other.runs().size();
         List<String> sentences = new ArrayList<>();
         if (Permutations.leastChance(ones, others) >= LEVEL) {
-            sentences.add("%d and %d runs are too few to tell a difference from chance; %d of each are enough."
+            sentences.add("%d and %d runs are too few for a significant difference; %d of each are enough."
                     .formatted(ones, others, ENOUGH_RUNS));
         } else {
             sentences.addAll(differences());
@@ -124,7 +124,7 @@ final class GroupComparison {
             sentences.add(sentence(ofOther, withOther, withOne));
         }
         if (!alike.isEmpty()) {
-            sentences.add("No difference can be told from chance in " + String.join(", and in ", alike) + ".");
+            sentences.add("No significant difference in " + String.join(", and in ", alike) + ".");
         }
         return sentences;
     }

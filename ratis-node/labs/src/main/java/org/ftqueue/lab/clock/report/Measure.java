@@ -31,7 +31,7 @@ record Measure(
     static final Measure GAPS = measured(
             "gaps", (run, machine) -> run.figures().machines().get(machine).gaps());
     static final Measure ARRIVALS = both(
-            "messages got per second",
+            "messages received per second",
             (run, machine) -> (run.figures().machines().get(machine).received()
                             + run.figures().end().queued().get(machine))
                     / run.seconds(),

@@ -90,7 +90,7 @@ final class RunReport {
                         Figure.of(derived.arrivals()),
                         derived.keepsUp()
                                 ? "so it should keep up"
-                                : "more than it can take, so it should hear ever older news",
+                                : "more than it can process, so its queue should keep growing",
                         queued == 0 ? "nothing was" : queued == 1 ? "1 message was" : queued + " messages were",
                         behind == 0 ? "led" : "was " + behind + " behind the leading one");
     }

@@ -37,7 +37,7 @@ final class SweepReport {
         List<Report.Section> sections = new ArrayList<>();
         sections.add(new Report.Section("Where the slow machine stops keeping up", maps()));
         if (!steady().isEmpty()) {
-            sections.add(new Report.Section("How much to say", age()));
+            sections.add(new Report.Section("How the message rate affects the lag", age()));
         }
         sections.add(new Report.Section("The line, measured and derived", line()));
         return new Report("Lamport clocks: a sweep", made(), sections);

@@ -164,7 +164,7 @@ class WriteLogTest {
                     .as("byte %s", at)
                     .isInstanceOf(LogException.class)
                     .hasMessageContaining(file() + " is damaged at byte ")
-                    .hasMessageContaining("put a good copy");
+                    .hasMessageContaining("replace the file with a valid copy");
             assertThat(Files.readAllBytes(file())).isEqualTo(damaged);
         }
         assertThat(lines).isEmpty();

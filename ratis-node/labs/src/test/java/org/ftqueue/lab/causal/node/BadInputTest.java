@@ -34,7 +34,7 @@ class BadInputTest {
     private static final SessionId SESSION = new SessionId(new Position(9, 0));
     private static final ToDataCentre CLIENT = new ToDataCentre.ClientHello(1, "mallory", SESSION);
     private static final String ALLOWED = "5 to " + FrameCodec.MAX_FRAME_BYTES + " is allowed";
-    private static final String TURNS_AWAY = "server 1 turns away a connection from 127.0.0.1: ";
+    private static final String TURNS_AWAY = "server 1 rejects a connection from 127.0.0.1: ";
 
     @TempDir
     private Path data;
@@ -94,9 +94,9 @@ class BadInputTest {
                 new ToDataCentre.OperatorHello(2), "it speaks version 2 of the protocol, this data centre version 1");
         turnedAway(
                 new ToDataCentre.ClientHello(1, "\u001b[2J", SESSION),
-                "a client's name has 1 to 64 characters that can be shown");
+                "a client's name has 1 to 64 printable characters");
         try (RawPeer peer = new RawPeer(run.address(1)).say(CLIENT, CLIENT)) {
-            assertThat(peer.goodbye()).isEqualTo("a client does not say ClientHello");
+            assertThat(peer.goodbye()).isEqualTo("a client must not send ClientHello");
         }
     }
 
@@ -117,8 +117,9 @@ class BadInputTest {
     void dataCentresThatDoNotBelongHere() throws Exception {
         turnedAway(link("other", 3, 3, 1), "a data centre of run other does not belong to run test");
         turnedAway(
-                link("test", 4, 3, 1), "data centre 3 knows of 4 data centres, this one of 3; all need the same file");
-        turnedAway(link("test", 3, 3, 2), "data centre 3 looks for data centre 2 here, but this is 1");
+                link("test", 4, 3, 1),
+                "data centre 3 is configured for 4 data centres, this one for 3; give all the same configuration file");
+        turnedAway(link("test", 3, 3, 2), "data centre 3 expects data centre 2 at this address, but this is 1");
         turnedAway(link("test", 3, 7, 1), "there is no other data centre 7; there are 1 to 3");
         turnedAway(link("test", 3, 1, 1), "there is no other data centre 1; there are 1 to 3");
         try (RawPeer twin = new RawPeer(run.address(1)).say(link("test", 3, 2, 1))) {
@@ -191,7 +192,7 @@ class BadInputTest {
         assertThatThrownBy(() -> run.put(bystander, "k".repeat(300), "v")).isInstanceOf(RefusedException.class);
         assertThatThrownBy(() -> DataCentres.get(CausalClient.connect(run.address(1), " ", DataCentres.PATIENCE)))
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("a client's name has 1 to 64 characters");
+                .hasMessageContaining("a client's name has 1 to 64 printable characters");
         assertThat(DataCentres.get(CausalOperator.status(run.address(1), DataCentres.PATIENCE))
                         .clients())
                 .isEqualTo(1);

@@ -45,7 +45,7 @@ class ConnectionLimitsTest {
             try (RawPeer third = new RawPeer(run.address(1))) {
                 assertThat(third.goodbye()).isEqualTo("there are 2 connections already");
             }
-            run.lines(1).await("turns away a connection from 127.0.0.1: there are 2 connections already");
+            run.lines(1).await("rejects a connection from 127.0.0.1: there are 2 connections already");
             goes.close();
             FromDataCentre answer = new FromDataCentre.Goodbye("");
             for (long deadline = System.nanoTime() + DataCentres.PATIENCE.toNanos();

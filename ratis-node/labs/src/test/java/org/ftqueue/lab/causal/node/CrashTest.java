@@ -33,7 +33,7 @@ class CrashTest {
             CausalClient alice = DataCentres.get(CausalClient.connect(relay.address(), "alice", DataCentres.PATIENCE));
             relay.loseNext();
             Write write = run.put(alice, "k", "v");
-            run.lines(1).await("asked again by client alice: k 1@1 is made already");
+            run.lines(1).await("retry by client alice: k 1@1 is already written");
             assertThat(write.number()).isEqualTo(1);
             assertThat(run.put(alice, "k", "w").number()).isEqualTo(2);
             alice.close();
@@ -153,7 +153,7 @@ class CrashTest {
             run.start(2);
             assertThat(node.awaitStopped()).isEqualTo(DataCentreNode.EXIT_HALTED);
             assertThat(run.lines(1).await("halts"))
-                    .contains("data centre 2 has writes that were made here and are from another log");
+                    .contains("data centre 2 has writes from an earlier log of this data centre");
             assertThat(DataCentres.get(run.client("bob", 2).get("k")))
                     .map(Write::value)
                     .contains("v");

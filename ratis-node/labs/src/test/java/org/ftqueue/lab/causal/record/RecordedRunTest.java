@@ -35,9 +35,9 @@ class RecordedRunTest {
                 "\"number\":1} | \"number\":0} | writes count from 1; there is no 0",
                 "\"wins\":true | \"wins\":\"true\" | 'wins' is not true or false",
                 "\"wins\":true | \"gone\":true | has no 'wins'",
-                "\"form\":1 | \"form\":2 | is of form 2; this program reads form 1",
+                "\"form\":1 | \"form\":2 | has format 2; this program reads format 1",
                 "\"dataCentres\":3 | \"dataCentres\":4 | of 4 of run 'ring' among those of",
-                "\"stalledNanos\":3898000000 | \"stalledNanos\": | is no JSON object",
+                "\"stalledNanos\":3898000000 | \"stalledNanos\": | is not a JSON object",
             })
     void aDamagedLineIsNamed(String sound, String damaged, String why) throws IOException {
         RecordFiles.ring(directory, 3, text -> text.replace(sound, damaged));

@@ -51,7 +51,7 @@ class RunRecordTest {
         record.stopped(10_000);
         record.close();
         assertThat(complaints)
-                .containsExactly(file + " ends here, what follows is not recorded: No space left on device");
+                .containsExactly(file + " ends here; later events are not recorded: No space left on device");
         assertThat(file).hasSize(100);
 
         try (RunRecord next = RunRecord.open(directory, () -> 8, complaints::add)) {
@@ -71,6 +71,6 @@ class RunRecordTest {
         try (RunRecord record = RunRecord.open(directory, () -> 7, complaints::add)) {
             record.stopped(1);
         }
-        assertThat(complaints).singleElement().asString().contains("what follows is not recorded");
+        assertThat(complaints).singleElement().asString().contains("later events are not recorded");
     }
 }

@@ -117,9 +117,9 @@ class RunAnalysisTest {
         assertThat(ClockCondition.violations(events.subList(3, 4)))
                 .singleElement()
                 .asString()
-                .contains("nobody sent");
+                .contains("the message was never sent");
         List<Event> forged =
                 LOG.replace("B,2,2\n", "B,2,1\n").lines().map(EventCsv::parse).toList();
-        assertThat(ClockCondition.violations(forged)).singleElement().asString().contains("another stamp");
+        assertThat(ClockCondition.violations(forged)).singleElement().asString().contains("the timestamp differs");
     }
 }

@@ -80,7 +80,7 @@ class RunDirectoryTest {
         Files.writeString(directory.log(1), "B,61,199", StandardOpenOption.APPEND);
         RecordedRun run = directory.read();
         assertThat(run.events()).hasSize(whole);
-        assertThat(run.missing()).containsExactly("the last line of B.csv is half a line");
+        assertThat(run.missing()).containsExactly("the last line of B.csv is incomplete");
     }
 
     @Test
@@ -104,7 +104,8 @@ class RunDirectoryTest {
         RunDirectory directory = made("run");
         Files.write(directory.log(2), Files.readAllLines(directory.log(2)).subList(0, 60));
         RecordedRun run = directory.read();
-        assertThat(run.missing()).anyMatch(line -> line.endsWith("messages were received that no log sends before"));
+        assertThat(run.missing())
+                .anyMatch(line -> line.endsWith("messages were received, but no log has an earlier send for them"));
         Files.delete(directory.path().resolve("run.shiviz"));
         directory.finish(new RunRecord(PLAN, run.beganAt(), OptionalLong.of(1)), run);
         assertThat(directory.path().resolve("run.shiviz")).doesNotExist();
@@ -117,7 +118,8 @@ class RunDirectoryTest {
         RecordedRun run = directory.read();
         assertThat(run.durationNanos())
                 .isEqualTo(run.events().get(run.events().size() - 1).timeNanos() + 1);
-        assertThat(run.missing()).containsExactly("nobody noted the end of the run, so its last event is taken for it");
+        assertThat(run.missing())
+                .containsExactly("the end of the run was not recorded, so the time of its last event is used");
     }
 
     @Test
@@ -128,7 +130,7 @@ class RunDirectoryTest {
         Files.write(directory.log(1), lines);
         assertThatIllegalArgumentException()
                 .isThrownBy(directory::read)
-                .withMessage(directory.log(1) + ":5: is not event 4 of machine B, which should stand here");
+                .withMessage(directory.log(1) + ":5: expected event 4 of machine B here");
         Files.writeString(directory.log(1), "hello\n");
         assertThatIllegalArgumentException().isThrownBy(directory::read).withMessageContaining("B.csv:1: is not");
     }
@@ -149,7 +151,7 @@ class RunDirectoryTest {
         assertThat(Thread.interrupted()).isFalse();
         RecordedRun run = directory.read(record);
         assertThat(run.events()).hasSize(1);
-        assertThat(run.missing()).singleElement().asString().startsWith("the run was ended after");
+        assertThat(run.missing()).singleElement().asString().startsWith("the run was stopped after");
     }
 
     /** Ctrl-C comes while the logs of a run are being read, which is most of the time in an experiment in virtual time. */

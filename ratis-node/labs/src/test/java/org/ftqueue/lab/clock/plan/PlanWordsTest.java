@@ -121,7 +121,7 @@ class PlanWordsTest {
         refused("--rate-range is a range such as 1..6, not '6'", "rateRange", "6");
         refused("from the slowest rate to the fastest, not 6..1", "rateRange", "6..1");
         refused("--seconds is a whole number from 1", "seconds", "0");
-        refused("500002 ticks, and a report has room for 500000", "rates", "1,1", "seconds", "250001");
+        refused("500002 ticks, and a report holds at most 500000", "rates", "1,1", "seconds", "250001");
         refused("--seed is a whole number, not 'x'", "seed", "x");
         refused("--stamp is after or before, not 'never'", "stamp", "never");
         refused("--world is real or virtual", "world", "imaginary");

@@ -78,7 +78,7 @@ class RealRunTest {
 
     @Test
     void aMachineThatIsKilledBeforeTheRunIsTold() {
-        assertThat(failure("kill -9 $$")).hasMessageMatching("machine [AB] did not start: it was ended by signal 9");
+        assertThat(failure("kill -9 $$")).hasMessageMatching("machine [AB] did not start: it was killed by signal 9");
     }
 
     /** A ends because B has gone, and is heard first. */
@@ -86,7 +86,7 @@ class RealRunTest {
     void theMachineThatWasKilledIsNamedAndNotTheOneThatMissesIt() {
         String script = "echo '@ listening 1'; read ports; if [ $1 = B ]; then echo $$ > %1$s/pid; kill -9 $$; fi;"
                 + " until [ -s %1$s/pid ] && ! kill -0 $(cat %1$s/pid); do :; done; echo 'B is gone'; exit 7";
-        assertThat(failure(script.formatted(outside))).hasMessage("machine B did not start: it was ended by signal 9");
+        assertThat(failure(script.formatted(outside))).hasMessage("machine B did not start: it was killed by signal 9");
     }
 
     @Test
@@ -99,7 +99,7 @@ class RealRunTest {
     void machinesThatTakeTooLongAreNamed() {
         long[] now = {0};
         assertThat(failure(() -> now[0] += RunSettings.SECOND, "sh", "-c", "exec sleep 600"))
-                .hasMessage("machines A and B did not start within 12 s; --wait gives them longer");
+                .hasMessage("machines A and B did not start within 12 s; raise the timeout with --wait");
         assertThat(told)
                 .containsExactly("waiting for machines A and B to start", "waiting for machines A and B to start");
     }
@@ -119,10 +119,10 @@ class RealRunTest {
         try (RealRun run = begin(Clock.system(), "sh", "-c", script)) {
             assertThatExceptionOfType(IOException.class)
                     .isThrownBy(run::await)
-                    .withMessageStartingWith("no machine has logged a single tick");
+                    .withMessageStartingWith("no machine has logged a tick");
         }
         assertThat(told)
-                .containsExactlyInAnyOrder("machine A died: it said nothing", "machine B died: it said nothing");
+                .containsExactlyInAnyOrder("machine A died: it printed nothing", "machine B died: it printed nothing");
     }
 
     @Test

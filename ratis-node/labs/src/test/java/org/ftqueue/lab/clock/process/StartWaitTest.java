@@ -49,7 +49,7 @@ class StartWaitTest {
         said.add(new MachineHandle.Said(machines.get(0), "connected"));
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> wait.answers("connected", "connect with the others"))
-                .withMessage("machine B did not connect with the others within 8 s; --wait gives them longer");
+                .withMessage("machine B did not connect with the others within 8 s; raise the timeout with --wait");
         assertThat(told).containsExactly("waiting for machine B to connect with the others");
     }
 }

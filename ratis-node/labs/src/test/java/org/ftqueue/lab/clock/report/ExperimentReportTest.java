@@ -42,7 +42,7 @@ class ExperimentReportTest {
         Group group = group(run(List.of(1, 3, 6), 10, 40, 40), run(List.of(6, 2, 1), 40, 40, 30));
         assertThat(Measure.BEHIND.over(group.runs(), 0).mean()).isEqualTo(20);
         assertThat(MarkdownPage.of(ExperimentReport.of(List.of(group))))
-                .contains("rates 1 to 6, drawn anew for each run")
+                .contains("rates 1 to 6, random for each run")
                 .contains("| behind the leading clock at the end, slowest | 20.0 |")
                 .contains("| behind the leading clock at the end, middle | 0 |");
     }

@@ -114,7 +114,7 @@ class ReportsTest {
         Files.writeString(log, text.substring(0, text.length() / 2));
         Files.delete(directory.resolve("C.csv"));
         assertThat(markdown())
-                .contains("> **The last line of B.csv is half a line.**")
+                .contains("> **The last line of B.csv is incomplete.**")
                 .contains("> **There is no C.csv.**")
                 .contains("## Jumps and gaps");
     }

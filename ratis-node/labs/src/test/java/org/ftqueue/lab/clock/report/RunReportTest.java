@@ -58,7 +58,7 @@ class RunReportTest {
         RecordedRun run = RecordedRuns.of(TWO, 1, List.of(receive(0, 1, 500, 5, 5)), List.of());
         assertThat(markdown(run))
                 .contains("Lamport's clock condition does not hold. Violations: 1, events: 1.")
-                .contains("nobody sent");
+                .contains("the message was never sent");
     }
 
     /** Of jumps 1, 1, 2 and 5 all are at least 1, half at least 2 and a quarter at least 5. */

@@ -164,7 +164,7 @@ public final class Talk {
         try {
             TimeUnit.SECONDS.sleep(seconds);
         } catch (InterruptedException stopped) {
-            throw new Failure(ExitCode.INTERRUPTED, "the wait was ended; the clock did not advance");
+            throw new Failure(ExitCode.INTERRUPTED, "the wait was interrupted; the clock did not advance");
         }
     }
 }

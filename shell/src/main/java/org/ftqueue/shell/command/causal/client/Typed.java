@@ -181,8 +181,8 @@ public sealed interface Typed {
     private static Typed alone(String command, String rest, Typed meant) {
         return rest.isEmpty()
                 ? meant
-                : new Mistake(
-                        "'" + command + "' stands alone; 'say " + command + " " + rest + "' would post that line");
+                : new Mistake("'" + command + "' takes no arguments; 'say " + command + " " + rest
+                        + "' would post that line");
     }
 
     private static Typed one(String rest) {

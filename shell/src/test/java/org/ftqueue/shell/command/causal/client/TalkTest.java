@@ -129,7 +129,7 @@ class TalkTest {
         assertThat(talk.run(typing("read all", "get nothing", "lost"))).isEqualTo(ExitCode.APPLIED);
         assertThat(seen)
                 .containsExactly(
-                        "! 'read' stands alone; 'say read all' would post that line",
+                        "! 'read' takes no arguments; 'say read all' would post that line",
                         "! data centre 2 shows no value of 'nothing'",
                         "lost 1@2 is written");
     }
