@@ -23,6 +23,7 @@ public enum Mutant {
                                                 new org.ftqueue.ordering.OrderedEntry(
                                                         last,
                                                         batch.entry().stampNanos(),
+                                                        batch.entry().dayMillis(),
                                                         batch.entry().envelopes(),
                                                         batch.entry().crc()),
                                                 batch);
