@@ -1,6 +1,8 @@
 package org.ftqueue.ordering.raft;
 
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -60,8 +62,8 @@ final class AdmissionControl implements EntryBatcher.Admission {
     private volatile Optional<Shortage> shortage = Optional.empty();
     private volatile Supplier<MajoritySpace> followers = () -> MajoritySpace.UNKNOWN;
 
-    /** The longest command admitted since nothing was in flight; the state may not have its items yet. Submitting thread. */
-    private int longestCommandBytes;
+    /** The entries in flight that have admitted a request. */
+    private final Queue<Entry> unreleased = new ConcurrentLinkedQueue<>();
 
     /** Whether items are on their way to disk, so that a full heap is no reason for a definite refusal. */
     private volatile BooleanSupplier makingRoom = () -> false;
@@ -133,11 +135,12 @@ final class AdmissionControl implements EntryBatcher.Admission {
     public EntryAdmission begin() {
         // In this order, so that an entry that is applied in between is counted twice rather than not at all.
         long before = inFlightBytes.get();
-        StateMemory.Usage usage = state.usage();
-        if (before == 0) {
-            longestCommandBytes = 0;
+        int longestBefore = 0;
+        for (Entry earlier : unreleased) {
+            longestBefore = Math.max(longestBefore, earlier.longestCommandBytes);
         }
-        return new Entry(before, usage, look(usage));
+        StateMemory.Usage usage = state.usage();
+        return new Entry(before, Math.max(usage.largestItemBytes(), longestBefore), usage, look(usage));
     }
 
     private final class Entry implements EntryAdmission {
@@ -146,7 +149,14 @@ final class AdmissionControl implements EntryBatcher.Admission {
         private final Optional<Shortage> lack;
         private long ownBytes;
 
-        Entry(long beforeBytes, StateMemory.Usage usage, Optional<Shortage> lack) {
+        /** Of the state and of earlier entries in flight. */
+        private final int largestItemBytes;
+
+        /** The state does not have the items of this entry yet; -1 while it has no request. Submitting thread. */
+        private int longestCommandBytes = -1;
+
+        Entry(long beforeBytes, int largestItemBytes, StateMemory.Usage usage, Optional<Shortage> lack) {
+            this.largestItemBytes = largestItemBytes;
             this.beforeBytes = beforeBytes;
             this.usage = usage;
             this.lack = lack;
@@ -154,11 +164,18 @@ final class AdmissionControl implements EntryBatcher.Admission {
 
         @Override
         public Decision decide(Envelope request) {
+            Decision decision = decideNow(request);
+            // It may be the retry of a command in flight, which a refusal would declare not executed.
+            boolean refused = decision instanceof Refuse || decision instanceof Instead;
+            return refused && beforeBytes > 0 && request.kind() == Envelope.Kind.COMMAND ? DEFER : decision;
+        }
+
+        private Decision decideNow(Envelope request) {
             Envelope envelope = TokenLimit.within(heap.firstLimitBytes(), request);
             if (lack.isPresent() && lack.get().everything()) {
                 return new Refuse(Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
             }
-            Demand demand = Demand.of(envelope, Math.max(usage.largestItemBytes(), longestCommandBytes));
+            Demand demand = Demand.of(envelope, Math.max(largestItemBytes, longestCommandBytes));
             if (mustWait(demand)) {
                 return DEFER;
             }
@@ -166,6 +183,9 @@ final class AdmissionControl implements EntryBatcher.Admission {
             if (decision instanceof Admit) {
                 ownBytes += demand.mostBytes();
                 inFlightBytes.addAndGet(demand.mostBytes());
+                if (longestCommandBytes < 0) {
+                    unreleased.add(this);
+                }
                 longestCommandBytes = Math.max(longestCommandBytes, envelope.command().length);
                 return decision;
             }
@@ -304,6 +324,7 @@ final class AdmissionControl implements EntryBatcher.Admission {
 
         @Override
         public void release() {
+            unreleased.remove(this);
             inFlightBytes.addAndGet(-ownBytes);
         }
     }

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.env.OutputBudget;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.LogEntryCodec;
 
@@ -22,14 +24,19 @@ final class Batch implements ReplicatedStateMachine.Answers {
     private final long callId;
     private final LogEntryCodec.Encoded encoded;
     private final List<Consumer<Outcome>> answers;
+    private final LongSupplier roomBytes;
     private final Object[] outcomes;
     private int reads;
     private long readBytes;
     private final AtomicBoolean handedOut = new AtomicBoolean();
     private volatile boolean mayBeLogged;
 
-    /** @param answers who waits, in the order of the envelopes */
-    Batch(long callId, LogEntryCodec.Encoded encoded, List<Consumer<Outcome>> answers) {
+    /**
+     * @param answers who waits, in the order of the envelopes
+     * @param roomBytes the memory for large answers to reads; asked when the entry is applied
+     */
+    Batch(long callId, LogEntryCodec.Encoded encoded, List<Consumer<Outcome>> answers, LongSupplier roomBytes) {
+        this.roomBytes = roomBytes;
         this.callId = callId;
         this.encoded = encoded;
         this.answers = answers;
@@ -77,7 +84,8 @@ final class Batch implements ReplicatedStateMachine.Answers {
         reads++;
         readBytes += applied.reply().length;
         // The first of many large ones come before anybody knows how large they are.
-        return applied.reply().length > SMALL_BYTES && readBytes > ReadTurns.MOST_BYTES;
+        int length = applied.reply().length;
+        return length > SMALL_BYTES && readBytes > (length < OutputBudget.LARGE_BYTES ? ReadTurns.MOST_BYTES : roomBytes.getAsLong());
     }
 
     /** How many reads have their answers; once it is applied, as the next. */

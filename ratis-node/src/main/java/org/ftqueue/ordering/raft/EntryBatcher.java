@@ -298,7 +298,11 @@ final class EntryBatcher {
         if (!answers.isEmpty()) {
             // Requests may have arrived since the entry began; a lease must not start before its take.
             builder.setTimes(times.stampNanos(), times.dayMillis());
-            submit(answers, entry::release);
+            Runnable reserved = reads.reserve();
+            submit(answers, () -> {
+                entry.release();
+                reserved.run();
+            });
         }
         return taken > 0;
     }
@@ -324,7 +328,7 @@ final class EntryBatcher {
      */
     private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
         inFlight.incrementAndGet();
-        Batch batch = new Batch(lastCallId.incrementAndGet(), builder.finish(), answers);
+        Batch batch = new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes);
         inFlightBytes.addAndGet(batch.bytes().length);
         batches.put(batch.callId(), new InFlight(batch, pace.sent(), finished));
         submission.submit(batch);

@@ -3,6 +3,8 @@ package org.ftqueue.ordering.raft;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -10,18 +12,18 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
 
 /**
- * Lets no more reads into an entry than there is memory for their answers, going by how long answers were of late. The others have
+ * Lets no more reads into the entries in flight than there is memory for their answers, going by how long answers were of late. The others have
  * their turn later: each replica evaluates every read that is in the log, so one whose answer is thrown away is dear. Confined to the
- * thread that fills entries, but for {@link #learn}.
+ * thread that fills entries, but for {@link #learn}, {@link #roomBytes} and what {@link #reserve} returns.
  */
 final class ReadTurns {
-    /** In one entry. */
+    /** In all entries in flight. */
     static final long MOST_BYTES = 32 << 20;
 
     /** Answers no longer than this are never waited with. */
     private static final int SMALL_BYTES = 4 << 10;
 
-    /** An entry has no more than twice as many as the one before: nobody knows how long the answers of a sudden burst are. */
+    /** No more than twice as many are in flight as before: nobody knows how long the answers of a sudden burst are. */
     private static final int FIRST_READS = 512;
 
     /** Before a client takes the node for silent. */
@@ -35,6 +37,8 @@ final class ReadTurns {
     private final Clock clock;
     private final Executor soon;
     private final ArrayDeque<Turn> turns = new ArrayDeque<>();
+    private final AtomicLong reservedBytes = new AtomicLong();
+    private final AtomicInteger reservedReads = new AtomicInteger();
     private long expectedBytes;
     private volatile boolean looking;
     private int admittedReads;
@@ -53,7 +57,7 @@ final class ReadTurns {
     /** So many reads had answers of so many bytes. Any thread, one at a time. */
     void learn(int reads, long bytes) {
         typicalBytes = (typicalBytes + bytes / reads) / 2;
-        mostReads = Math.max(FIRST_READS, 2 * reads);
+        mostReads = Math.max(FIRST_READS, 2 * Math.max(reads, reservedReads.get()));
     }
 
     boolean isEmpty() {
@@ -64,6 +68,23 @@ final class ReadTurns {
     void begin() {
         expectedBytes = 0;
         admittedReads = 0;
+    }
+
+    /** Counts the reads of the entry that was filled until the returned task is run, once and on any thread. */
+    Runnable reserve() {
+        long bytes = expectedBytes;
+        int reads = admittedReads;
+        reservedBytes.addAndGet(bytes);
+        reservedReads.addAndGet(reads);
+        return () -> {
+            reservedBytes.addAndGet(-bytes);
+            reservedReads.addAndGet(-reads);
+        };
+    }
+
+    /** Returns how many bytes of large answers there is memory for now. */
+    long roomBytes() {
+        return Math.min(MOST_BYTES, output.room());
     }
 
     /** Whether it may go into the entry; otherwise it has its turn later, from {@link #next}. */
@@ -77,11 +98,11 @@ final class ReadTurns {
 
     private boolean hasRoom() {
         long typical = typicalBytes;
-        if (admittedReads >= mostReads) {
+        if (reservedReads.get() + admittedReads >= mostReads) {
             return false;
         }
         if (typical > SMALL_BYTES) {
-            if (expectedBytes + typical > Math.min(MOST_BYTES, output.room())) {
+            if (reservedBytes.get() + expectedBytes + typical > roomBytes()) {
                 return false;
             }
             expectedBytes += typical;

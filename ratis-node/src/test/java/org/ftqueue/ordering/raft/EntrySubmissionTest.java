@@ -42,7 +42,7 @@ class EntrySubmissionTest {
         List<Outcome> outcomes = new ArrayList<>();
         LogEntryCodec.Builder entry = new LogEntryCodec.Builder().start(1);
         entry.add(Envelope.open());
-        Batch batch = new Batch(1, entry.finish(), List.of(outcomes::add));
+        Batch batch = new Batch(1, entry.finish(), List.of(outcomes::add), () -> Long.MAX_VALUE);
         submission.open(request -> {
             if (logged) {
                 batch.logging();

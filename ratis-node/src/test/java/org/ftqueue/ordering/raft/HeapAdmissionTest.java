@@ -325,6 +325,28 @@ class HeapAdmissionTest extends BatcherRig {
     }
 
     @Test
+    void theRetryOfAnSqsMessageInFlightIsNotRefusedForSpace() {
+        roundTripNanos = 1_000_000;
+        begin(3);
+        Client first = new Client();
+        Client second = new Client();
+        Client filler = new Client();
+        while (replica.heldBytes() + (1 << 19) < HEAP.firstLimitBytes()) {
+            filler.send(new QueueCommand.Push(JOBS, List.of(new byte[1 << 18])));
+        }
+        CompletableFuture<Outcome> sent = new CompletableFuture<>();
+        CompletableFuture<Outcome> again = new CompletableFuture<>();
+        leader.add(filler.next(new QueueCommand.Push(JOBS, List.of(new byte[1 << 19])), true), o -> {});
+        leader.add(first.next(sqsSend("t", 1), true), sent::complete);
+        applyNext();
+        leader.add(second.next(sqsSend("t", 1), true), again::complete);
+        applyAll();
+
+        assertThat(sent.join()).isInstanceOf(Outcome.Applied.class);
+        assertThat(again.join()).matches(outcome -> !is(outcome, Reason.NO_SPACE));
+    }
+
+    @Test
     void takesOfSmallItemsShareOneEntry() throws IOException {
         begin(3);
         Client client = new Client();
@@ -337,6 +359,32 @@ class HeapAdmissionTest extends BatcherRig {
 
         // Two are in flight before the others wait.
         assertThat(entries).isEqualTo(3);
+    }
+
+    /** With distant followers some entry is always in flight. */
+    @Test
+    void aLongPushThatWasAppliedDoesNotMakeLaterPopsLookLarge() {
+        roundTripNanos = 1_000_000;
+        begin(3);
+        Client producer = new Client();
+        Client consumer = new Client();
+        QueueCommand pop = new QueueCommand.Pop(JOBS, 1, false);
+        leader.add(producer.next(new QueueCommand.Push(JOBS, Collections.nCopies(5_000, new byte[100])), true), o -> {});
+        leader.add(consumer.next(pop, false), o -> {});
+        applyNext();
+        assertThat(replica.usage().largestItemBytes()).isEqualTo(100);
+
+        int mostInFlight = 0;
+        for (int i = 0; i < 250; i++) {
+            leader.add(consumer.next(pop, false), o -> {});
+        }
+        for (int i = 0; i < 20 && !submitted.isEmpty(); i++) {
+            applyNext();
+            mostInFlight = Math.max(
+                    mostInFlight, submitted.stream().mapToInt(Batch::size).sum());
+        }
+
+        assertThat(mostInFlight).isGreaterThan(200);
     }
 
     private byte[] snapshot() throws IOException {
@@ -535,14 +583,18 @@ class HeapAdmissionTest extends BatcherRig {
 
     private void applyAll() {
         while (!submitted.isEmpty()) {
-            Batch batch = take();
-            LogEntryCodec.LogEntry entry = batch.entry();
-            replica.deliver(
-                    new OrderedEntry(replica.deliveredIndex() + 1, entry.stampNanos(), entry.envelopes(), entry.crc()),
-                    batch);
-            mostHeld = Math.max(mostHeld, replica.heldBytes());
-            entries++;
-            leader.applied(batch);
+            applyNext();
         }
+    }
+
+    private void applyNext() {
+        Batch batch = take();
+        LogEntryCodec.LogEntry entry = batch.entry();
+        replica.deliver(
+                new OrderedEntry(replica.deliveredIndex() + 1, entry.stampNanos(), entry.envelopes(), entry.crc()),
+                batch);
+        mostHeld = Math.max(mostHeld, replica.heldBytes());
+        entries++;
+        leader.applied(batch);
     }
 }

@@ -2,6 +2,7 @@ package org.ftqueue.ordering.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -44,18 +45,53 @@ class ReadTurnsTest extends BatcherRig {
         readLargeItems();
         add(request(1, 1, 10));
         List<CompletableFuture<Outcome>> reads = addReads(2 * ROOM_FOR + 2);
+        // As a connection does.
+        reads.forEach(read -> read.thenRun(() -> output.holds(LARGE)));
         answerNext(0);
         for (int expected : List.of(ROOM_FOR, ROOM_FOR, 2)) {
             Batch batch = take();
             assertThat(batch.size()).isEqualTo(expected);
-            output.holds(ROOM_FOR * LARGE);
             apply(batch, ++index, LARGE);
             assertThat(submitted).as("there is no room").isEmpty();
-            output.left(ROOM_FOR * LARGE);
+            output.left(expected * LARGE);
             soon.forEach(Runnable::run);
             soon.clear();
         }
         assertThat(reads).extracting(CompletableFuture::join).hasOnlyElementsOfType(Outcome.Applied.class);
+    }
+
+    @Test
+    void entriesInFlightShareTheRoomForAnswers() {
+        roundTripNanos = 1_000_000;
+        readLargeItems();
+        addReads(100);
+        assertThat(submitted.stream().mapToInt(Batch::size).sum()).isBetween(1, ROOM_FOR);
+    }
+
+    @Test
+    void aSuddenBurstInSeveralEntriesGetsNoMoreAnswersThanInOne() {
+        roundTripNanos = 1_000_000;
+        add(request(1, 1, 10));
+        answerNext(0);
+        int entries = 1 + EntryPace.MOST_PER_ROUND_TRIP;
+        for (int i = 0; i < entries; i++) {
+            add(request(1, 2 + i, 10));
+        }
+        List<CompletableFuture<Outcome>> reads = new ArrayList<>();
+        for (int i = 0; i < entries; i++) {
+            reads.addAll(addReads(32));
+            answerNext(0);
+        }
+        // No answer leaves the process.
+        reads.forEach(read -> read.thenRun(() -> output.holds(LARGE)));
+        output.holds((int) (output.room() - ReadTurns.MOST_BYTES));
+        while (!submitted.isEmpty()) {
+            answerNext(LARGE);
+        }
+        assertThat(reads.stream()
+                        .mapToLong(read -> read.getNow(null) instanceof Outcome.Applied answer ? answer.reply().length : 0)
+                        .sum())
+                .isLessThanOrEqualTo(ReadTurns.MOST_BYTES);
     }
 
     @Test
