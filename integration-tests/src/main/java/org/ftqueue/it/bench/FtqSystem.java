@@ -22,7 +22,13 @@ public final class FtqSystem implements LinkedSystem {
 
     FtqSystem(Distribution distribution, ClusterSpec spec) {
         cluster = TestCluster.start(distribution, spec);
-        cluster.awaitLeader();
+        try {
+            cluster.awaitLeader();
+        } catch (RuntimeException e) {
+            // Its nodes would disturb the next measurement.
+            cluster.close();
+            throw e;
+        }
     }
 
     public List<NodeAddress> addresses() {

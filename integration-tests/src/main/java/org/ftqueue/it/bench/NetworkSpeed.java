@@ -134,7 +134,7 @@ public final class NetworkSpeed {
                 }
             }
         } catch (Exception e) {
-            problems.add(name + " failed: " + e);
+            report(name + " failed: " + e);
         }
     }
 
@@ -155,7 +155,7 @@ public final class NetworkSpeed {
             RoundTrip.NONE.applyTo(system.links());
         }
         if (system.leader() != leader) {
-            problems.add(name + " changed its leader at " + roundTrip + ", so its clients used a follower for a while");
+            report(name + " changed its leader at " + roundTrip + ", so its clients used a follower for a while");
         }
     }
 
@@ -175,8 +175,14 @@ public final class NetworkSpeed {
     private void count(Row row, ClosedLoop.Figures figures) {
         results.computeIfAbsent(row, none -> new Runs()).add(row.toString(), figures);
         if (figures.failures() > 0) {
-            problems.add(row + ": " + figures.failures() + " operations failed");
+            report(row + ": " + figures.failures() + " operations failed");
         }
+    }
+
+    /** Prints a problem now, and again below the tables. */
+    private void report(String problem) {
+        System.out.println(problem);
+        problems.add(problem);
     }
 
     private Table rates(List<String> systems) {
