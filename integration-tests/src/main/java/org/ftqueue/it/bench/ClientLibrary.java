@@ -25,7 +25,9 @@ final class ClientLibrary {
         classes = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {
-                return name.startsWith(Target.class.getName()) ? ClientLibrary.class.getClassLoader().loadClass(name) : super.findClass(name);
+                return name.startsWith(Target.class.getName())
+                        ? ClientLibrary.class.getClassLoader().loadClass(name)
+                        : super.findClass(name);
             }
         };
     }

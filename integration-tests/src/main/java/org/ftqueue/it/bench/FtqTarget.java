@@ -24,7 +24,8 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** Clients of FTQueue, whatever orders there, with a session each. */
-public final class FtqTarget implements Target.OfItems, Target.Queues, Target.Workers, Target.Readable, Target.Purgeable {
+public final class FtqTarget
+        implements Target.OfItems, Target.Queues, Target.Workers, Target.Readable, Target.Purgeable {
     private static final int QUEUES = 7;
 
     private final List<FtqClient> clients;

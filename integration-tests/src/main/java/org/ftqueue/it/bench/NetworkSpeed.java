@@ -186,7 +186,8 @@ public final class NetworkSpeed {
     }
 
     private Table rates(List<String> systems) {
-        Table table = new Table("round trip | load | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue is");
+        Table table =
+                new Table("round trip | load | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue is");
         for (RoundTrip roundTrip : roundTrips) {
             for (Workload load : Stream.concat(SMALL.stream(), LARGE.stream()).toList()) {
                 Runs ours = results.get(new Row(roundTrip, load, FtqSystem.NAME));
@@ -203,7 +204,8 @@ public final class NetworkSpeed {
     }
 
     private Table latencies(List<String> systems) {
-        Table table = new Table("round trip | system | measured round trip, ms | p50 ms, 1 client | p50 ms, 64 clients | 64 against 1");
+        Table table = new Table(
+                "round trip | system | measured round trip, ms | p50 ms, 1 client | p50 ms, 64 clients | 64 against 1");
         for (RoundTrip roundTrip : roundTrips) {
             for (String system : systems) {
                 Row row = new Row(roundTrip, ONE, system);

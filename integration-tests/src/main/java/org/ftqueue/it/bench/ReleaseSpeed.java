@@ -93,16 +93,17 @@ public final class ReleaseSpeed {
     }
 
     /** Leaves the queues empty, because the items of 0.2.0 must fit into its heap. */
-    private static ClosedLoop.Figures run(Target.Purgeable target, Workload load, double settlingSeconds, double seconds)
-            throws Exception {
-        ClosedLoop.Figures figures =
-                ClosedLoop.run(load.operation().apply(target).orElseThrow(), load.outstanding(), settlingSeconds, seconds);
+    private static ClosedLoop.Figures run(
+            Target.Purgeable target, Workload load, double settlingSeconds, double seconds) throws Exception {
+        ClosedLoop.Figures figures = ClosedLoop.run(
+                load.operation().apply(target).orElseThrow(), load.outstanding(), settlingSeconds, seconds);
         target.purge();
         return figures;
     }
 
     private static Table table(Build ours, Build baseline) {
-        Table table = new Table("load | this build, a second | baseline, a second | median ratio | ratio of the sums | lowest | highest | failures");
+        Table table = new Table(
+                "load | this build, a second | baseline, a second | median ratio | ratio of the sums | lowest | highest | failures");
         for (Workload load : Workload.ALL) {
             List<Double> rates = ours.of(load).rates();
             List<Double> otherRates = baseline.of(load).rates();

@@ -117,7 +117,8 @@ class LinksTest {
         writing.get();
 
         links.set(List.of(THERE), Condition.GOOD);
-        assertThat(Arrays.mismatch(called.getInputStream().readNBytes(bytes.length), bytes)).isEqualTo(-1);
+        assertThat(Arrays.mismatch(called.getInputStream().readNBytes(bytes.length), bytes))
+                .isEqualTo(-1);
     }
 
     @Test

@@ -59,7 +59,8 @@ public final class EtcdSystem implements LinkedSystem {
     public int leader() {
         return ForeignServers.awaitLeader(clientPorts, port -> {
             URI metrics = URI.create("http://127.0.0.1:" + port + "/metrics");
-            try (InputStream text = metrics.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+            try (InputStream text =
+                    metrics.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
                 return new String(text.readAllBytes(), StandardCharsets.UTF_8).contains("\netcd_server_is_leader 1");
             }
         });

@@ -70,7 +70,8 @@ final class EtcdTarget implements Target.OfItems, Target.Queues, Target.Readable
     /** The second field of this request is the end of the range, and a dot follows a hyphen in ASCII. */
     @Override
     public void purge() {
-        call(0, DELETE, message("queue-", "queue.".getBytes(StandardCharsets.UTF_8))).join();
+        call(0, DELETE, message("queue-", "queue.".getBytes(StandardCharsets.UTF_8)))
+                .join();
     }
 
     private static byte[] message(String key, byte[] value) {

@@ -78,9 +78,16 @@ public final class RabbitSystem implements LinkedSystem {
         Path own = Files.createDirectories(servers.directory().resolve("r" + node));
         Map<String, String> variables = new HashMap<>();
         variables.put("HOME", servers.directory().toString());
-        variables.put("ERL_EPMD_ADDRESS", IntStream.range(0, NODES).mapToObj(network::advertised).distinct().collect(Collectors.joining(",")));
+        variables.put(
+                "ERL_EPMD_ADDRESS",
+                IntStream.range(0, NODES)
+                        .mapToObj(network::advertised)
+                        .distinct()
+                        .collect(Collectors.joining(",")));
         variables.put("ERL_EPMD_PORT", Integer.toString(mapperPort));
-        variables.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {" + network.home(node).replace('.', ',') + "}");
+        variables.put(
+                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
+                "-kernel inet_dist_use_interface {" + network.home(node).replace('.', ',') + "}");
         variables.put("RABBITMQ_USE_LONGNAME", "true");
         variables.put("RABBITMQ_NODENAME", name(node));
         variables.put("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1");
@@ -100,10 +107,13 @@ public final class RabbitSystem implements LinkedSystem {
 
     /** A node refuses to start if its distribution port is in use at any address, so its links open after it listens for clients. */
     private void awaitStarted(int node) throws IOException {
-        Awaitility.await("RabbitMQ").atMost(Duration.ofMinutes(5)).ignoreExceptions().until(() -> {
-            open(node).close();
-            return true;
-        });
+        Awaitility.await("RabbitMQ")
+                .atMost(Duration.ofMinutes(5))
+                .ignoreExceptions()
+                .until(() -> {
+                    open(node).close();
+                    return true;
+                });
         network.open(node, ports.get(NODES + node));
         control(node, "await_startup");
     }
@@ -142,7 +152,10 @@ public final class RabbitSystem implements LinkedSystem {
     @Override
     public int leader() throws IOException {
         String leader = control(0, "list_queues", "leader");
-        return IntStream.range(0, NODES).filter(node -> leader.contains(name(node))).findFirst().orElse(0);
+        return IntStream.range(0, NODES)
+                .filter(node -> leader.contains(name(node)))
+                .findFirst()
+                .orElse(0);
     }
 
     @Override

@@ -45,7 +45,11 @@ public final class ZooKeeperSystem implements LinkedSystem {
                 .append(ports.get(self))
                 .append('\n');
         for (int node = 0; node < NODES; node++) {
-            config.append("server.").append(node + 1).append('=').append(network.address(self, node)).append(':');
+            config.append("server.")
+                    .append(node + 1)
+                    .append('=')
+                    .append(network.address(self, node))
+                    .append(':');
             config.append(ports.get(NODES + node))
                     .append(':')
                     .append(ports.get(2 * NODES + node))
@@ -67,7 +71,9 @@ public final class ZooKeeperSystem implements LinkedSystem {
     @Override
     public int leader() {
         return ForeignServers.awaitLeader(
-                clientPorts, port -> FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr").contains("Mode: leader"));
+                clientPorts,
+                port -> FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr")
+                        .contains("Mode: leader"));
     }
 
     @Override
