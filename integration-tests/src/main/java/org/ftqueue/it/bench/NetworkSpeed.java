@@ -134,7 +134,7 @@ public final class NetworkSpeed {
                 }
             }
         } catch (Exception e) {
-            problems.add(name + " failed: " + e);
+            report(name + " failed: " + e);
         }
     }
 
@@ -155,7 +155,7 @@ public final class NetworkSpeed {
             RoundTrip.NONE.applyTo(system.links());
         }
         if (system.leader() != leader) {
-            problems.add(name + " changed its leader at " + roundTrip + ", so its clients used a follower for a while");
+            report(name + " changed its leader at " + roundTrip + ", so its clients used a follower for a while");
         }
     }
 
@@ -175,12 +175,19 @@ public final class NetworkSpeed {
     private void count(Row row, ClosedLoop.Figures figures) {
         results.computeIfAbsent(row, none -> new Runs()).add(row.toString(), figures);
         if (figures.failures() > 0) {
-            problems.add(row + ": " + figures.failures() + " operations failed");
+            report(row + ": " + figures.failures() + " operations failed");
         }
     }
 
+    /** Prints a problem now, and again below the tables. */
+    private void report(String problem) {
+        System.out.println(problem);
+        problems.add(problem);
+    }
+
     private Table rates(List<String> systems) {
-        Table table = new Table("round trip | load | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue is");
+        Table table =
+                new Table("round trip | load | system | a second, median (min to max) | p50 ms | p99 ms | FTQueue is");
         for (RoundTrip roundTrip : roundTrips) {
             for (Workload load : Stream.concat(SMALL.stream(), LARGE.stream()).toList()) {
                 Runs ours = results.get(new Row(roundTrip, load, FtqSystem.NAME));
@@ -197,7 +204,8 @@ public final class NetworkSpeed {
     }
 
     private Table latencies(List<String> systems) {
-        Table table = new Table("round trip | system | measured round trip, ms | p50 ms, 1 client | p50 ms, 64 clients | 64 against 1");
+        Table table = new Table(
+                "round trip | system | measured round trip, ms | p50 ms, 1 client | p50 ms, 64 clients | 64 against 1");
         for (RoundTrip roundTrip : roundTrips) {
             for (String system : systems) {
                 Row row = new Row(roundTrip, ONE, system);
