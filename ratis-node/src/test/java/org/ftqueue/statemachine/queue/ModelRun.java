@@ -59,7 +59,7 @@ final class ModelRun {
         this.random = random;
         this.commands = commands;
         this.seen = seen;
-        this.paging = new RandomPaging(new Random(seed), seen);
+        this.paging = new RandomPaging(seed, seen);
         this.machine = machine();
     }
 

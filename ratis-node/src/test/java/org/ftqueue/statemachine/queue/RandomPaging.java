@@ -19,12 +19,14 @@ final class RandomPaging {
     private static final int MOST_ROUNDS = 1_100;
 
     final HeapChunks chunks = new HeapChunks();
+    private final long seed;
     private final Random random;
     private final Set<String> seen;
     private final List<byte[]> late = new ArrayList<>();
 
-    RandomPaging(Random random, Set<String> seen) {
-        this.random = random;
+    RandomPaging(long seed, Set<String> seen) {
+        this.seed = seed;
+        this.random = new Random(seed);
         this.seen = seen;
     }
 
@@ -56,7 +58,7 @@ final class RandomPaging {
             seen.add(asked.getClass().getSimpleName() + " waits for a load");
             loadWanted(machine);
         }
-        throw new AssertionError("no load helps " + asked);
+        throw new AssertionError("seed " + seed + ": no load helps " + asked);
     }
 
     private void loadWanted(QueueStateMachine machine) {
