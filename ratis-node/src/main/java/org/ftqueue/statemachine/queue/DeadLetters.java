@@ -8,6 +8,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,12 @@ final class DeadLetters {
             dead.arrive(failed.with(failed.extras().withFailure(here).moved(queue.idOf(item), true)), stampNanos);
         } else {
             dead.arrive(item, stampNanos);
+        }
+        // A transaction that takes it there has it loaded here, so only this queue hears that its chunk is missing.
+        if (item.body() instanceof ColdBody cold
+                && cold.chunk().equals(queue.missingChunk())
+                && !ReadyOnDisk.isMissing(dead)) {
+            dead.setMissingChunk(cold.chunk());
         }
         changes.itemsArrived(dead.id());
         return label;

@@ -328,6 +328,11 @@ final class Queue extends CopyOnWriteTable.Row<Queue> {
         return setAsideBytes;
     }
 
+    /** Returns a bound on how many items the search that is going on has set aside one by one. */
+    int mostSetAside() {
+        return (int) (Math.min(setAsideBytes, NextItem.LONG_SEARCH_BYTES) / SET_ASIDE_RECORD_BYTES);
+    }
+
     void endSearch() {
         setAsideBytes = 0;
     }

@@ -2,13 +2,10 @@ package org.ftqueue.statemachine.queue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -41,41 +38,27 @@ final class Transactions {
     }
 
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
-        Result result = queues.allOrNothing(() -> apply(call, steps));
-        if (result instanceof Result.Rejected refusal && refusal.reason() == Wants.NOT_LOADED.reason()) {
-            wantAll(call, steps);
+        TransactionWants wants = new TransactionWants(queues, call.stampNanos(), steps);
+        Result result = queues.allOrNothing(() -> apply(call, steps, wants));
+        if (waits(result)) {
+            wants.undone();
         }
         return result;
     }
 
-    /** Asks for the items of all steps at once: loaded for one step after the other, they would be taken by others meanwhile. */
-    private void wantAll(Handler.Call call, List<QueueCommand> steps) {
-        TreeMap<Integer, Integer> counts = new TreeMap<>();
-        for (QueueCommand step : steps) {
-            QueueCommand plain = step instanceof QueueCommand.TakeItems items ? items.take() : step;
-            if (plain instanceof Take take) {
-                count(counts, call, take.queues(), take.count());
-            } else if (plain instanceof QueueCommand.Pop pop) {
-                count(counts, call, List.of(pop.queue()), pop.count());
-            }
-        }
-        counts.forEach((queueId, count) -> queues.wants().needFirst(queues.read(queueId), count));
+    private static boolean waits(Result result) {
+        return result instanceof Result.Rejected refusal && refusal.reason() == Wants.NOT_LOADED.reason();
     }
 
-    private void count(Map<Integer, Integer> counts, Handler.Call call, List<QueueRef> refs, int count) {
-        refs.stream()
-                .map(queues::read)
-                .filter(queue -> queue != null && queue.delivers(call.stampNanos()))
-                .findFirst()
-                .ifPresent(queue -> counts.merge(queue.id(), count, Integer::sum));
-    }
-
-    private Result apply(Handler.Call call, List<QueueCommand> steps) {
+    private Result apply(Handler.Call call, List<QueueCommand> steps, TransactionWants wants) {
         List<Result.Reply> replies = new ArrayList<>();
         long bytes = 0;
         long unsentBefore = queues.totals().unsentBytes();
         for (QueueCommand step : steps) {
             Result result = apply(call, step);
+            if (waits(result)) {
+                wants.stoppedAt(step);
+            }
             if (result instanceof Result.Rejected refusal) {
                 String which = "operation " + (replies.size() + 1) + " of " + steps.size();
                 return new Result.Rejected(refusal.reason(), which + ": " + refusal.hint());

@@ -18,6 +18,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Machine;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
@@ -422,6 +423,24 @@ class PagerTest {
         }
 
         assertThat(outcome).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void aTransactionTakesWhatItHasGivenBackFromDisk() {
+        fill(JOBS, 500, PushOptions.NONE);
+        List<LeasedItem> held =
+                QueueReplies.decodeLeasedItems(session.reply(new QueueCommand.Take(List.of(JOBS), 500, HOUR_MILLIS)));
+        pass(1);
+        assertThat(replica.backlog().view().figures().items()).isEqualTo(500);
+
+        List<byte[]> replies = QueueReplies.decodeReplies(session.reply(new QueueCommand.Transaction(List.of(
+                new QueueCommand.Release(held.get(7).lease(), 0),
+                new QueueCommand.Pop(JOBS, 1, false),
+                new QueueCommand.Reject(held.get(3).lease()),
+                new QueueCommand.Pop(QueueRef.of(Label.of("jobs.dead")), 1, false)))));
+
+        assertThat(numbers(QueueReplies.decodeItems(replies.get(1)))).containsExactly(7);
+        assertThat(numbers(QueueReplies.decodeItems(replies.get(3)))).containsExactly(3);
     }
 
     private int skipLost(QueueRef queue) {
