@@ -36,7 +36,8 @@ public interface Backlog {
      *
      * @param count how many of the first ready items it waits for; 0 if it does not
      * @param ids   of the items that it waits for; with a count, it waits for the bodies of these leased items instead
-     * @param place the number of an item of a group that it waits for, or -1. A transaction that was undone had freed that group itself
+     * @param place the number of the item that it waits for, in a queue with groups or a missing chunk; or -1. A transaction that was
+     *              undone may have freed that item's group itself, or passed that chunk
      */
     record Want(int queueId, int count, List<ItemId> ids, long place) {
         /** In place of a count: a task waits for the first item, and must not fill the heap. */

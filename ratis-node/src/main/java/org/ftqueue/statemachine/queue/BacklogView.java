@@ -64,7 +64,9 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         Loads loads = new Loads(queue, store, chunks);
         GroupLoads ofGroups = new GroupLoads(queue, loads);
         if (!ofGroups.addNeeded(want.place())) {
-            addFirst(loads, queue, ahead, lacking > 0 ? lacking : want.count());
+            // Reads end at a missing chunk, which a transaction may have passed.
+            long from = queue.missingChunk() == null ? 0 : want.place();
+            addFirst(loads, queue, from, ahead, lacking > 0 ? lacking : want.count());
         }
         ofGroups.addAhead();
         return loads.finish(true);
@@ -85,15 +87,18 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
     private List<Backlog.Load> first(Queue queue) {
         Loads loads = new Loads(queue, store, chunks);
         if (!new GroupLoads(queue, loads).addNeeded(ReadyOnDisk.firstNumber(queue))) {
-            addFirst(loads, queue, 0, 1);
+            addFirst(loads, queue, 0, 0, 1);
         }
         return loads.finish(true);
     }
 
-    /** Adds the first ready items that are on disk, apart from groups' parts: so many bytes, and so many items unless fewer fill a reply. */
-    private static void addFirst(Loads loads, Queue queue, long bytes, long count) {
-        Iterator<ColdPart> parts = queue.fresh().cold().values().iterator();
-        Iterator<StoredItem> items = queue.tracked().coldReady();
+    /**
+     * Adds the ready items on disk from a number on, apart from groups' parts: so many bytes, and so many items unless fewer fill a reply.
+     */
+    private static void addFirst(Loads loads, Queue queue, long from, long bytes, long count) {
+        Iterator<ColdPart> parts =
+                queue.fresh().cold().tailMap(from, true).values().iterator();
+        Iterator<StoredItem> items = queue.tracked().coldReadyFrom(from);
         ColdPart part = parts.hasNext() ? parts.next() : null;
         StoredItem item = items.hasNext() ? items.next() : null;
         long leftItems = count;

@@ -291,9 +291,9 @@ final class TrackedItems {
         return coldCount == 0 || coldReady.isEmpty() ? FreshList.NONE : coldReady.first();
     }
 
-    /** Returns those items in their order. */
-    Iterator<StoredItem> coldReady() {
-        Iterator<Long> numbers = coldReady.iterator();
+    /** Returns those items in their order, from this number on. */
+    Iterator<StoredItem> coldReadyFrom(long number) {
+        Iterator<Long> numbers = coldReady.tailSet(number, true).iterator();
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Takes and pops have removed items. Their counts are added up.
  *   <li>Takes have blocked groups, and a search has set items aside. It begins anew each time, so each load doubles what it can pass.
- *   <li>Settlements and pops have freed groups. The step itself names the {@linkplain Backlog.Want#place place} of its item.
+ *   <li>Settlements and pops have freed groups, or steps have passed a missing chunk. The step itself names the
+ *       {@linkplain Backlog.Want#place place} of its item.
  *   <li>Settlements have made leased items ready, in their queues or as dead letters. Their bodies are loaded where they are leased.
  * </ul>
  *
@@ -61,7 +62,7 @@ final class TransactionWants {
             var unused = queues.wants().needFirst(queue, demand.count() + 2 * queue.mostSetAside());
             return;
         }
-        Iterator<StoredItem> items = queue.tracked().coldReady();
+        Iterator<StoredItem> items = queue.tracked().coldReadyFrom(0);
         long bytes = 0;
         while (items.hasNext() && awaited.size() < demand.count() && bytes < QueueCommand.MAX_BATCH_BYTES) {
             ColdBody body = (ColdBody) items.next().body();

@@ -38,7 +38,7 @@ final class Wants {
         boolean lacks = queue.groups().isEmpty() ? ReadyOnDisk.lacking(queue, count) > 0 : !queue.firstIsInHeap();
         boolean waits = lacks && !ReadyOnDisk.isMissing(queue);
         note(queue, waits ? count : 0);
-        if (waits && !queue.groups().isEmpty() && heads.containsKey(queue.id())) {
+        if (waits && (!queue.groups().isEmpty() || queue.missingChunk() != null) && heads.containsKey(queue.id())) {
             places.put(queue.id(), ReadyOnDisk.firstNumber(queue));
         }
         if (waits) {

@@ -8,6 +8,7 @@ import static org.ftqueue.statemachine.queue.PagedQueue.taking;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -105,6 +106,32 @@ class TransactionWantsTest {
     }
 
     @Test
+    void aLostItemThatIsAcknowledgedDoesNotHoldUpTheNext() {
+        Lease expired = leasedOnDisk(1, 100, PushOptions.NONE).get(0);
+        queue.chunks.damaged.addAll(queue.chunks.stored.keySet());
+        queue.push("", 1, 1);
+        spillEach();
+        queue.nowNanos += TimeUnit.MILLISECONDS.toNanos(HOUR_MILLIS);
+        queue.machine.timePasses(queue.nowNanos);
+
+        List<byte[]> replies = answer(List.of(new QueueCommand.Acknowledge(expired), taking(1)));
+
+        assertThat(QueueReplies.decodeLeasedItems(replies.get(1)))
+                .extracting(PagedQueue::number)
+                .containsExactly(1);
+    }
+
+    @Test
+    void norDoesALostChunkOfAGroupThatIsBlocked() {
+        queue.push("a", 0, 2);
+        queue.apply(new QueueCommand.Push(JOBS, List.of(item(2, 100))));
+        spillEach();
+        queue.chunks.damaged.add(queue.machine.freeze().chunks().names().get(1));
+
+        assertThat(taken(answer(List.of(taking(1), taking(1))), 1)).containsExactly(2);
+    }
+
+    @Test
     void aSearchThatIsUndoneEachTimeEndsAfterFewLoads() {
         for (int i = 0; i < 2_000; i++) {
             queue.push(i % 2 == 0 ? "a" : "b", i, 1);
@@ -126,12 +153,14 @@ class TransactionWantsTest {
                     return queue.take(1).get(0).lease();
                 })
                 .toList();
-        order(queue.machine.backlog().view().spills(1 << 30, 1 << 30, 1, id -> 0));
+        spillEach();
         assertThat(queue.machine.backlog().view().figures().items()).isEqualTo(count);
         return leases;
     }
 
-    private void order(List<byte[]> commands) {
+    /** Each item gets a chunk of its own. */
+    private void spillEach() {
+        List<byte[]> commands = queue.machine.backlog().view().spills(1 << 30, 1 << 30, 1, id -> 0);
         commands.forEach(command -> queue.machine.applyToBacklog(Position.NONE, command));
     }
 
@@ -139,11 +168,11 @@ class TransactionWantsTest {
     private List<byte[]> answer(List<QueueCommand> steps) {
         byte[] command = QueueOps.encode(new QueueCommand.Transaction(steps));
         Backlog backlog = queue.machine.backlog();
-        Outcome outcome = queue.machine.apply(Position.NONE, 0, command);
+        Outcome outcome = queue.machine.apply(Position.NONE, queue.nowNanos, command);
         while (outcome.equals(Backlog.NOT_LOADED)) {
             assertThat(++loadRounds).as("rounds of loads").isLessThan(20);
             backlog.takeWants().forEach(want -> backlog.view().load(want, 0).forEach(queue::load));
-            outcome = queue.machine.apply(Position.NONE, 0, command);
+            outcome = queue.machine.apply(Position.NONE, queue.nowNanos, command);
         }
         return QueueReplies.decodeReplies(((Outcome.Applied) outcome).reply());
     }
