@@ -85,7 +85,8 @@ final class Batch implements ReplicatedStateMachine.Answers {
         readBytes += applied.reply().length;
         // The first of many large ones come before anybody knows how large they are.
         int length = applied.reply().length;
-        return length > SMALL_BYTES && readBytes > (length < OutputBudget.LARGE_BYTES ? ReadTurns.MOST_BYTES : roomBytes.getAsLong());
+        return length > SMALL_BYTES
+                && readBytes > (length < OutputBudget.LARGE_BYTES ? ReadTurns.MOST_BYTES : roomBytes.getAsLong());
     }
 
     /** How many reads have their answers; once it is applied, as the next. */

@@ -144,7 +144,11 @@ class DistantFollowerTest {
         RaftPeerId next = RaftPeers.id(new NodeId("n3"), 1);
         synchronized (deposed) {
             try (PlayedLeader successor = PlayedLeader.connect(
-                    false, followerPort, TestServer.GROUP, next, follower.ratis().getId())) {
+                    false,
+                    followerPort,
+                    TestServer.GROUP,
+                    next,
+                    follower.ratis().getId())) {
                 successor.append(term + 1, null, List.of()).get();
             }
             int before = link.appendsWithEntries();

@@ -369,7 +369,8 @@ class HeapAdmissionTest extends BatcherRig {
         Client producer = new Client();
         Client consumer = new Client();
         QueueCommand pop = new QueueCommand.Pop(JOBS, 1, false);
-        leader.add(producer.next(new QueueCommand.Push(JOBS, Collections.nCopies(5_000, new byte[100])), true), o -> {});
+        leader.add(
+                producer.next(new QueueCommand.Push(JOBS, Collections.nCopies(5_000, new byte[100])), true), o -> {});
         leader.add(consumer.next(pop, false), o -> {});
         applyNext();
         assertThat(replica.usage().largestItemBytes()).isEqualTo(100);

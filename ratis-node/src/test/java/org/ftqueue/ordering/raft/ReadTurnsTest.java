@@ -89,7 +89,8 @@ class ReadTurnsTest extends BatcherRig {
             answerNext(LARGE);
         }
         assertThat(reads.stream()
-                        .mapToLong(read -> read.getNow(null) instanceof Outcome.Applied answer ? answer.reply().length : 0)
+                        .mapToLong(
+                                read -> read.getNow(null) instanceof Outcome.Applied answer ? answer.reply().length : 0)
                         .sum())
                 .isLessThanOrEqualTo(ReadTurns.MOST_BYTES);
     }
