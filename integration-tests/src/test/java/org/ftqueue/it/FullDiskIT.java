@@ -75,13 +75,17 @@ class FullDiskIT {
         for (int i = 0; i < pushed; i++) {
             pop(client);
         }
+        // Nobody writes any more, so no entry makes a snapshot due.
+        TestCluster cluster = SCENARIO.cluster();
+        Awaitility.await("the space of the snapshots and the log to be free")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> cluster.nodes().stream()
+                        .allMatch(node -> cluster.smallDisk(node).freeBytes() >= 2 * KEPT_FREE_BYTES));
         Awaitility.await("room again")
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> push(client) instanceof Outcome.Applied);
         pop(client);
-        SCENARIO.cluster().assertNoneDied();
-        // The disks stay near their limit until further snapshots, and can pass it again.
-        SCENARIO.discardCluster();
+        cluster.assertNoneDied();
     }
 
     /** What takes its disk is a snapshot of large items that are gone by now, and nobody writes any more. */
@@ -137,7 +141,7 @@ class FullDiskIT {
         return (Outcome.Applied) outcome;
     }
 
-    /** The others have room, so they go on; what it missed it gets when there is room again. */
+    /** The others have room, so they go on. */
     @Test
     void aFollowerWhoseLogCannotBeWrittenEnds() {
         TestCluster cluster = SCENARIO.cluster();
@@ -148,19 +152,18 @@ class FullDiskIT {
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> cluster.log(full).split(" has met ").length
                         == cluster.nodes().size());
-        // It makes room where it can, so somebody else has to take that too.
+        // It frees files where it can, so somebody else has to take those too.
         for (int i = 0; i < 100 && !cluster.hasExited(full); i++) {
-            cluster.smallDisk(full).leaveFree(0);
+            cluster.smallDisk(full).allowNoMoreFiles();
             awaitRoomOnAllBut(full);
             fillLog();
         }
 
         assertThat(cluster.awaitEnded(full)).isEqualTo(HALTED);
 
-        assertThat(cluster.log(full))
-                .contains("node " + full + " halts: the Raft log cannot be written")
-                .contains("No space left on device");
+        assertThat(cluster.log(full)).contains("node " + full + " halts: ").contains("No space left on device");
         SCENARIO.recorder().awaitFurtherAnswers(100);
+        cluster.smallDisk(full).allowMoreFiles();
         cluster.smallDisk(full).leaveFree(0);
         assertRefusesToStart(full, "0 MiB of disk left");
         cluster.smallDisk(full).giveBack();

@@ -139,11 +139,6 @@ final class Scenario implements BeforeAllCallback, BeforeEachCallback, AfterEach
         return context.getRequiredTestClass().isAnnotationPresent(Nested.class);
     }
 
-    /** Ends the cluster now; the next test gets a new one. */
-    void discardCluster() {
-        closeCluster();
-    }
-
     TestCluster cluster() {
         return cluster;
     }

@@ -82,6 +82,9 @@ public interface Backlog {
     /** Returns the figures of the heap, in constant time. */
     Memory memory();
 
+    /** Returns whether applying this command may write chunks. Reads no state, and takes no lock. */
+    boolean isSpill(byte[] command);
+
     /** Returns what was wanted since the last call. Their number is bounded: a request that is left out is submitted again anyway. */
     List<Want> takeWants();
 

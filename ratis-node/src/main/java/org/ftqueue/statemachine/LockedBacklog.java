@@ -14,6 +14,11 @@ record LockedBacklog(Backlog backlog, Object lock) implements Backlog {
     }
 
     @Override
+    public boolean isSpill(byte[] command) {
+        return backlog.isSpill(command);
+    }
+
+    @Override
     public List<Want> takeWants() {
         synchronized (lock) {
             return backlog.takeWants();

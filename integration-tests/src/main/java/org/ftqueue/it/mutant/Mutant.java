@@ -56,6 +56,7 @@ public enum Mutant {
                         private CompletableFuture<AppendEntriesReplyProto> append(
                                 AppendEntriesRequestProto request,
                                 java.util.function.UnaryOperator<AppendEntriesReplyProto> told) {
+                            Timestamp arrived = Timestamp.currentTime();
                             return handover.inTurn(
                     """),
             new Patch(

@@ -17,7 +17,7 @@ import org.ftqueue.wire.SessionCodec;
 
 /**
  * Refuses what a leader or a majority has no room for, before it is in the log. One follower that is full must not keep the
- * others from working; it ends when its log cannot be written. Thread-safe.
+ * others from working; it protects itself with {@link FollowerSpace}. Thread-safe.
  *
  * <p>With little disk it refuses what adds to the state, near the end everything. The heap has two limits: at the first it
  * refuses what adds, at the second what takes memory in order to free it. Above the second limit only requests pass that make

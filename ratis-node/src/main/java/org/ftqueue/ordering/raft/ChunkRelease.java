@@ -6,7 +6,10 @@ import org.ftqueue.env.Clock;
 /**
  * Says what to do about chunks that the state needs no more and that kept snapshots still hold on disk. It takes two snapshots to
  * free them, and each snapshot needs a new entry. So an idle leader orders an empty one; a node that gets none gives up its older
- * snapshot. Unless the disk is short of room, no snapshot is written that is much longer than what it frees. Thread-safe.
+ * snapshot. Unless the disk is short of room, no snapshot is written that is much longer than what it frees.
+ *
+ * <p>On a disk that is short of room, the same goes for the log and for snapshots of a state that has shrunk, also without chunks.
+ * Pushes are refused then, so no entries may come that would make a snapshot due. Thread-safe.
  */
 final class ChunkRelease {
     static final long LOOK_SECONDS = 10;
@@ -37,10 +40,11 @@ final class ChunkRelease {
      *
      * @param chunkBytes  of chunks that only snapshots need
      * @param logBytes    that the next snapshot lets be purged
+     * @param staleBytes  of the log since the last snapshot, and by which the state has shrunk since then
      * @param heldBytes   of heap, about the length of the next snapshot
      * @param anythingNew whether an entry was applied since the last snapshot
      */
-    record Look(long chunkBytes, long logBytes, long heldBytes, boolean anythingNew) {}
+    record Look(long chunkBytes, long logBytes, long staleBytes, long heldBytes, boolean anythingNew) {}
 
     ChunkRelease(Clock clock) {
         this.clock = clock;
@@ -70,6 +74,12 @@ final class ChunkRelease {
     synchronized Step after(Look look, boolean need) {
         boolean anything = look.chunkBytes() > 0 || (freedChunks && look.logBytes() > SMALL_BYTES);
         boolean worth = anything && (need || look.chunkBytes() + look.logBytes() + SMALL_BYTES >= look.heldBytes());
+        if (need && !worth) {
+            idleLooks = 0;
+            freedChunks = false;
+            boolean frees = look.anythingNew() && look.staleBytes() >= Math.max(SMALL_BYTES, look.heldBytes());
+            return frees ? Step.SNAPSHOT : Step.DROP_OLDER_SNAPSHOT;
+        }
         if (!worth || look.anythingNew()) {
             idleLooks = 0;
             freedChunks = worth && look.chunkBytes() > 0;

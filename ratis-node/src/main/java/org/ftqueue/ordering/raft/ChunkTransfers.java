@@ -30,6 +30,7 @@ import org.ftqueue.ordering.raft.transfer.SpaceReport;
 /** Connects a node's {@link ChunkExchange} with its Raft server, its disk and its store. Thread-safe; no method blocks. */
 final class ChunkTransfers implements AutoCloseable {
     private static final long LOOK_MILLIS = 500;
+    private static final long DISCARD_MILLIS = 3_000;
 
     private final RaftGroupId group;
     private final StorageMaintenance storage;
@@ -61,9 +62,10 @@ final class ChunkTransfers implements AutoCloseable {
                 store,
                 this::ownSpace,
                 storage.disk()::spareBytes,
+                () -> Optional.ofNullable(storage.snapshots().latest()),
                 clock,
                 events);
-        new PeerServices(this::answer, exchange, pins).addTo(parameters);
+        new PeerServices(this::answer, exchange, pins, storage.followerSpace()).addTo(parameters);
         store.repairFrom(exchange::repair);
         storage.room().alsoRequire(exchange::majoritySpace);
     }
@@ -88,6 +90,14 @@ final class ChunkTransfers implements AutoCloseable {
     void begin(ScheduledExecutorService timer, BooleanSupplier leadsAtLevelThree) {
         Future<?> unused = timer.scheduleWithFixedDelay(
                 () -> look(leadsAtLevelThree.getAsBoolean()), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> unusedToo = timer.scheduleWithFixedDelay(this::makeSpace, 0, DISCARD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Only a cluster at level 3 has chunks, so the leader knows the message. */
+    private void makeSpace() {
+        if (shortage().isPresent() && !storage.chunks().isEmpty()) {
+            Future<?> unused = exchange.discardConsumed();
+        }
     }
 
     /** Does the periodic work now. Timer thread. */
@@ -113,7 +123,7 @@ final class ChunkTransfers implements AutoCloseable {
 
     /** Returns one line while this node cannot catch up for lack of free disk space. */
     Optional<String> shortage() {
-        return exchange.copyShortage();
+        return exchange.copyShortage().or(storage.followerSpace()::shortage);
     }
 
     /** Returns whether the leader is copying chunks to this node in order to add it. */

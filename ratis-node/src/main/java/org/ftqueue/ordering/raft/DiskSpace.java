@@ -2,7 +2,7 @@ package org.ftqueue.ordering.raft;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.ordering.raft.chunk.ChunkRoom;
@@ -28,15 +28,8 @@ final class DiskSpace {
     private final long sizeBytes;
     private final long keptBytes;
     private final LongSupplier freeBytes;
-    private final Supplier<Optional<Spilling>> spilling;
-
-    /**
-     * What a node with chunks has still to write.
-     *
-     * @param unwrittenBytes of chunks that wait for the disk
-     * @param heapBytes      the most that spills may add to them
-     */
-    record Spilling(long unwrittenBytes, long heapBytes) {}
+    private final LongSupplier unwrittenBytes;
+    private final Supplier<OptionalLong> spillableBytes;
 
     /** What the free space is enough for. */
     enum Level {
@@ -50,16 +43,23 @@ final class DiskSpace {
 
     /** Of a node without chunks. */
     DiskSpace(long sizeBytes, long keepFreeBytes, LongSupplier freeBytes) {
-        this(sizeBytes, keepFreeBytes, freeBytes, Optional::empty);
+        this(sizeBytes, keepFreeBytes, freeBytes, () -> 0, OptionalLong::empty);
     }
 
     /**
      * @param keepFreeBytes how much is to stay free, where that is less than an eighth of the disk
-     * @param freeBytes     asked each time
-     * @param spilling      asked each time; empty while the node has no chunks
+     * @param freeBytes     asked each time, as the next two
+     * @param unwrittenBytes of chunks that wait for the disk
+     * @param spillableBytes the most that spills may add to them; empty while the node has no chunks
      */
-    DiskSpace(long sizeBytes, long keepFreeBytes, LongSupplier freeBytes, Supplier<Optional<Spilling>> spilling) {
-        this.spilling = spilling;
+    DiskSpace(
+            long sizeBytes,
+            long keepFreeBytes,
+            LongSupplier freeBytes,
+            LongSupplier unwrittenBytes,
+            Supplier<OptionalLong> spillableBytes) {
+        this.unwrittenBytes = unwrittenBytes;
+        this.spillableBytes = spillableBytes;
         this.sizeBytes = sizeBytes;
         this.keptBytes = Math.min(keepFreeBytes, sizeBytes / SMALLEST_KEPT_SHARE);
         this.freeBytes = freeBytes;
@@ -67,12 +67,18 @@ final class DiskSpace {
 
     /** @param directory must exist */
     static DiskSpace of(Path directory, int keepFreeMebibytes) {
-        return of(directory, keepFreeMebibytes, Optional::empty);
+        return of(directory, keepFreeMebibytes, () -> 0, OptionalLong::empty);
     }
 
-    static DiskSpace of(Path directory, int keepFreeMebibytes, Supplier<Optional<Spilling>> spilling) {
+    static DiskSpace of(
+            Path directory, int keepFreeMebibytes, LongSupplier unwrittenBytes, Supplier<OptionalLong> spillableBytes) {
         File file = directory.toFile();
-        return new DiskSpace(file.getTotalSpace(), keepFreeMebibytes * MEBIBYTE, file::getUsableSpace, spilling);
+        return new DiskSpace(
+                file.getTotalSpace(),
+                keepFreeMebibytes * MEBIBYTE,
+                file::getUsableSpace,
+                unwrittenBytes,
+                spillableBytes);
     }
 
     Level level() {
@@ -85,18 +91,27 @@ final class DiskSpace {
         return freeBytes() - keptFromPushes();
     }
 
+    /** Returns whether pushes are refused, or soon will be. */
+    boolean isNearLimit() {
+        return pushableBytes() < keptBytes;
+    }
+
     private long keptFromPushes() {
         long forDraining = Math.min(MOST_FOR_DRAINING_BYTES, sizeBytes / SMALLEST_KEPT_SHARE);
-        return keptBytes
-                + spilling.get()
-                        .map(toWrite -> forDraining + toWrite.unwrittenBytes() + toWrite.heapBytes())
-                        .orElse(0L);
+        OptionalLong spillable = spillableBytes.get();
+        return spillable.isEmpty()
+                ? keptBytes
+                : keptBytes + forDraining + unwrittenBytes.getAsLong() + spillable.getAsLong();
     }
 
     /** Returns how much further chunks may take: all but what the log needs until the next snapshot. May be negative. */
     long spareBytes() {
-        long unwritten = spilling.get().map(Spilling::unwrittenBytes).orElse(0L);
-        return freeBytes() - unwritten - lastBytes() - logBytesInNeed();
+        return unclaimedBytes() - lastBytes() - logBytesInNeed();
+    }
+
+    /** Returns what is free once the waiting chunks are written. Takes no lock of the state. */
+    long unclaimedBytes() {
+        return freeBytes() - unwrittenBytes.getAsLong();
     }
 
     /** Returns the limits of the chunks. Their space comes back by whole files, so those of a small disk are small. */
@@ -123,8 +138,13 @@ final class DiskSpace {
     }
 
     /** What belongs to the log alone: a few entries, and the next piece of a segment. */
-    private long lastBytes() {
+    long lastBytes() {
         return keptBytes / 2;
+    }
+
+    /** Returns what no entry may take. It is for votes, the tables of chunk files and a small snapshot. */
+    long floorBytes() {
+        return lastBytes() / 4;
     }
 
     /** One line that says how little there is. */

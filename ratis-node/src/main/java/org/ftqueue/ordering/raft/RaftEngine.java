@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,8 +28,10 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Leadership;
+import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -69,6 +73,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ReplicatedStateMachine stateMachine;
     private final BiConsumer<String, Throwable> fatal;
     private final RaftMetrics metrics;
+    private final EventLog events;
     private final StorageMaintenance disk;
     private final EntryBatcher batcher;
     private final RatisStateMachine machine;
@@ -90,8 +95,10 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final SessionExpiry expiry;
     private final Pager pager;
 
-    /** Timer thread only, as the one below. */
+    /** Timer thread only, as the two below. */
     private final StallDetector stallDetector;
+
+    private final FullLeader fullLeader;
 
     private final ClosedDivision closed = new ClosedDivision();
 
@@ -144,6 +151,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.scans =
                 new ScanPacer(background, (task, nanos) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS), clock);
         this.stallDetector = new StallDetector(config.electionTimeoutMaxMillis());
+        this.fullLeader = new FullLeader(clock);
+        this.events = events;
         this.disk = new StorageMaintenance(
                 directory, config, self.id(), stateMachine, chunks, clock, metrics, events, this::halt);
         this.watch = new LeadershipWatch(
@@ -218,6 +227,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         disk.begin(machine, this::purgeLog, () -> timer.execute(this::lookAfterPause));
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, StallDetector.LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::handOverIfFull, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(pager::tick, 0, Pager.TICK_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(expiry::look, 1, 1, TimeUnit.SECONDS);
         transfers.begin(timer, this::leadsAtLevelThree);
@@ -319,6 +329,22 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             case ENTRY -> addEmptyEntry();
             case ELECTION -> stepDown.because("its first entry is not committed");
         }
+    }
+
+    private void handOverIfFull() {
+        NodeId self = raftMember.node();
+        List<NodeId> others = watch.accepting()
+                ? membership().members().stream()
+                        .map(Member::id)
+                        .filter(id -> !id.equals(self))
+                        .toList()
+                : List.of();
+        fullLeader.successor(!disk.room().forTime(), others).ifPresent(successor -> {
+            events.notice("node " + self + " asks " + successor + " to lead, since its own disk is full");
+            Future<?> unused = changes.handOver(
+                    new ClusterChange.HandOver(Optional.of(successor)),
+                    member -> CompletableFuture.completedFuture(true));
+        });
     }
 
     private void requireOpen(DivisionInfo division) {

@@ -121,14 +121,14 @@ final class SnapshotSchedule {
         return heldBytes.getAsLong() - Math.max(frozenHeldBytes, lastBytes);
     }
 
-    /** Makes a snapshot due, since it would free chunks. */
+    /** Makes a snapshot due, since it would free disk space. */
     synchronized void want() {
         wanted = true;
     }
 
     /** Returns what speaks for and against a snapshot that would free so many bytes of chunks. */
     synchronized ChunkRelease.Look forRelease(long freedBytes) {
-        return new ChunkRelease.Look(freedBytes, bytesBefore, heldBytes.getAsLong(), anythingNew);
+        return new ChunkRelease.Look(freedBytes, bytesBefore, bytes - growth(), heldBytes.getAsLong(), anythingNew);
     }
 
     /** The state is frozen: what is applied from now on counts for the next snapshot. */

@@ -19,8 +19,11 @@ final class SnapshotWriter {
     private final Listener listener;
     private final Executor thread;
 
-    /** Writer's thread only. */
+    /** Writer's thread only, as the next. */
     private boolean postponed;
+
+    /** The index of the last snapshot that was left as the only one. */
+    private long aloneIndex = -1;
 
     /** A state and the entry that it ends with; Raft's own entries count too. */
     record Cut(TermIndex at, ReplicatedStateMachine.Frozen state) {}
@@ -73,12 +76,13 @@ final class SnapshotWriter {
     }
 
     /**
-     * Sees to it, every few seconds, that snapshots do not keep chunks which the state needs no more. As {@link #look}.
+     * Sees to it, every few seconds, that snapshots do not keep chunks which the state needs no more, nor any space that a full
+     * disk needs. As {@link #look}.
      *
      * @param need there is little room on the disk
      */
-    void releaseChunks(boolean need) {
-        if ((store.hasChunks() || release.isUnfinished()) && release.isDue(need)) {
+    void releaseSpace(boolean need) {
+        if ((need || store.hasChunks() || release.isUnfinished()) && release.isDue(need)) {
             try {
                 thread.execute(() -> release(need));
             } catch (RejectedExecutionException closed) {
@@ -100,16 +104,23 @@ final class SnapshotWriter {
                     look(need);
                 }
                 case ENTRY -> listener.entryWanted();
-                case DROP_OLDER_SNAPSHOT -> {
-                    store.dropOlder();
-                    listener.neededBehind(store.latestIndex());
-                }
+                case DROP_OLDER_SNAPSHOT -> dropOlder();
             }
         } catch (IOException | RuntimeException e) {
             if (!listener.installing()) {
-                listener.failed("the chunks that it needs no more cannot be freed", e);
+                listener.failed("the files that it needs no more cannot be deleted", e);
             }
         }
+    }
+
+    private void dropOlder() throws IOException {
+        long latest = store.latestIndex();
+        if (latest != aloneIndex) {
+            store.dropOlder();
+            aloneIndex = latest;
+        }
+        // A follower that catches up may have kept the log last time.
+        listener.neededBehind(latest);
     }
 
     private void write() {

@@ -3,11 +3,13 @@ package org.ftqueue.ordering.raft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
@@ -29,7 +31,9 @@ final class StorageMaintenance implements AutoCloseable {
     private final BiConsumer<String, Throwable> halt;
     private final DiskSpace disk;
     private final ChunkStore chunks;
+    private final ReplicatedStateMachine state;
     private final AdmissionControl admission;
+    private final FollowerSpace followerSpace;
     private final SnapshotStore snapshots;
     private final SnapshotSchedule schedule;
     private final SnapshotWriter writer;
@@ -58,16 +62,18 @@ final class StorageMaintenance implements AutoCloseable {
         this.events = events;
         this.halt = halt;
         this.chunks = chunks;
+        this.state = state;
         // The directory itself is made when the node really starts.
         this.disk = DiskSpace.of(
                 directory.getParent(),
                 config.keepFreeMebibytes(),
-                () -> chunks.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new DiskSpace.Spilling(chunks.unwrittenBytes(), state.heldBytes())));
+                chunks::unwrittenBytes,
+                () -> chunks.isEmpty() ? OptionalLong.empty() : OptionalLong.of(state.heldBytes()));
         chunks.limitTo(disk.forChunks());
         this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, events);
+        this.followerSpace = new FollowerSpace(self, disk, this::spills, clock, events);
         this.snapshots = new SnapshotStore(disk, chunks, installed -> {
+            noteState();
             metrics.snapshotInstalled();
             events.snapshotInstalled(installed.getIndex(), installed.getFile().getFileSize());
         });
@@ -84,6 +90,22 @@ final class StorageMaintenance implements AutoCloseable {
         return admission;
     }
 
+    FollowerSpace followerSpace() {
+        return followerSpace;
+    }
+
+    private boolean spills(LogEntryProto entry) {
+        return EntryInPlace.decode(entry.getStateMachineLogEntry().getLogData()).envelopes().stream()
+                .anyMatch(envelope -> envelope.kind() == Envelope.Kind.BACKLOG
+                        && state.backlog().isSpill(envelope.command()));
+    }
+
+    /** In this order, so that an entry that is applied in between is counted twice rather than not at all. */
+    private void noteState() {
+        long index = state.deliveredIndex();
+        followerSpace.applied(index, state.backlog().memory().movableBytes());
+    }
+
     SnapshotStore snapshots() {
         return snapshots;
     }
@@ -95,10 +117,10 @@ final class StorageMaintenance implements AutoCloseable {
     /**
      * Opens the chunks, before the log and the snapshots are opened.
      *
-     * @throws IOException also if there is not even room for the log
+     * @throws IOException also if there is not even room for a vote
      */
     void open() throws IOException {
-        if (disk.level() == DiskSpace.Level.NONE) {
+        if (disk.freeBytes() < disk.floorBytes() / 4) {
             throw new IOException("it has " + disk.describe() + "; make room on the disk of " + directory);
         }
         chunks.open();
@@ -113,12 +135,14 @@ final class StorageMaintenance implements AutoCloseable {
     void begin(RatisStateMachine ofState, LongConsumer purgeLog, Runnable addEntry) throws IOException {
         mark = AppliedMarkWriter.start(ofState.directory(), ofState::appliedIndex);
         machine = ofState;
+        noteState();
         emptyEntry = addEntry;
         purge = purgeLog;
     }
 
     /** An entry was applied. Apply thread, which holds no lock; it waits here while the writer of chunks is behind. */
     void applied(int entryBytes) {
+        noteState();
         schedule.applied(entryBytes);
         lookForSnapshot();
         chunks.awaitWriter();
@@ -131,7 +155,7 @@ final class StorageMaintenance implements AutoCloseable {
         chunks.look();
         schedule.last(snapshots.latestBytes());
         lookForSnapshot();
-        writer.releaseChunks(disk.level() != DiskSpace.Level.ENOUGH);
+        writer.releaseSpace(disk.isNearLimit());
     }
 
     private void lookForSnapshot() {

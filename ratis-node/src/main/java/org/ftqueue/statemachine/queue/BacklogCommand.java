@@ -150,6 +150,12 @@ sealed interface BacklogCommand {
         return command;
     }
 
+    /** Returns whether these are the bytes of a command that makes chunks. */
+    static boolean isSpill(byte[] bytes) {
+        int opcode = bytes.length > Integer.BYTES ? bytes[Integer.BYTES] : 0;
+        return opcode == SPILL || opcode == SPILL_BODIES || opcode == SPILL_GROUP;
+    }
+
     /** Writes one element of a list. */
     @FunctionalInterface
     interface Writing<T> {

@@ -18,6 +18,11 @@ record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) implement
     }
 
     @Override
+    public boolean isSpill(byte[] command) {
+        return BacklogCommand.isSpill(command);
+    }
+
+    @Override
     public List<Want> takeWants() {
         return queues.wants().take();
     }

@@ -28,6 +28,7 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.rpc.LogPins;
+import org.ftqueue.ordering.raft.rpc.LogSpace;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
 import org.ftqueue.ordering.raft.rpc.SnapshotChunks;
@@ -208,7 +209,7 @@ class ChunksBeforeSnapshotTest {
                 directory.resolve("n" + node),
                 own,
                 firstElectionMillis,
-                new PeerServices(echo, new Played(), pins)));
+                new PeerServices(echo, new Played(), pins, LogSpace.UNLIMITED)));
         return servers.get(servers.size() - 1);
     }
 

@@ -3,7 +3,7 @@ package org.ftqueue.ordering.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.raft.DiskSpace.MEBIBYTE;
 
-import java.util.Optional;
+import java.util.OptionalLong;
 import org.ftqueue.ordering.raft.DiskSpace.Level;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,8 @@ class DiskSpaceTest {
                 100_000 * MEBIBYTE,
                 64 * MEBIBYTE,
                 () -> free,
-                () -> Optional.of(new DiskSpace.Spilling(10 * MEBIBYTE, 30 * MEBIBYTE)));
+                () -> 10 * MEBIBYTE,
+                () -> OptionalLong.of(30 * MEBIBYTE));
 
         assertThat(level(disk, 552)).isEqualTo(Level.ENOUGH);
         assertThat(disk.forChunks().isShort().getAsBoolean()).isFalse();

@@ -43,8 +43,9 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     private final ChunkStore chunks = new ChunkStore(disk, ChunkStore.Listener.NONE);
     private final DiskSpace room = new DiskSpace(1L << 40, 64L << 20, () -> 1L << 39);
     private final SnapshotStore snapshots = new SnapshotStore(room, chunks, installed -> {});
+    private long heldBytes;
     private final SnapshotSchedule schedule =
-            new SnapshotSchedule(RaftConfig.DEFAULT, room, 0, () -> 0, chunks::bytes, clock);
+            new SnapshotSchedule(RaftConfig.DEFAULT, room, 0, () -> heldBytes, chunks::bytes, clock);
     private final SnapshotWriter writer = new SnapshotWriter(schedule, snapshots, clock, Runnable::run, this);
     private final List<String> wrong = new CopyOnWriteArrayList<>();
 
@@ -170,10 +171,43 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     @Test
     void aLargeSnapshotIsWrittenForASmallChunkOnlyOnAFullDisk() {
         ChunkRelease release = new ChunkRelease(clock);
-        ChunkRelease.Look look = new ChunkRelease.Look(30_000, 1 << 20, 30 << 20, true);
+        ChunkRelease.Look look = new ChunkRelease.Look(30_000, 1 << 20, 0, 30 << 20, true);
 
         assertThat(release.after(look, false)).isEqualTo(ChunkRelease.Step.NONE);
         assertThat(release.after(look, true)).isEqualTo(ChunkRelease.Step.SNAPSHOT);
+    }
+
+    @Test
+    void aFullDiskWithoutChunksGetsBackTheSnapshotsAndTheLogOfADrainedState() throws IOException {
+        heldBytes = 20 << 20;
+        apply(needed);
+        snapshot();
+        apply(needed);
+        snapshot();
+        heldBytes = 0;
+        apply(needed);
+        idleFor(60, false);
+        assertThat(snapshots.latestIndex()).isEqualTo(applied - 1);
+
+        idleFor(4, true);
+
+        assertThat(listsOnDisk()).hasSize(1);
+        assertThat(snapshots.latestIndex()).isEqualTo(applied);
+        assertThat(purged).isEqualTo(applied);
+    }
+
+    @Test
+    void aFullDiskGetsNoSnapshotThatWritesMoreThanItFrees() throws IOException {
+        heldBytes = 20 << 20;
+        apply(needed);
+        snapshot();
+        heldBytes = 15 << 20;
+        apply(needed);
+
+        idleFor(60, true);
+
+        assertThat(snapshots.latestIndex()).isEqualTo(applied - 1);
+        assertThat(purged).isEqualTo(applied - 1);
     }
 
     @Test
@@ -208,9 +242,13 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     }
 
     private void idleFor(int seconds) throws IOException {
+        idleFor(seconds, false);
+    }
+
+    private void idleFor(int seconds, boolean shortOfSpace) throws IOException {
         for (int second = 0; second < seconds; second++) {
             clock.advance(Duration.ofSeconds(1));
-            writer.releaseChunks(false);
+            writer.releaseSpace(shortOfSpace);
             chunks.sweep();
         }
     }

@@ -279,6 +279,16 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         sweeper.discardCopies(dead);
     }
 
+    /**
+     * Deletes these chunks unless a hold keeps them, even if a snapshot of this node lists them. Passes over all chunks, and blocks.
+     *
+     * @param dead whether a committed state has let go of the chunk
+     */
+    public void discard(Predicate<ChunkName> dead) throws IOException {
+        requireWritable();
+        sweeper.discardAll(dead);
+    }
+
     /** Keeps the chunks up to this number from {@link #discardCopies}, since a snapshot that is being installed may list them. */
     public void keepThrough(long number) {
         sweeper.keepThrough(number);

@@ -64,9 +64,18 @@ final class Sweeper {
      * its log makes one of them later, that is written again. Blocks.
      */
     void discardCopies(Predicate<ChunkName> dead) throws IOException {
+        discard(place -> dead.test(place.name()) && forgetCopy(place));
+    }
+
+    /** As {@link #discardCopies}, but also those that this node's own state and snapshots name. */
+    void discardAll(Predicate<ChunkName> dead) throws IOException {
+        discard(place -> dead.test(place.name()) && forgetUnlessHeld(place));
+    }
+
+    private void discard(Predicate<Place> forgets) throws IOException {
         boolean any = false;
         for (Place place : index.places()) {
-            any |= dead.test(place.name()) && forgetCopy(place);
+            any |= forgets.test(place);
         }
         if (any) {
             // The open file may be one of them.
@@ -78,11 +87,7 @@ final class Sweeper {
 
     private boolean forgetCopy(Place place) {
         synchronized (holds) {
-            boolean copy = place.name().number() > lastOwn;
-            if (copy) {
-                forgetUnlessHeld(place);
-            }
-            return copy;
+            return place.name().number() > lastOwn && forgetUnlessHeld(place);
         }
     }
 
@@ -149,12 +154,15 @@ final class Sweeper {
         return !newer && !listed;
     }
 
-    private void forgetUnlessHeld(Place place) {
+    /** Returns whether it is forgotten. */
+    private boolean forgetUnlessHeld(Place place) {
         ChunkName name = place.name();
         synchronized (holds) {
-            if (holds.values().stream().noneMatch(held -> held.test(name))) {
+            boolean free = holds.values().stream().noneMatch(held -> held.test(name));
+            if (free) {
                 index.remove(place);
             }
+            return free;
         }
     }
 

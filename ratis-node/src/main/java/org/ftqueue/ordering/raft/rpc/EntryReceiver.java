@@ -2,6 +2,7 @@ package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -11,21 +12,24 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.Timestamp;
 
 /**
  * Passes a leader's entries to Ratis so that the members in force remain those of the log, and acknowledges only entries that are on
- * disk while the leader's term lasts. Thread-safe.
+ * disk while the leader's term lasts. Refuses entries for which the disk has no space. Thread-safe.
  */
 final class EntryReceiver {
     private final RaftServer server;
     private final Handover handover;
+    private final LogSpace space;
 
     /** The newest term that is known to survive a power cut. Changed by one request at a time. */
     private volatile long syncedTerm = -1;
 
-    EntryReceiver(RaftServer server, Handover handover) {
+    EntryReceiver(RaftServer server, Handover handover, LogSpace space) {
         this.server = server;
         this.handover = handover;
+        this.space = space;
     }
 
     /** Appends the entries after those of earlier requests. A heartbeat passes at once. */
@@ -33,20 +37,56 @@ final class EntryReceiver {
         if (request.getEntriesCount() == 0) {
             return handover.heartbeat(request);
         }
+        Timestamp arrived = Timestamp.currentTime();
         return handover.inTurn(
                 request.getServerRequest(),
                 request.getLeaderTerm(),
-                division -> appendMissing(division.getRaftLog(), request)
+                division -> appendOrRefuse(division, request, arrived)
                         .thenApply(reply -> acknowledge(division, request, reply)));
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> appendOrRefuse(
+            RaftServer.Division division, AppendEntriesRequestProto request, Timestamp arrived) throws IOException {
+        RaftLog log = division.getRaftLog();
+        AppendEntriesRequestProto missing = withoutStoredEntries(log, request);
+        Optional<String> refusal = mayBeAppended(division, missing)
+                ? space.refuseEntries(missing.getEntriesList(), missing.getLeaderCommit())
+                : Optional.empty();
+        return refusal.isPresent() ? refuse(missing, refusal.get(), arrived) : appendMissing(log, missing);
+    }
+
+    /** Ratis rejects the entries of a former leader, and those that would leave a gap, as all do that follow a refused request. */
+    private static boolean mayBeAppended(RaftServer.Division division, AppendEntriesRequestProto missing) {
+        return missing.getEntriesCount() > 0
+                && missing.getLeaderTerm() >= division.getInfo().getCurrentTerm()
+                && (!missing.hasPreviousLog()
+                        || missing.getEntries(0).getIndex()
+                                <= division.getRaftLog().getNextIndex());
+    }
+
+    /**
+     * Passes the request on as a heartbeat, so that this node follows the leader and applies what it has. Fails unless Ratis itself
+     * rejects that. The delay is part of the turn, so replies stay in order.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> refuse(
+            AppendEntriesRequestProto missing, String why, Timestamp arrived) throws IOException {
+        AppendEntriesRequestProto.Builder heartbeat = missing.toBuilder().clearEntries();
+        if (!missing.hasPreviousLog()) {
+            // Ratis would commit entry 0 unchecked.
+            heartbeat.setLeaderCommit(RaftLog.INVALID_LOG_INDEX);
+        }
+        return server.appendEntriesAsync(heartbeat.build())
+                .thenCompose(reply -> reply.getResult() == AppendResult.SUCCESS
+                        ? LogSpace.refusal(why, arrived.elapsedTimeMs())
+                        : CompletableFuture.completedFuture(reply));
     }
 
     /**
      * Ratis drops all configurations from a request's first index on, adds those of the request, and then appends. That goes wrong if
      * the log has these entries already and keeps later ones, and if the append truncates the log, which drops the added ones again.
      */
-    private CompletableFuture<AppendEntriesReplyProto> appendMissing(RaftLog log, AppendEntriesRequestProto request)
+    private CompletableFuture<AppendEntriesReplyProto> appendMissing(RaftLog log, AppendEntriesRequestProto missing)
             throws IOException {
-        AppendEntriesRequestProto missing = withoutStoredEntries(log, request);
         boolean truncates =
                 missing.getEntriesCount() > 0 && missing.getEntries(0).getIndex() < log.getNextIndex();
         if (!truncates || missing.getEntriesList().stream().noneMatch(LogEntryProto::hasConfigurationEntry)) {

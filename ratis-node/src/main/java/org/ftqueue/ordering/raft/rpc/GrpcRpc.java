@@ -58,8 +58,8 @@ public final class GrpcRpc implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            services = (GrpcServicesImpl) super.newRaftServerRpc(
-                    RaftRuleCheck.ifWanted(RatisGuard.around(server, added.chunks()), self.events()));
+            services = (GrpcServicesImpl)
+                    super.newRaftServerRpc(RaftRuleCheck.ifWanted(RatisGuard.around(server, added), self.events()));
             return signing(services, server);
         }
 

@@ -15,7 +15,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
  *
  * @param messages answers what other nodes send with {@link PeerMessages}
  */
-public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins) {
+public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space) {
     private static final String KEY = "ftq.services";
 
     /** Answers the messages of other nodes. Called on a thread of the transport, several at once; may block. */
@@ -37,7 +37,8 @@ public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pi
                     throw new IOException(RaftPeerId.valueOf(header.getReplyId()) + " takes only requests of Raft");
                 },
                 SnapshotChunks.NONE,
-                new LogPins());
+                new LogPins(),
+                LogSpace.UNLIMITED);
     }
 
     /** Adds them to the parameters of a Raft server, which {@link RecipientCheck#parameters} has made. */

@@ -17,16 +17,16 @@ final class RatisGuard implements PeerCalls {
     private final EntryReceiver entries;
     private final SnapshotReceiver snapshots;
 
-    private RatisGuard(RaftServer server, SnapshotChunks chunks) {
+    private RatisGuard(RaftServer server, PeerServices services) {
         Handover handover = new Handover(server);
         this.server = server;
-        this.entries = new EntryReceiver(server, handover);
-        this.snapshots = new SnapshotReceiver(server, handover, chunks);
+        this.entries = new EntryReceiver(server, handover, services.space());
+        this.snapshots = new SnapshotReceiver(server, handover, services.chunks(), services.space());
     }
 
     /** Returns the server as its transport must see it. Call it once for each server. */
-    static RaftServer around(RaftServer server, SnapshotChunks chunks) {
-        return new RatisGuard(server, chunks).before(server);
+    static RaftServer around(RaftServer server, PeerServices services) {
+        return new RatisGuard(server, services).before(server);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -32,14 +33,16 @@ final class SnapshotReceiver {
     private final RaftServer server;
     private final Handover handover;
     private final SnapshotChunks chunks;
+    private final LogSpace space;
 
     /** The end of the last snapshot that was installed since the start; null if none was. */
     private volatile @Nullable TermIndex installed;
 
-    SnapshotReceiver(RaftServer server, Handover handover, SnapshotChunks chunks) {
+    SnapshotReceiver(RaftServer server, Handover handover, SnapshotChunks chunks, LogSpace space) {
         this.server = server;
         this.handover = handover;
         this.chunks = chunks;
+        this.space = space;
     }
 
     /** Stores the part after earlier entries and parts, and blocks until then. The last part installs the snapshot. */
@@ -70,6 +73,11 @@ final class SnapshotReceiver {
                 deleteTransfers(division);
             }
             settleLog(division, end);
+            Optional<String> refusal = space.refuseSnapshotPart(part.getSerializedSize());
+            if (refusal.isPresent()) {
+                deleteTransfers(division);
+                return LogSpace.refusal(refusal.get(), 0);
+            }
         }
         InstallSnapshotRequestProto.Builder bytes = part.toBuilder().clearLastRaftConfigurationLogEntryProto();
         bytes.getSnapshotChunkBuilder().setDone(false);

@@ -57,7 +57,7 @@ public final class TcpRpcType implements RpcType, ServerFactory {
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
         return new TcpRaftRpc(
-                RaftRuleCheck.ifWanted(RatisGuard.around(server, services.chunks()), self.events()),
+                RaftRuleCheck.ifWanted(RatisGuard.around(server, services), self.events()),
                 this,
                 self,
                 security,

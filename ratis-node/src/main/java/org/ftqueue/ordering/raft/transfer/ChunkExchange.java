@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
@@ -29,6 +31,7 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     private final Peers peers;
     private final ChunkStore store;
     private final Supplier<SpaceReport> ownSpace;
+    private final Supplier<Optional<SnapshotInfo>> ownSnapshot;
     private final Clock clock;
     private final EventLog events;
     private final ChunkServer server;
@@ -38,6 +41,8 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     private final Joiners joiners;
     private final FollowerReports reports;
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("chunk-peers"));
+
+    private final AtomicBoolean discarding = new AtomicBoolean();
 
     /** The followers to which this leader is copying. */
     private final Map<CopyRounds, RaftPeerId> copies = new ConcurrentHashMap<>();
@@ -50,17 +55,20 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
      *
      * @param ownSpace   what this node tells its leader
      * @param spareBytes how much further chunks may take of its disk, beside those that wait to be written
+     * @param ownSnapshot returns its newest snapshot; empty if it has none
      */
     public ChunkExchange(
             Peers peers,
             ChunkStore store,
             Supplier<SpaceReport> ownSpace,
             LongSupplier spareBytes,
+            Supplier<Optional<SnapshotInfo>> ownSnapshot,
             Clock clock,
             EventLog events) {
         this.peers = peers;
         this.store = store;
         this.ownSpace = ownSpace;
+        this.ownSnapshot = ownSnapshot;
         this.clock = clock;
         this.events = events;
         this.server = new ChunkServer(store);
@@ -96,6 +104,12 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
                 report.joining().forEach(joiners::admit);
             }
             return ownSpace.get().encode();
+        }
+        if (request instanceof Messages.Listing listing && member) {
+            Optional<SnapshotInfo> snapshot = ownSnapshot.get();
+            return ConsumedChunks.answer(
+                            listing, snapshot.isEmpty() ? ChunkList.EMPTY : CopyRounds.listOf(snapshot.get()))
+                    .encode();
         }
         throw new IOException(caller + " is not a member of the cluster, as far as " + peers.self() + " knows");
     }
@@ -193,6 +207,32 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     /** Returns one line while this node cannot catch up for lack of free disk space. Does not block. */
     public Optional<String> copyShortage() {
         return space.shortage();
+    }
+
+    /**
+     * Deletes the chunks that the leader's snapshot no longer lists; see {@link ConsumedChunks}. Call it every few seconds while this
+     * node has no space to catch up. Does not block.
+     *
+     * @return completes when that is done, has failed or was left out; never exceptionally
+     */
+    public CompletableFuture<Void> discardConsumed() {
+        Optional<RaftPeer> leader = peers.others().stream()
+                .filter(peer -> peers.isLeader(peer.getId()))
+                .findAny();
+        if (leader.isEmpty() || discarding.getAndSet(true)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        ConsumedChunks.discard(store, peers, leader.get());
+                    } catch (IOException | RuntimeException unreachableOrReported) {
+                        // The next call asks again. The store itself reports a failure of the disk.
+                    } finally {
+                        discarding.set(false);
+                    }
+                },
+                threads);
     }
 
     @Override

@@ -140,7 +140,7 @@ final class CopyRounds {
         }
     }
 
-    private static ChunkList listOf(SnapshotInfo info) throws IOException {
+    static ChunkList listOf(SnapshotInfo info) throws IOException {
         return new SnapshotFile(info.getFiles().get(0).getPath(), info.getTerm(), info.getIndex()).chunks();
     }
 

@@ -18,7 +18,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Asks the followers, on the leader, how much free disk space they have. A follower whose disk is full ends, so pushes must stop while a
+ * Asks the followers, on the leader, how much free disk space they have. A follower whose disk is full accepts no entries, so pushes must stop while a
  * majority still has space for draining. Producers can fill that space between two reports, so each report allows only so many bytes.
  * Thread-safe.
  */

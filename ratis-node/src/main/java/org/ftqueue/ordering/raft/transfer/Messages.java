@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -21,6 +22,7 @@ final class Messages {
     private static final int FETCH = 1;
     private static final int PULL = 2;
     private static final int REPORT = 3;
+    private static final int LISTING = 4;
 
     private Messages() {}
 
@@ -50,6 +52,43 @@ final class Messages {
 
     /** Tells a member which nodes are being added, and asks for its free space. The answer is a {@link SpaceReport}. */
     record Report(List<RaftPeerId> joining) implements Request {}
+
+    /** Asks which chunks the newest snapshot of a node lists, from this number on. The answer is {@link Listed}. */
+    record Listing(long firstNumber) implements Request {}
+
+    /**
+     * Says which chunks of a range a snapshot lists.
+     *
+     * @param range   ends no later than with the last chunk that the state had made; may be empty
+     * @param numbers has a bit for each listed chunk; bit 0 stands for the first number of the range
+     */
+    record Listed(Range range, BitSet numbers) {
+        boolean isDead(ChunkName name) {
+            return range.contains(name) && !numbers.get((int) (name.number() - range.first()));
+        }
+
+        ByteString encode() throws IOException {
+            ByteString.Output bytes = ByteString.newOutput();
+            DataOutputStream out = new DataOutputStream(bytes);
+            byte[] bits = numbers.toByteArray();
+            out.writeLong(range.first());
+            out.writeLong(range.last());
+            out.writeInt(bits.length);
+            out.write(bits);
+            return bytes.toByteString();
+        }
+
+        static Listed decode(ByteString answer) throws IOException {
+            DataInputStream in = new DataInputStream(answer.newInput());
+            Range range = new Range(readNumber(in), in.readLong());
+            if (range.last() >= range.first() && range.last() - range.first() >= ConsumedChunks.MOST_NUMBERS) {
+                throw new IOException("an answer covers too many numbers of chunks: " + range);
+            }
+            byte[] bits = new byte[atMost(in.readInt(), ConsumedChunks.MOST_NUMBERS / Byte.SIZE, "length of a bitmap")];
+            in.readFully(bits);
+            return new Listed(range, BitSet.valueOf(bits));
+        }
+    }
 
     /** Where a {@link Pull} stands in catching up. Its place in this list is its byte. */
     enum Stage {
@@ -109,6 +148,9 @@ final class Messages {
             for (RaftPeerId node : report.joining()) {
                 out.writeUTF(node.toString());
             }
+        } else if (request instanceof Listing listing) {
+            out.writeByte(LISTING);
+            out.writeLong(listing.firstNumber());
         }
         return bytes.toByteString();
     }
@@ -134,6 +176,7 @@ final class Messages {
                             new Range(in.readLong(), in.readLong()),
                             readLength(in));
                 case REPORT -> new Report(readIds(in));
+                case LISTING -> new Listing(readNumber(in));
                 default -> throw new IOException("a message of type " + type + " is not known here");
             };
         } catch (EOFException e) {
@@ -147,6 +190,14 @@ final class Messages {
             throw new IOException("the length of a snapshot in a message is " + bytes + "; it must not be negative");
         }
         return bytes;
+    }
+
+    private static long readNumber(DataInputStream in) throws IOException {
+        long number = in.readLong();
+        if (number < 1) {
+            throw new IOException("the number of a chunk in a message is " + number + "; it must be positive");
+        }
+        return number;
     }
 
     private static Stage readStage(DataInputStream in) throws IOException {

@@ -33,10 +33,20 @@ public final class PlayedPeers {
 
     /** @param guarded false: the requests reach Ratis without the {@link RatisGuard} */
     public PlayedPeers(RaftServer.Division division, boolean guarded) {
+        this(division, guarded, LogSpace.UNLIMITED);
+    }
+
+    /** Plays towards a guarded server whose disk has this space. */
+    public PlayedPeers(RaftServer.Division division, LogSpace space) {
+        this(division, true, space);
+    }
+
+    private PlayedPeers(RaftServer.Division division, boolean guarded, LogSpace space) {
+        PeerServices services =
+                new PeerServices(PeerServices.none().messages(), SnapshotChunks.NONE, new LogPins(), space);
         RaftServer ratis = division.getRaftServer();
         this.division = division;
-        this.server =
-                RaftRuleCheck.around(guarded ? RatisGuard.around(ratis, SnapshotChunks.NONE) : ratis, violations::add);
+        this.server = RaftRuleCheck.around(guarded ? RatisGuard.around(ratis, services) : ratis, violations::add);
     }
 
     /** What the check has reported so far. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,39 @@ class CopySpaceTest {
         List<ChunkName> kept = new ArrayList<>(OLD.subList(0, 3));
         kept.addAll(NEW);
         assertThat(n3.store.names()).isEqualTo(kept);
+    }
+
+    @Test
+    void aFullFollowerDeletesItsOwnChunksThatWereConsumedAndThenCatchesUp() throws IOException {
+        n3.diskBytes = 10L * LENGTH;
+        copy(OLD);
+        n3.store.require(new ChunkList(8, OLD));
+        List<ChunkName> alive = new ArrayList<>(OLD.subList(7, 8));
+        alive.addAll(NEW);
+        assertThatThrownBy(() -> copy(alive)).hasMessage(NO_SPACE);
+
+        n3.exchange.discardConsumed().join();
+        n3.store.sweep();
+
+        group.catchUp("n3");
+        assertThat(n3.store.names()).isEqualTo(alive);
+    }
+
+    @Test
+    void itKeepsWhatIsListedHeldOrNewerThanTheSnapshotOfTheLeader() throws IOException {
+        long far = 3L * ConsumedChunks.MOST_NUMBERS;
+        List<ChunkName> later = names(far, far + 2, 100);
+        n3.put(OLD.subList(0, 3));
+        n3.put(later);
+        n3.exchange.discardConsumed().join();
+        assertThat(n3.store.names()).as("the leader has no snapshot").hasSize(6);
+        group.snapshot(List.of(OLD.get(1), later.get(1)));
+        ChunkStore.Hold backup = n3.store.hold(new ChunkList(3, OLD.subList(2, 3)));
+
+        n3.exchange.discardConsumed().join();
+
+        assertThat(n3.store.names()).containsExactly(OLD.get(1), OLD.get(2), later.get(1), later.get(2));
+        backup.close();
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -193,6 +194,7 @@ final class PlayedGroup implements AutoCloseable {
                     store,
                     () -> report,
                     () -> diskBytes - store.figures().fileBytes() - store.unwrittenBytes(),
+                    () -> Optional.ofNullable(newest),
                     clock,
                     new EventLog(new NodeId(id)));
             store.open();

@@ -37,7 +37,7 @@ record LagCheck(Supplier<ClusterView> look) implements Check {
                 ? warning(
                         status.id().value(),
                         found,
-                        "check again; if the node does not catch up, its disk or its network is too slow")
+                        "check again; if the node does not catch up, its disk is full or too slow, or its network is too slow")
                 : ok(status.id().value(), found);
     }
 }

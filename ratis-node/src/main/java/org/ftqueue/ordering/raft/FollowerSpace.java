@@ -1,0 +1,149 @@
+package org.ftqueue.ordering.raft;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.env.Clock;
+import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.raft.rpc.LogSpace;
+
+/**
+ * Keeps a follower from filling its disk, which would end the node. Entries count with the chunks that applying them may write.
+ *
+ * <p>While the other nodes commit without this one, it leaves {@link DiskSpace#lastBytes} free. When their commit index stands still,
+ * the quorum may need it, so it uses that reserve down to {@link DiskSpace#floorBytes}. The requests themselves show which is the
+ * case, so this works with a leader of any release. Thread-safe.
+ */
+final class FollowerSpace implements LogSpace {
+    /** If the others have committed nothing without this node for so long, they may be waiting for it. */
+    static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A leader repeats what was refused. If it does not, it is copying chunks, or there is no leader. */
+    static final long REPORTED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final NodeId self;
+    private final DiskSpace disk;
+    private final Predicate<LogEntryProto> spills;
+    private final Clock clock;
+    private final EventLog events;
+
+    /** The requests that are not applied yet, oldest first. */
+    private final Deque<Accepted> unapplied = new ArrayDeque<>();
+
+    private long unappliedBytes;
+    private int unappliedWithSpills;
+    private long movableBytes;
+    private long highestCommit = -1;
+    private long overtakenNanos;
+    private boolean refusing;
+    private long refusedNanos;
+    private boolean logged;
+
+    private record Accepted(long lastIndex, long bytes, boolean maySpill) {}
+
+    /** @param spills whether applying an entry of the state machine may write chunks; asked only when space is short */
+    FollowerSpace(NodeId self, DiskSpace disk, Predicate<LogEntryProto> spills, Clock clock, EventLog events) {
+        this.self = self;
+        this.disk = disk;
+        this.spills = spills;
+        this.clock = clock;
+        this.events = events;
+        this.overtakenNanos = clock.monotonicNanos() - STANDSTILL_NANOS;
+    }
+
+    /**
+     * Notes how far the state is. Call it after each entry, and after a snapshot was loaded.
+     *
+     * @param movable the bytes of heap that spills could write to chunks now
+     */
+    synchronized void applied(long index, long movable) {
+        movableBytes = movable;
+        while (!unapplied.isEmpty() && unapplied.getFirst().lastIndex() <= index) {
+            count(unapplied.removeFirst(), -1);
+        }
+    }
+
+    @Override
+    public synchronized Optional<String> refuseEntries(List<LogEntryProto> entries, long leaderCommit) {
+        long first = entries.get(0).getIndex();
+        while (!unapplied.isEmpty() && unapplied.getLast().lastIndex() >= first) {
+            count(unapplied.removeLast(), -1);
+        }
+        boolean overtaken = isOvertaken(first, leaderCommit);
+        long bytes = 0;
+        boolean maySpill = false;
+        for (LogEntryProto entry : entries) {
+            bytes += entry.getSerializedSize();
+            maySpill |= entry.hasStateMachineLogEntry();
+        }
+        long left = disk.unclaimedBytes() - bytes;
+        long mostSpilledBytes = movableBytes + unappliedBytes + bytes;
+        if (left - mostSpilledBytes < disk.lastBytes()) {
+            maySpill = entries.stream().anyMatch(entry -> entry.hasStateMachineLogEntry() && spills.test(entry));
+            left -= maySpill || unappliedWithSpills > 0 ? mostSpilledBytes : 0;
+            if (left < (overtaken ? disk.lastBytes() : disk.floorBytes())) {
+                return refuse();
+            }
+        }
+        unapplied.addLast(new Accepted(first + entries.size() - 1, bytes, maySpill));
+        count(unapplied.getLast(), 1);
+        return accept(left);
+    }
+
+    private boolean isOvertaken(long firstLacked, long leaderCommit) {
+        long now = clock.monotonicNanos();
+        if (leaderCommit > highestCommit && leaderCommit >= firstLacked) {
+            overtakenNanos = now;
+        }
+        highestCommit = Math.max(highestCommit, leaderCommit);
+        return now - overtakenNanos < STANDSTILL_NANOS;
+    }
+
+    private void count(Accepted request, int sign) {
+        unappliedBytes += sign * request.bytes();
+        unappliedWithSpills += request.maySpill() ? sign : 0;
+    }
+
+    /** A snapshot replaces the log and the older snapshots, so it may take a part of what entries must leave. */
+    @Override
+    public synchronized Optional<String> refuseSnapshotPart(int bytes) {
+        return disk.unclaimedBytes() - bytes < disk.floorBytes() / 2 ? refuse() : Optional.empty();
+    }
+
+    private Optional<String> refuse() {
+        if (!logged) {
+            events.warning(line());
+        }
+        logged = true;
+        refusing = true;
+        refusedNanos = clock.monotonicNanos();
+        return Optional.of(line());
+    }
+
+    /** The log stays silent while the node only takes turns between refusing and using its reserve. */
+    private Optional<String> accept(long leftBytes) {
+        refusing = false;
+        if (logged && leftBytes >= disk.lastBytes() + disk.logBytesInNeed()) {
+            logged = false;
+            events.notice("node " + self + " accepts entries again");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns one line while this node refuses what its leader sends. */
+    synchronized Optional<String> shortage() {
+        return refusing && clock.monotonicNanos() - refusedNanos <= REPORTED_NANOS
+                ? Optional.of(line())
+                : Optional.empty();
+    }
+
+    private String line() {
+        return "node " + self + " has too little free disk space, and accepts no entries from the leader;"
+                + " it catches up when you free space on its disk, or when the items on it are consumed";
+    }
+}
