@@ -111,7 +111,9 @@ final class DiskSpace {
 
     /** Returns what is free once the waiting chunks are written. Takes no lock of the state. */
     long unclaimedBytes() {
-        return freeBytes() - unwrittenBytes.getAsLong();
+        // In this order, so that a chunk that is written in between is counted twice rather than not at all.
+        long unwritten = unwrittenBytes.getAsLong();
+        return freeBytes() - unwritten;
     }
 
     /** Returns the limits of the chunks. Their space comes back by whole files, so those of a small disk are small. */

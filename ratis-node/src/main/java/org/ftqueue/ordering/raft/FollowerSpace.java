@@ -26,6 +26,9 @@ final class FollowerSpace implements LogSpace {
     /** A leader repeats what was refused. If it does not, it is copying chunks, or there is no leader. */
     static final long REPORTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Ratis extends a segment by all that it has buffered, again for each entry, so the file can grow by twice a request. */
+    private static final int LOG_BYTES_FOR_A_BYTE = 2;
+
     private final NodeId self;
     private final DiskSpace disk;
     private final Predicate<LogEntryProto> spills;
@@ -81,7 +84,7 @@ final class FollowerSpace implements LogSpace {
             bytes += entry.getSerializedSize();
             maySpill |= entry.hasStateMachineLogEntry();
         }
-        long left = disk.unclaimedBytes() - bytes;
+        long left = disk.unclaimedBytes() - LOG_BYTES_FOR_A_BYTE * bytes;
         long mostSpilledBytes = movableBytes + unappliedBytes + bytes;
         if (left - mostSpilledBytes < disk.lastBytes()) {
             maySpill = entries.stream().anyMatch(entry -> entry.hasStateMachineLogEntry() && spills.test(entry));

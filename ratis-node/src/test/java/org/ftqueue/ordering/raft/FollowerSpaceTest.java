@@ -15,9 +15,9 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.observe.EventLog;
 import org.junit.jupiter.api.Test;
 
-/** The disk has a reserve of 32 MiB, and a floor of 8 MiB. */
+/** The disk has a reserve of 32 MiB, and a floor of 8 MiB. A push may take 1 MiB of the log. */
 class FollowerSpaceTest {
-    private static final ByteString PUSH = ByteString.copyFrom(new byte[(int) MEBIBYTE - 100]);
+    private static final ByteString PUSH = ByteString.copyFrom(new byte[(int) MEBIBYTE / 2 - 100]);
     private static final ByteString SPILL = ByteString.copyFromUtf8("spill");
 
     private final VirtualClock clock = new VirtualClock();
