@@ -77,7 +77,7 @@ class SqsPropertyTest {
         Run(long seed, Set<String> seen) {
             this.random = new Random(new Random(seed).nextLong());
             this.commands = new RandomSqs(random);
-            this.paging = new RandomPaging(random, seen);
+            this.paging = new RandomPaging(seed, seen);
             this.seen = seen;
             this.machine = newMachine();
         }
