@@ -97,7 +97,8 @@ final class AdmissionControl implements EntryBatcher.Admission {
                         : Optional.of(nothingThatAdds(heap.describe(usage.heldBytes())));
             case LITTLE -> Optional.of(nothingThatAdds(disk.describe()));
             case NONE ->
-                Optional.of(new Shortage("node " + self + " has " + disk.describe() + "; it orders nothing", true));
+                Optional.of(
+                        new Shortage("node " + self + " has " + disk.describe() + "; it rejects all requests", true));
         };
         boolean before = shortage.isPresent();
         shortage = now;
@@ -118,7 +119,7 @@ final class AdmissionControl implements EntryBatcher.Admission {
     }
 
     private Shortage nothingThatAdds(String why) {
-        return new Shortage("node " + self + " has " + why + "; it orders nothing that adds", false);
+        return new Shortage("node " + self + " has " + why + "; it rejects requests that add data", false);
     }
 
     /** Whether the log has room for an entry that only lets time go on. */

@@ -121,7 +121,7 @@ final class StorageMaintenance implements AutoCloseable {
      */
     void open() throws IOException {
         if (disk.freeBytes() < disk.floorBytes() / 4) {
-            throw new IOException("it has " + disk.describe() + "; make room on the disk of " + directory);
+            throw new IOException("it has " + disk.describe() + "; free some space on the disk of " + directory);
         }
         chunks.open();
     }

@@ -151,7 +151,7 @@ class AdmissionControlTest {
     @Test
     void withLittleDiskWhatAddsIsRefused() {
         freeMebibytes = 40;
-        assertRefused(ADDING, "node n1 has 40 MiB of disk left and keeps 64 free; it orders nothing that adds");
+        assertRefused(ADDING, "node n1 has 40 MiB of disk left and keeps 64 free; it rejects requests that add data");
         assertThat(admission.forTime()).isTrue();
 
         freeMebibytes = 64;
@@ -172,12 +172,12 @@ class AdmissionControlTest {
         heldMebibytes = 450;
         assertRefused(
                 ADDING,
-                "node n1 has 450 MiB of items, messages and answers in a heap of 1000; it orders nothing that adds");
+                "node n1 has 450 MiB of items, messages and answers in a heap of 1000; it rejects requests that add data");
 
         heldMebibytes = 600;
         assertRefused(
                 ADDING,
-                "node n1 has 600 MiB of items, messages and answers in a heap of 1000; it orders nothing that adds");
+                "node n1 has 600 MiB of items, messages and answers in a heap of 1000; it rejects requests that add data");
 
         heldMebibytes = 449;
         assertRefused(List.of(), "");

@@ -100,7 +100,7 @@ public final class PeerSecurity {
         }
         int first = caller.getInputStream().read();
         if (first < 0) {
-            throw new IOException("the caller has gone");
+            throw new IOException("the caller closed the connection");
         }
         ByteArrayInputStream read = new ByteArrayInputStream(new byte[] {(byte) first});
         if (Tls.isHandshake(first)) {
@@ -198,7 +198,8 @@ public final class PeerSecurity {
                 return new Link(plain, new Frames(plain.socket()));
             }
             String why = distrust.map(Throwable::getMessage)
-                    .orElse("there is no TLS handshake with it, " + e.getMessage() + "; has it a certificate?");
+                    .orElse("there is no TLS handshake with it, " + e.getMessage()
+                            + "; check that it has a certificate");
             tls.get().report("node " + peer + " at " + address + ": " + why);
             throw new IOException(address + ": " + why, e);
         }

@@ -132,7 +132,10 @@ class PeerSecurityTest {
     void aNodeWithTlsSaysThatTheOtherHasNone() throws IOException {
         assertThatThrownBy(() -> call(caller(), "n2", plain()))
                 .hasMessageContaining("there is no TLS handshake with it");
-        assertThat(logOfCaller).singleElement().asString().contains("node n1 at 127.0.0.1", "has it a certificate?");
+        assertThat(logOfCaller)
+                .singleElement()
+                .asString()
+                .contains("node n1 at 127.0.0.1", "check that it has a certificate");
     }
 
     @Test
