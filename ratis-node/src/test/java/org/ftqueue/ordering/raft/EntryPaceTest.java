@@ -12,10 +12,19 @@ class EntryPaceTest extends BatcherRig {
     private final EntryPace pace = new EntryPace(1, () -> roundTripNanos, () -> nanos);
     private long number;
 
+    private void pass(long moreNanos) {
+        long later = nanos + moreNanos;
+        nanos = later;
+    }
+
+    private void push(int bytes) {
+        batcher.add(request(1, ++number, bytes), outcome -> {});
+    }
+
     private void applyEntries(int count, long workMicros) {
         for (int i = 0; i < count; i++) {
             long sent = pace.sent();
-            nanos += roundTripNanos + 1_000 * workMicros;
+            pass(roundTripNanos + 1_000 * workMicros);
             pace.applied(sent);
         }
     }
@@ -42,7 +51,7 @@ class EntryPaceTest extends BatcherRig {
         applyEntries(200, 500);
         pace.sent();
         assertThat(pace.waitNanos()).isBetween(999_000L, 1_000_000L);
-        nanos += 1_000_000;
+        pass(1_000_000);
         assertThat(pace.waitNanos()).isNotPositive();
     }
 
@@ -58,7 +67,7 @@ class EntryPaceTest extends BatcherRig {
     void withDistantFollowersRequestsDoNotWaitForTheEntryInFlight() {
         learnDistance();
         for (int i = 0; i < 20; i++) {
-            add(request(1, ++number, 10));
+            push(10);
         }
         assertThat(submitted).hasSize(1 + EntryPace.MOST_PER_ROUND_TRIP);
         assertThat(batcher.pending()).isEqualTo(11);
@@ -71,15 +80,15 @@ class EntryPaceTest extends BatcherRig {
     void largeEntriesTakeNoMoreMemoryWithDistantFollowers() {
         learnDistance();
         for (int i = 0; i < 20; i++) {
-            add(request(1, ++number, LogEntryCodec.SOFT_LIMIT_BYTES));
+            push(LogEntryCodec.SOFT_LIMIT_BYTES);
         }
         assertThat(submitted).hasSize(3);
     }
 
     private void learnDistance() {
         roundTripNanos = 1_000_000;
-        add(request(1, ++number, 10));
-        nanos += roundTripNanos;
+        push(10);
+        pass(roundTripNanos);
         apply(take(), 1);
     }
 }
