@@ -12,7 +12,7 @@ class StreamTest {
     void whatNobodyWillTakeGivesItsMemoryBack() {
         EmbeddedChannel from = new EmbeddedChannel();
         EmbeddedChannel to = new EmbeddedChannel();
-        from.pipeline().addLast(new Stream(new Link(1, 2), () -> Condition.CUT, from, to));
+        from.pipeline().addLast(new Stream(new Link(1, 2), () -> Condition.CUT, () -> 0, from, to));
         ByteBuf held = Unpooled.copyInt(1);
         from.writeInbound(held);
         assertThat(held.refCnt()).isOne();
