@@ -105,7 +105,7 @@ public final class Campaign implements AutoCloseable {
                 distribution,
                 new ClusterSpec(plan.nodes(), raft, own, 0, plan.heapMebibytes())
                         .withSnapshotEvery(SNAPSHOT_EVERY_ENTRIES)
-                        .withItemMemory(ITEM_MEMORY_KIBIBYTES));
+                        .withItemMemory(plan.itemsInHeap() ? 0 : ITEM_MEMORY_KIBIBYTES));
         this.backlog = new StandingBacklog(
                 ClientOptions.of(cluster.addresses()),
                 plan.heapMebibytes() == 0
@@ -167,7 +167,7 @@ public final class Campaign implements AutoCloseable {
                 }
                 TimeUnit.MILLISECONDS.sleep(step.restMillis());
             }
-            if (violations.isEmpty() && backlog.violation().isEmpty()) {
+            if (!plan.itemsInHeap() && violations.isEmpty() && backlog.violation().isEmpty()) {
                 requireSpillsAndLoads(atFirst);
             }
             progress.accept("letting the clients finish");

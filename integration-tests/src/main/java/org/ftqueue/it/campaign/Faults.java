@@ -137,6 +137,9 @@ public final class Faults {
                 description = "Heaps of this size, 96 to 256, and a standing backlog of ten times as much.")
         private int heap;
 
+        @Option(names = "--items-in-heap", description = "No item goes to disk; leaves out the faults of chunks.")
+        private boolean itemsInHeap;
+
         @Option(
                 names = "--mutant",
                 description = "Break a server with this bug, by what shows it; '--mutant list' names them.")
@@ -155,11 +158,15 @@ public final class Faults {
                 throw new IllegalArgumentException("--backlog-for-heap " + heap + ": a small heap has " + SMALLEST_HEAP
                         + " to " + LARGEST_HEAP + " MiB");
             }
+            if (itemsInHeap && (heap != 0 || (kinds != null && kinds.stream().anyMatch(FaultKind::needsChunks)))) {
+                throw new IllegalArgumentException(
+                        "--items-in-heap makes no chunks; leave out --backlog-for-heap and the faults of chunks");
+            }
             long chosen = seed == null ? System.nanoTime() : seed;
             if (mutant != null) {
                 return callMutant(chosen);
             }
-            List<FaultKind> wanted = kinds == null ? Arrays.asList(FaultKind.values()) : kinds;
+            List<FaultKind> wanted = kinds != null ? kinds : Arrays.stream(FaultKind.values()).filter(kind -> !(itemsInHeap && kind.needsChunks())).toList();
             List<FaultKind> possible =
                     wanted.stream().filter(FaultKind::isPossible).toList();
             wanted.stream()
@@ -177,7 +184,8 @@ public final class Faults {
                     brief,
                     tls || intermediateCa,
                     intermediateCa,
-                    heap);
+                    heap,
+                    itemsInHeap);
             RunFiles files = place.files();
             files.begin(plan);
             return execute(plan, Distribution.ofSystemProperty(), files);
@@ -208,7 +216,8 @@ public final class Faults {
                     false,
                     tls || intermediateCa,
                     intermediateCa,
-                    heap);
+                    heap,
+                    itemsInHeap || bug.needsItemsInHeap());
             RunFiles files = place.files();
             files.begin(plan);
             System.err.println("a server with a bug: " + bug.bug());

@@ -147,7 +147,8 @@ public record RunFiles(Path directory) {
                 Boolean.parseBoolean(properties.getProperty("brief")),
                 Boolean.parseBoolean(properties.getProperty("tls")),
                 Boolean.parseBoolean(properties.getProperty("intermediateCa")),
-                Integer.parseInt(properties.getProperty("heapMebibytes", "0")));
+                Integer.parseInt(properties.getProperty("heapMebibytes", "0")),
+                Boolean.parseBoolean(properties.getProperty("itemsInHeap")));
     }
 
     private static List<String> lines(Plan plan) {
@@ -162,7 +163,8 @@ public record RunFiles(Path directory) {
                 "brief=" + plan.brief(),
                 "tls=" + plan.tls(),
                 "intermediateCa=" + plan.intermediateCa(),
-                "heapMebibytes=" + plan.heapMebibytes());
+                "heapMebibytes=" + plan.heapMebibytes(),
+                "itemsInHeap=" + plan.itemsInHeap());
     }
 
     private void pack(String file, String text) throws IOException {

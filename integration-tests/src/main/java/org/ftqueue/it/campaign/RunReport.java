@@ -174,7 +174,8 @@ final class RunReport {
                                 plan.workers(),
                                 (plan.brief() ? " --brief" : "")
                                         + (plan.tls() ? " --tls" : "")
-                                        + (plan.intermediateCa() ? " --intermediate-ca" : ""),
+                                        + (plan.intermediateCa() ? " --intermediate-ca" : "")
+                                        + (plan.itemsInHeap() ? " --items-in-heap" : ""),
                                 kinds)));
     }
 

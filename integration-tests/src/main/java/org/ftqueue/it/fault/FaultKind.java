@@ -301,6 +301,11 @@ public enum FaultKind {
                 || this == STOP_ON_STALLED_DISK;
     }
 
+    /** Returns whether it damages chunks, so that items must go to disk. */
+    public boolean needsChunks() {
+        return this == FLIP_CHUNKS || this == CUT_CHUNKS || this == DELETE_CHUNKS;
+    }
+
     /** Returns whether the nodes must be started with a debug port. */
     public boolean needsDebugger() {
         return this == HOLD_THREAD || this == TORN_WRITE;

@@ -318,6 +318,11 @@ public enum Mutant {
         return kinds;
     }
 
+    /** Returns whether the bug is in state that a spill replaces, so that a run which spills at once would hardly meet it. */
+    public boolean needsItemsInHeap() {
+        return this == FORGETS_DELETIONS;
+    }
+
     List<Patch> patches() {
         return patches;
     }

@@ -22,7 +22,7 @@ class RunFilesTest {
     Path directory;
 
     private static Recorded run(String answer, String... incidents) {
-        Plan plan = new Plan(7, 3, 1, List.of(FaultKind.KILL_LEADER), 1, 0, 1, true, true, true, 128);
+        Plan plan = new Plan(7, 3, 1, List.of(FaultKind.KILL_LEADER), 1, 0, 1, true, true, true, 128, true);
         FaultInterval interval =
                 new FaultInterval(FaultKind.KILL_LEADER, "kill n1", 2 * SECOND, 2 * SECOND + 5, 3 * SECOND, 5 * SECOND);
         return new Recorded(

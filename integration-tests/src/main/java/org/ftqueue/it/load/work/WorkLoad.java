@@ -45,6 +45,8 @@ public final class WorkLoad extends UserThreads {
                 int mostlyPaused = work.mostlyPaused().orElseThrow();
                 all.add(new Pusher(new WorkClient(options, recorder), recorder, mostlyPaused, opcodes));
                 all.add(new ItemOperator(options, recorder, work.all()));
+                // Only this queue is long enough for deletions from its middle to last until a snapshot.
+                all.add(new ItemOperator(options, recorder, List.of(mostlyPaused)));
                 all.add(new Pauser(options, recorder, mostlyPaused, Pauser.MOSTLY));
                 // Otherwise workers take nearly every dead letter before an operator can retry it.
                 all.add(new Pauser(options, recorder, work.deadLetters(), Pauser.HALF_OF_THE_TIME));
