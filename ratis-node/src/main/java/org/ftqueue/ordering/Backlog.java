@@ -21,6 +21,9 @@ public interface Backlog {
     /** The value of {@link View#spills}' {@code keptBytes} for a queue that keeps all that was loaded. */
     long KEEP_ALL = Long.MAX_VALUE;
 
+    /** More than any heap holds, and small enough to be added up. */
+    long UNBOUNDED_BYTES = 1L << 40;
+
     /**
      * Describes the heap after one entry.
      *
@@ -83,8 +86,11 @@ public interface Backlog {
     /** Returns the figures of the heap, in constant time. */
     Memory memory();
 
-    /** Returns whether applying this command may write chunks. Reads no state, and takes no lock. */
-    boolean isSpill(byte[] command);
+    /**
+     * Returns the most bytes of chunks that applying this command may write, or {@link #UNBOUNDED_BYTES}. Reads no state, and takes no
+     * lock.
+     */
+    long mostSpilledBytes(byte[] command);
 
     /** Returns what was wanted since the last call. Their number is bounded: a request that is left out is submitted again anyway. */
     List<Want> takeWants();

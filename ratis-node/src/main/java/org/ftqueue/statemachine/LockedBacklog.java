@@ -14,8 +14,8 @@ record LockedBacklog(Backlog backlog, Object lock) implements Backlog {
     }
 
     @Override
-    public boolean isSpill(byte[] command) {
-        return backlog.isSpill(command);
+    public long mostSpilledBytes(byte[] command) {
+        return backlog.mostSpilledBytes(command);
     }
 
     @Override

@@ -3,9 +3,9 @@ package org.ftqueue.ordering.raft;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -38,7 +38,8 @@ final class ChunkTransfers implements AutoCloseable {
 
     private final PeerMessages messages;
     private final ChunkExchange exchange;
-    private final LogPins pins = new LogPins();
+    private final LogPins pins;
+    private final EventLog events;
 
     /** @param parameters of the Raft server that is about to be built; this adds its services to them */
     ChunkTransfers(
@@ -55,7 +56,8 @@ final class ChunkTransfers implements AutoCloseable {
         this.group = RaftGroupId.valueOf(self.group());
         this.storage = storage;
         this.appliedIndex = appliedIndex;
-
+        this.pins = new LogPins(clock);
+        this.events = events;
         this.messages = new PeerMessages(id, group, parameters, throughGrpc);
         this.exchange = new ChunkExchange(
                 new GroupPeers(id, division, messages),
@@ -88,21 +90,26 @@ final class ChunkTransfers implements AutoCloseable {
      * @param leadsAtLevelThree whether this node leads, and all nodes know the messages
      */
     void begin(ScheduledExecutorService timer, BooleanSupplier leadsAtLevelThree) {
-        Future<?> unused = timer.scheduleWithFixedDelay(
-                () -> look(leadsAtLevelThree.getAsBoolean()), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        Future<?> unusedToo = timer.scheduleWithFixedDelay(this::makeSpace, 0, DISCARD_MILLIS, TimeUnit.MILLISECONDS);
+        new PeriodicTask("check its followers", () -> look(leadsAtLevelThree.getAsBoolean()), events::warning)
+                .start(timer, 0, LOOK_MILLIS);
+        new PeriodicTask("delete consumed chunks", this::makeSpace, events::warning).start(timer, 0, DISCARD_MILLIS);
     }
 
     /** Only a cluster at level 3 has chunks, so the leader knows the message. */
     private void makeSpace() {
         if (shortage().isPresent() && !storage.chunks().isEmpty()) {
-            Future<?> unused = exchange.discardConsumed();
+            Future<?> unused = exchange.discardConsumed().thenAccept(needsSnapshot -> {
+                if (needsSnapshot) {
+                    storage.wantSnapshot();
+                }
+            });
         }
     }
 
     /** Does the periodic work now. Timer thread. */
     void look(boolean leadsAtLevelThree) {
         messages.closeIdle();
+        pins.releaseStalled().ifPresent(storage::purgeSoon);
         if (leadsAtLevelThree) {
             exchange.lead(appliedIndex.getAsLong(), storage.room().addedBytes());
         } else {
@@ -116,9 +123,15 @@ final class ChunkTransfers implements AutoCloseable {
         return isLowOnSpace() || storage.chunks().isEmpty() ? through : limit;
     }
 
-    /** Returns how much further chunks may take, both of this node's disk and of those of a majority. May be negative. */
-    long spareBytes() {
-        return Math.min(storage.disk().spareBytes(), exchange.majoritySpace().spareBytes());
+    /**
+     * Returns how much further chunks may take, both of this node's disk and of those of a majority. May be negative. Empty until the
+     * followers have answered this leader, or failed to.
+     */
+    OptionalLong spareBytes() {
+        return exchange.hasHeardFollowers()
+                ? OptionalLong.of(Math.min(
+                        storage.disk().spareBytes(), exchange.majoritySpace().spareBytes()))
+                : OptionalLong.empty();
     }
 
     /** Returns one line while this node cannot catch up for lack of free disk space. */

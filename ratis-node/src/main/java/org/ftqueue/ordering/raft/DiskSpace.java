@@ -116,11 +116,23 @@ final class DiskSpace {
         return freeBytes() - unwritten;
     }
 
-    /** Returns the limits of the chunks. Their space comes back by whole files, so those of a small disk are small. */
-    ChunkRoom forChunks() {
+    /**
+     * Returns the limits of the chunks. Their space comes back by whole files, so those of a small disk are small.
+     *
+     * @param promisedBytes how much entries that are accepted and not applied may still write
+     */
+    ChunkRoom forChunks(LongSupplier promisedBytes) {
         long fileBytes =
                 Math.max(MEBIBYTE, Math.min(ChunkRoom.UNLIMITED.fileBytes(), sizeBytes / CHUNK_FILES_ON_A_DISK));
-        return new ChunkRoom(fileBytes, () -> level() != Level.ENOUGH, this::spareBytes);
+        return new ChunkRoom(
+                fileBytes,
+                () -> level() != Level.ENOUGH,
+                this::spareBytes,
+                () -> aboveFloor(promisedBytes.getAsLong()));
+    }
+
+    private long aboveFloor(long promisedBytes) {
+        return unclaimedBytes() - promisedBytes - floorBytes();
     }
 
     /**

@@ -5,11 +5,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.raft.rpc.LogSpace;
 
 /**
@@ -31,7 +32,7 @@ final class FollowerSpace implements LogSpace {
 
     private final NodeId self;
     private final DiskSpace disk;
-    private final Predicate<LogEntryProto> spills;
+    private final ToLongFunction<LogEntryProto> spills;
     private final Clock clock;
     private final EventLog events;
 
@@ -39,7 +40,7 @@ final class FollowerSpace implements LogSpace {
     private final Deque<Accepted> unapplied = new ArrayDeque<>();
 
     private long unappliedBytes;
-    private int unappliedWithSpills;
+    private long unappliedSpillBytes;
     private long movableBytes;
     private long highestCommit = -1;
     private long overtakenNanos;
@@ -47,10 +48,10 @@ final class FollowerSpace implements LogSpace {
     private long refusedNanos;
     private boolean logged;
 
-    private record Accepted(long lastIndex, long bytes, boolean maySpill) {}
+    private record Accepted(long lastIndex, long bytes, long spillBytes) {}
 
-    /** @param spills whether applying an entry of the state machine may write chunks; asked only when space is short */
-    FollowerSpace(NodeId self, DiskSpace disk, Predicate<LogEntryProto> spills, Clock clock, EventLog events) {
+    /** @param spills the most bytes of chunks that applying an entry of the state machine may write; asked only when space is short */
+    FollowerSpace(NodeId self, DiskSpace disk, ToLongFunction<LogEntryProto> spills, Clock clock, EventLog events) {
         this.self = self;
         this.disk = disk;
         this.spills = spills;
@@ -79,23 +80,31 @@ final class FollowerSpace implements LogSpace {
         }
         boolean overtaken = isOvertaken(first, leaderCommit);
         long bytes = 0;
-        boolean maySpill = false;
+        long spillBytes = 0;
         for (LogEntryProto entry : entries) {
             bytes += entry.getSerializedSize();
-            maySpill |= entry.hasStateMachineLogEntry();
+            spillBytes = entry.hasStateMachineLogEntry() ? Backlog.UNBOUNDED_BYTES : spillBytes;
         }
         long left = disk.unclaimedBytes() - LOG_BYTES_FOR_A_BYTE * bytes;
         long mostSpilledBytes = movableBytes + unappliedBytes + bytes;
         if (left - mostSpilledBytes < disk.lastBytes()) {
-            maySpill = entries.stream().anyMatch(entry -> entry.hasStateMachineLogEntry() && spills.test(entry));
-            left -= maySpill || unappliedWithSpills > 0 ? mostSpilledBytes : 0;
+            spillBytes = entries.stream()
+                    .filter(LogEntryProto::hasStateMachineLogEntry)
+                    .mapToLong(spills)
+                    .reduce(0, (sum, more) -> Math.min(sum + more, Backlog.UNBOUNDED_BYTES));
+            left -= Math.min(mostSpilledBytes, unappliedSpillBytes + spillBytes);
             if (left < (overtaken ? disk.lastBytes() : disk.floorBytes())) {
                 return refuse();
             }
         }
-        unapplied.addLast(new Accepted(first + entries.size() - 1, bytes, maySpill));
+        unapplied.addLast(new Accepted(first + entries.size() - 1, bytes, spillBytes));
         count(unapplied.getLast(), 1);
         return accept(left);
+    }
+
+    /** Returns the most bytes of chunks that the accepted entries may still write. */
+    synchronized long promisedBytes() {
+        return Math.min(movableBytes + unappliedBytes, unappliedSpillBytes);
     }
 
     private boolean isOvertaken(long firstLacked, long leaderCommit) {
@@ -109,12 +118,12 @@ final class FollowerSpace implements LogSpace {
 
     private void count(Accepted request, int sign) {
         unappliedBytes += sign * request.bytes();
-        unappliedWithSpills += request.maySpill() ? sign : 0;
+        unappliedSpillBytes += sign * request.spillBytes();
     }
 
     /** A snapshot replaces the log and the older snapshots, so it may take a part of what entries must leave. */
     @Override
-    public synchronized Optional<String> refuseSnapshotPart(int bytes) {
+    public synchronized Optional<String> refuseSnapshot(long bytes) {
         return disk.unclaimedBytes() - bytes < disk.floorBytes() / 2 ? refuse() : Optional.empty();
     }
 
@@ -147,6 +156,6 @@ final class FollowerSpace implements LogSpace {
 
     private String line() {
         return "node " + self + " has too little free disk space, and accepts no entries from the leader;"
-                + " it catches up when you free space on its disk, or when the items on it are consumed";
+                + " free space on its disk, and it catches up by itself";
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -15,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.env.Clock;
@@ -63,7 +64,7 @@ final class Pager {
 
     private final ReplicatedStateMachine state;
     private final ItemMemory budget;
-    private final LongSupplier spareDiskBytes;
+    private final Supplier<OptionalLong> spareDiskBytes;
     private final ParkedRequests parked;
     private final BooleanSupplier leading;
     private final BiConsumer<Envelope, Consumer<Outcome>> submission;
@@ -101,7 +102,7 @@ final class Pager {
     private volatile boolean exhaustedWaiting;
 
     /**
-     * @param spareDiskBytes how much further chunks may take of this node's disk
+     * @param spareDiskBytes how much further chunks may take of the disks; empty while a new leader waits for its followers' reports
      * @param leading    whether this node orders requests, in a cluster at level 3 or above
      * @param submission orders an envelope before those of clients
      * @param thread     runs one task after the other
@@ -110,7 +111,7 @@ final class Pager {
     Pager(
             ReplicatedStateMachine state,
             ItemMemory budget,
-            LongSupplier spareDiskBytes,
+            Supplier<OptionalLong> spareDiskBytes,
             ParkedRequests parked,
             BooleanSupplier leading,
             BiConsumer<Envelope, Consumer<Outcome>> submission,
@@ -220,9 +221,14 @@ final class Pager {
         long step = Math.max(2L * budget.chunkBytes(), 1);
         List<byte[]> commands = List.of();
         boolean due = tight || memory.manyWait() || (memory.anyChunk() && movable > lookAtBytes);
+        OptionalLong spare = due ? spareDiskBytes.get() : OptionalLong.of(Long.MAX_VALUE);
+        if (spare.isEmpty()) {
+            // A spill that the quorum cannot store would block the log. The next tick looks again.
+            return;
+        }
         // All or nothing: no snapshot fits such a disk either, and a part of the items would take the space that the
         // log needs to drain them.
-        diskFull = due && spareDiskBytes.getAsLong() < movable;
+        diskFull = spare.getAsLong() < movable;
         if (diskFull) {
             lookAtBytes = movable + step;
         } else if (due) {

@@ -61,6 +61,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private static final long READ_LOOK_MILLIS = 5;
 
     private static final long DISK_LOOK_MILLIS = 1_000;
+    private static final long EXPIRY_LOOK_MILLIS = 1_000;
     private static final long HEARD_WITHIN_TIMEOUTS = 3;
 
     /** Ratis' copy of gRPC tells java.util.logging about missing native metrics at each start; held, or it is collected. */
@@ -229,10 +230,13 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         submission.open((RaftClientAsynchronousProtocol) server.getDivision(group.getGroupId()));
         disk.begin(machine, this::purgeLog, () -> timer.execute(this::lookAfterPause));
         timer.scheduleWithFixedDelay(this::lookOrHalt, 0, StallDetector.LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(this::handOverIfFull, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        new PeriodicTask("check its disk", disk::look, events::warning)
+                .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
+        new PeriodicTask("hand over its leadership", this::handOverIfFull, events::warning)
+                .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
         timer.scheduleWithFixedDelay(pager::tick, 0, Pager.TICK_MILLIS, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(expiry::look, 1, 1, TimeUnit.SECONDS);
+        new PeriodicTask("close idle sessions", expiry::look, events::warning)
+                .start(timer, EXPIRY_LOOK_MILLIS, EXPIRY_LOOK_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
     }
 

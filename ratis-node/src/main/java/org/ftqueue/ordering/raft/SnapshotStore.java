@@ -47,6 +47,11 @@ final class SnapshotStore {
     /** Ratis asks for the latest before each call to a follower, and its storage would list the directory while there is none. */
     private volatile boolean empty;
 
+    /** The last snapshot that was read back, and whether it was intact. Writer's thread only. */
+    private long verifiedIndex = -1;
+
+    private boolean intact = true;
+
     /** @param onInstalled told of each snapshot of the leader that was loaded; on the apply thread */
     SnapshotStore(DiskSpace room, ChunkStore chunks, Consumer<SingleFileSnapshotInfo> onInstalled) {
         this.room = room;
@@ -73,6 +78,9 @@ final class SnapshotStore {
         try {
             writeBesideOthers(at, state);
         } catch (OutOfSpaceException e) {
+            if (!isLatestIntact()) {
+                throw e;
+            }
             keep(1);
             writeBesideOthers(at, state);
         }
@@ -121,7 +129,20 @@ final class SnapshotStore {
         onInstalled.accept(latest());
     }
 
-    /** Keeps only the newest snapshot, and only its chunks. */
+    /**
+     * Returns whether the newest snapshot can replace the older one and the log, which may be the only other copy of the state. True if
+     * there is none. Reads each snapshot once. Writer's thread.
+     */
+    boolean isLatestIntact() {
+        SingleFileSnapshotInfo latest = latest();
+        if (latest != null && latest.getIndex() != verifiedIndex) {
+            intact = new SnapshotFile(latest.getFile().getPath(), latest.getTerm(), latest.getIndex()).isIntact();
+            verifiedIndex = latest.getIndex();
+        }
+        return intact;
+    }
+
+    /** Keeps only the newest snapshot, and only its chunks. Ask {@link #isLatestIntact} first. */
     void dropOlder() throws IOException {
         keep(1);
     }

@@ -25,6 +25,9 @@ final class SnapshotWriter {
     /** The index of the last snapshot that was left as the only one. */
     private long aloneIndex = -1;
 
+    /** The index of the last snapshot that was reported as damaged. */
+    private long damagedIndex = -1;
+
     /** A state and the entry that it ends with; Raft's own entries count too. */
     record Cut(TermIndex at, ReplicatedStateMachine.Frozen state) {}
 
@@ -45,6 +48,9 @@ final class SnapshotWriter {
         void entryWanted();
 
         void postponed(String why);
+
+        /** Tells, once and in one line, that the newest snapshot cannot be read back. */
+        void damaged(String line);
 
         /** The disk cannot be trusted any more. */
         void failed(String why, Exception cause);
@@ -115,12 +121,31 @@ final class SnapshotWriter {
 
     private void dropOlder() throws IOException {
         long latest = store.latestIndex();
+        if (!mayRelyOn(latest)) {
+            return;
+        }
         if (latest != aloneIndex) {
             store.dropOlder();
             aloneIndex = latest;
         }
         // A follower that catches up may have kept the log last time.
         listener.neededBehind(latest);
+    }
+
+    /** Returns whether this is the newest snapshot, and intact. If it is damaged, asks for another one. */
+    private boolean mayRelyOn(long index) {
+        boolean intact = store.isLatestIntact();
+        if (listener.installing() || store.latestIndex() != index) {
+            return false;
+        }
+        if (!intact && index != damagedIndex) {
+            damagedIndex = index;
+            listener.damaged("the snapshot at entry " + index + " is damaged, so older files are kept until the next"
+                    + " snapshot is written; check the disk");
+            schedule.want();
+            listener.entryWanted();
+        }
+        return intact;
     }
 
     private void write() {
@@ -135,7 +160,10 @@ final class SnapshotWriter {
             listener.neededBehind(store.oldestIndex());
         } catch (OutOfSpaceException e) {
             // What the log gives up now may be the room that the next one needs.
-            listener.neededBehind(store.latestIndex());
+            long latest = store.latestIndex();
+            if (mayRelyOn(latest)) {
+                listener.neededBehind(latest);
+            }
             schedule.postpone();
             tellPostponed(
                     "the snapshot at entry " + cut.at().getIndex() + " does not fit: the node has " + e.getMessage());

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -69,9 +70,9 @@ final class StorageMaintenance implements AutoCloseable {
                 config.keepFreeMebibytes(),
                 chunks::unwrittenBytes,
                 () -> chunks.isEmpty() ? OptionalLong.empty() : OptionalLong.of(state.heldBytes()));
-        chunks.limitTo(disk.forChunks());
         this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, events);
-        this.followerSpace = new FollowerSpace(self, disk, this::spills, clock, events);
+        this.followerSpace = new FollowerSpace(self, disk, this::mostSpilledBytes, clock, events);
+        chunks.limitTo(disk.forChunks(followerSpace::promisedBytes));
         this.snapshots = new SnapshotStore(disk, chunks, installed -> {
             noteState();
             metrics.snapshotInstalled();
@@ -94,10 +95,11 @@ final class StorageMaintenance implements AutoCloseable {
         return followerSpace;
     }
 
-    private boolean spills(LogEntryProto entry) {
+    private long mostSpilledBytes(LogEntryProto entry) {
         return EntryInPlace.decode(entry.getStateMachineLogEntry().getLogData()).envelopes().stream()
-                .anyMatch(envelope -> envelope.kind() == Envelope.Kind.BACKLOG
-                        && state.backlog().isSpill(envelope.command()));
+                .filter(envelope -> envelope.kind() == Envelope.Kind.BACKLOG)
+                .mapToLong(envelope -> state.backlog().mostSpilledBytes(envelope.command()))
+                .sum();
     }
 
     /** In this order, so that an entry that is applied in between is counted twice rather than not at all. */
@@ -158,6 +160,20 @@ final class StorageMaintenance implements AutoCloseable {
         writer.releaseSpace(disk.isNearLimit());
     }
 
+    /** Has a snapshot written within about a second, if an entry was applied since the last one. Any thread. */
+    void wantSnapshot() {
+        schedule.want();
+    }
+
+    /** Purges the log through an index that a snapshot of this node covers, in the background. Any thread, after {@link #begin}. */
+    void purgeSoon(long through) {
+        try {
+            thread.execute(() -> purge.accept(through));
+        } catch (RejectedExecutionException closed) {
+            // The first snapshot after the next start purges it.
+        }
+    }
+
     private void lookForSnapshot() {
         if (purge != null) {
             writer.look(admission.shortage().isPresent());
@@ -209,6 +225,11 @@ final class StorageMaintenance implements AutoCloseable {
         @Override
         public void postponed(String why) {
             events.snapshotPostponed(why);
+        }
+
+        @Override
+        public void damaged(String line) {
+            events.warning(line);
         }
 
         @Override

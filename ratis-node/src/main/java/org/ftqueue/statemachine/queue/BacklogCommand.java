@@ -6,10 +6,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -150,10 +152,19 @@ sealed interface BacklogCommand {
         return command;
     }
 
-    /** Returns whether these are the bytes of a command that makes chunks. */
-    static boolean isSpill(byte[] bytes) {
+    /** See {@link Backlog#mostSpilledBytes}. A {@link Spill} finishes the chunk in which it reaches its limit. */
+    static long mostSpilledBytes(byte[] bytes) {
         int opcode = bytes.length > Integer.BYTES ? bytes[Integer.BYTES] : 0;
-        return opcode == SPILL || opcode == SPILL_BODIES || opcode == SPILL_GROUP;
+        int limitAt = Integer.BYTES + 1 + 2 * Long.BYTES;
+        return switch (opcode) {
+            case SPILL ->
+                bytes.length < limitAt + Integer.BYTES
+                        ? 0
+                        : Math.max(0L, ByteBuffer.wrap(bytes).getInt(limitAt)) + ChunkName.MAX_BYTES;
+            case SPILL_BODIES -> ChunkName.MAX_BYTES;
+            case SPILL_GROUP -> Backlog.UNBOUNDED_BYTES;
+            default -> 0;
+        };
     }
 
     /** Writes one element of a list. */

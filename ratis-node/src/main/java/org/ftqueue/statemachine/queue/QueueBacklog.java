@@ -18,8 +18,8 @@ record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) implement
     }
 
     @Override
-    public boolean isSpill(byte[] command) {
-        return BacklogCommand.isSpill(command);
+    public long mostSpilledBytes(byte[] command) {
+        return BacklogCommand.mostSpilledBytes(command);
     }
 
     @Override

@@ -40,12 +40,14 @@ class DiskSpaceTest {
                 () -> OptionalLong.of(30 * MEBIBYTE));
 
         assertThat(level(disk, 552)).isEqualTo(Level.ENOUGH);
-        assertThat(disk.forChunks().isShort().getAsBoolean()).isFalse();
+        assertThat(disk.forChunks(() -> 0).isShort().getAsBoolean()).isFalse();
         assertThat(level(disk, 551)).isEqualTo(Level.LITTLE);
-        assertThat(disk.forChunks().isShort().getAsBoolean()).isTrue();
+        assertThat(disk.forChunks(() -> 0).isShort().getAsBoolean()).isTrue();
         assertThat(disk.describe()).isEqualTo("551 MiB of disk left and keeps 552 free");
         assertThat(disk.leftBySnapshot()).isEqualTo(32 * MEBIBYTE);
         assertThat(disk.spareBytes()).isEqualTo((551 - 10 - 32 - 16) * MEBIBYTE);
+        assertThat(disk.forChunks(() -> 3 * MEBIBYTE).bytesInEmergency().getAsLong())
+                .isEqualTo((551 - 10 - 3 - 8) * MEBIBYTE);
         assertThat(level(disk, 32)).isEqualTo(Level.LITTLE);
         assertThat(level(disk, 31)).isEqualTo(Level.NONE);
     }

@@ -13,6 +13,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.Backlog;
 import org.junit.jupiter.api.Test;
 
 /** The disk has a reserve of 32 MiB, and a floor of 8 MiB. A push may take 1 MiB of the log. */
@@ -22,6 +23,7 @@ class FollowerSpaceTest {
 
     private final VirtualClock clock = new VirtualClock();
     private final List<Long> examined = new ArrayList<>();
+    private long spillBytes = Backlog.UNBOUNDED_BYTES;
     private long freeMebibytes;
     private long unwrittenMebibytes;
     private final DiskSpace disk = new DiskSpace(
@@ -33,9 +35,9 @@ class FollowerSpaceTest {
     private final NodeId self = new NodeId("n3");
     private final FollowerSpace space = new FollowerSpace(self, disk, this::spills, clock, new EventLog(self));
 
-    private boolean spills(LogEntryProto entry) {
+    private long spills(LogEntryProto entry) {
         examined.add(entry.getIndex());
-        return entry.getStateMachineLogEntry().getLogData().equals(SPILL);
+        return entry.getStateMachineLogEntry().getLogData().equals(SPILL) ? spillBytes : 0;
     }
 
     private boolean accepts(ByteString data, long index, long leaderCommit) {
@@ -64,7 +66,10 @@ class FollowerSpaceTest {
             assertThat(accepts(PUSH, 1, commit)).isFalse();
             clock.advance(Duration.ofNanos(FollowerSpace.STANDSTILL_NANOS));
         }
-        assertThat(space.shortage()).hasValueSatisfying(line -> assertThat(line).contains("n3", "accepts no entries"));
+        assertThat(space.shortage())
+                .hasValueSatisfying(line -> assertThat(line)
+                        .contains("n3", "accepts no entries", "free space on its disk")
+                        .doesNotContain("consumed"));
 
         freeMebibytes = 33;
 
@@ -125,10 +130,24 @@ class FollowerSpaceTest {
     }
 
     @Test
+    void spillsWithALimitCountWithThatAndNotWithTheWholeHeap() {
+        freeMebibytes = 39;
+        spillBytes = 9 * MEBIBYTE;
+        space.applied(0, 32 * MEBIBYTE);
+
+        for (int index = 1; index <= 3; index++) {
+            assertThat(accepts(SPILL, index, 0)).isTrue();
+        }
+
+        assertThat(accepts(SPILL, 4, 0)).isFalse();
+        assertThat(space.promisedBytes()).isEqualTo(27 * MEBIBYTE);
+    }
+
+    @Test
     void aSnapshotMayTakeHalfOfTheFloor() {
         freeMebibytes = 5;
 
-        assertThat(space.refuseSnapshotPart((int) MEBIBYTE)).isEmpty();
-        assertThat(space.refuseSnapshotPart((int) MEBIBYTE + 1)).isPresent();
+        assertThat(space.refuseSnapshot(MEBIBYTE)).isEmpty();
+        assertThat(space.refuseSnapshot(MEBIBYTE + 1)).isPresent();
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -53,6 +54,7 @@ class PagerTest {
     private long index;
     private long mostMovableBytes;
     private long spareDiskBytes = Long.MAX_VALUE;
+    private boolean reported = true;
     private final HeapChunks chunks = new HeapChunks();
     private final Replica replica = new Replica(Runnable::run, () -> nanos, chunks);
     private final ParkedRequests parked = new ParkedRequests(() -> nanos);
@@ -84,7 +86,7 @@ class PagerTest {
         return new Pager(
                 replica,
                 new ItemMemory(memoryBytes, new HeapBudget(heapBytes)),
-                () -> spareDiskBytes,
+                () -> reported ? OptionalLong.of(spareDiskBytes) : OptionalLong.empty(),
                 parked,
                 () -> true,
                 (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),
@@ -479,6 +481,20 @@ class PagerTest {
                 .isFalse();
 
         spareDiskBytes = Long.MAX_VALUE;
+        pass(1);
+        assertThat(movableBytes()).isLessThanOrEqualTo(MEMORY_BYTES);
+    }
+
+    @Test
+    void aNewLeaderSpillsOnlyAfterItsFollowersHaveReported() {
+        reported = false;
+        fill(JOBS, 1_000, PushOptions.NONE);
+        pass(1);
+
+        assertThat(chunks.stored).isEmpty();
+        assertThat(pager.makesRoom()).as("so a full heap only delays pushes").isTrue();
+
+        reported = true;
         pass(1);
         assertThat(movableBytes()).isLessThanOrEqualTo(MEMORY_BYTES);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +50,7 @@ public final class PagingLeader {
         pager = new Pager(
                 replica,
                 new ItemMemory(memoryBytes, new HeapBudget(1L << 30)),
-                () -> Long.MAX_VALUE,
+                () -> OptionalLong.of(Long.MAX_VALUE),
                 parked,
                 () -> replica.level()
                         .filter(level -> level.isAtLeast(Level.THIRD))

@@ -200,6 +200,11 @@ public final class PlayedNode implements AutoCloseable {
         }
 
         @Override
+        public void damaged(String line) {
+            throw new AssertionError(line);
+        }
+
+        @Override
         public void neededBehind(long index) {
             purged = Math.max(purged, index);
             step("the purge");

@@ -31,6 +31,7 @@ class RefusedEntriesTest implements LogSpace {
     private static final TermIndex START = TermIndex.valueOf(FOUNDERS);
 
     private volatile Optional<String> refusal = Optional.empty();
+    private volatile long freeBytes = Long.MAX_VALUE;
     private TestServer follower;
     private PlayedPeers peers;
 
@@ -62,8 +63,8 @@ class RefusedEntriesTest implements LogSpace {
     }
 
     @Override
-    public Optional<String> refuseSnapshotPart(int bytes) {
-        return refusal;
+    public Optional<String> refuseSnapshot(long bytes) {
+        return bytes > freeBytes ? Optional.of("too long") : refusal;
     }
 
     @Test
@@ -91,6 +92,18 @@ class RefusedEntriesTest implements LogSpace {
 
         assertThat(follower.division().getInfo().getLeaderId()).hasToString("n3");
         assertThat(peers.append("n2", 1, START, entry(1, 1)).get()).isEqualTo(AppendResult.NOT_LEADER);
+    }
+
+    @Test
+    void theFirstPartIsRefusedIfTheWholeSnapshotDoesNotFitAndIsNeeded() throws Exception {
+        refusal = Optional.empty();
+        freeBytes = 10_000;
+
+        assertThatThrownBy(() -> peers.snapshotPart("n2", 1, TermIndex.valueOf(1, 9), 0, FOUNDERS, 10_001))
+                .hasMessage("too long");
+
+        assertThat(peers.snapshotPart("n2", 1, START, 0, FOUNDERS, 10_001))
+                .isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
     }
 
     @Test

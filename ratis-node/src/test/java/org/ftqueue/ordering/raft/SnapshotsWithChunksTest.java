@@ -41,13 +41,15 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     private final Random random = new Random(1);
     private final SimulatedChunkDisk disk = new SimulatedChunkDisk();
     private final ChunkStore chunks = new ChunkStore(disk, ChunkStore.Listener.NONE);
-    private final DiskSpace room = new DiskSpace(1L << 40, 64L << 20, () -> 1L << 39);
+    private long freeBytes = 1L << 39;
+    private final DiskSpace room = new DiskSpace(1L << 40, 64L << 20, () -> freeBytes);
     private final SnapshotStore snapshots = new SnapshotStore(room, chunks, installed -> {});
     private long heldBytes;
     private final SnapshotSchedule schedule =
             new SnapshotSchedule(RaftConfig.DEFAULT, room, 0, () -> heldBytes, chunks::bytes, clock);
     private final SnapshotWriter writer = new SnapshotWriter(schedule, snapshots, clock, Runnable::run, this);
     private final List<String> wrong = new CopyOnWriteArrayList<>();
+    private final List<String> damage = new ArrayList<>();
 
     @TempDir
     Path group;
@@ -57,6 +59,7 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     private long applied;
     private long purged = -1;
     private boolean leads;
+    private boolean damagedOnPurpose;
 
     @BeforeEach
     void open() throws IOException {
@@ -75,6 +78,7 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
         chunks.close();
         storage.close();
         assertThat(wrong).isEmpty();
+        assertThat(damage).isEmpty();
     }
 
     @Test
@@ -220,6 +224,52 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
         wrong.clear();
     }
 
+    @Test
+    void aDamagedSnapshotReplacesNeitherTheOlderOneNorTheLog() throws IOException {
+        damageTheNewerOfTwoSnapshots();
+
+        idleFor(10, true);
+
+        assertThat(SnapshotFile.in(group.resolve("sm"))).hasSize(2);
+        assertThat(purged).isEqualTo(1);
+        assertThat(damage).singleElement().asString().contains("entry 2 is damaged");
+        damage.clear();
+
+        apply(needed);
+        writer.look(true);
+        idleFor(10, true);
+        assertThat(listsOnDisk()).hasSize(1);
+        assertThat(purged).isEqualTo(3);
+    }
+
+    @Test
+    void aSnapshotThatDoesNotFitLeavesWhatADamagedOneWouldReplace() throws IOException {
+        damageTheNewerOfTwoSnapshots();
+        freeBytes = 0;
+        apply(needed);
+
+        snapshot();
+
+        assertThat(SnapshotFile.in(group.resolve("sm"))).hasSize(2);
+        assertThat(purged).isEqualTo(1);
+        assertThat(damage).hasSize(1);
+        assertThat(wrong).singleElement().asString().contains("does not fit");
+        damage.clear();
+        wrong.clear();
+    }
+
+    private void damageTheNewerOfTwoSnapshots() throws IOException {
+        for (int i = 0; i < 2; i++) {
+            apply(needed);
+            snapshot();
+        }
+        Path newer = SnapshotFile.in(group.resolve("sm")).get(0).path();
+        byte[] bytes = Files.readAllBytes(newer);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(newer, bytes);
+        damagedOnPurpose = true;
+    }
+
     /** Leaves two snapshots that list chunks, and a state that needs none; returns its index. */
     private long fillAndDrain() {
         apply(list(10, add(chunks, names(1, 10, 200))));
@@ -329,7 +379,9 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
 
     @Override
     public void neededBehind(long index) {
-        cutPower("the purge", listsOnDisk());
+        if (!damagedOnPurpose) {
+            cutPower("the purge", listsOnDisk());
+        }
         purged = Math.max(purged, index);
     }
 
@@ -343,6 +395,11 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     @Override
     public void postponed(String why) {
         wrong.add(why);
+    }
+
+    @Override
+    public void damaged(String line) {
+        damage.add(line);
     }
 
     @Override

@@ -19,6 +19,8 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.wire.Golden;
@@ -133,6 +135,22 @@ class BacklogFormatTest {
         assertMalformed(
                 new BacklogCommand.Load(1, load.chunk(), load.first(), load.last(), load.pack(), List.of(), List.of())
                         .encode(store));
+    }
+
+    @Test
+    void theBytesOfACommandBoundTheChunksThatItWrites() {
+        assertThat(mostSpilledBytes(new BacklogCommand.Spill(1, 2, 3, 4_000, 500)))
+                .isEqualTo(4_000 + ChunkName.MAX_BYTES);
+        assertThat(mostSpilledBytes(new BacklogCommand.SpillBodies(1, List.of(2L))))
+                .isEqualTo(ChunkName.MAX_BYTES);
+        assertThat(mostSpilledBytes(new BacklogCommand.SpillGroup(1, Label.of("g"), 2, 3, 500)))
+                .isEqualTo(Backlog.UNBOUNDED_BYTES);
+        assertThat(mostSpilledBytes(new BacklogCommand.LoadBodies(1, List.of(), List.of())))
+                .isZero();
+    }
+
+    private static long mostSpilledBytes(BacklogCommand command) {
+        return BacklogCommand.mostSpilledBytes(command.encode(new HeapItemStore()));
     }
 
     @Test

@@ -9,11 +9,18 @@ import java.util.function.LongSupplier;
  * @param fileBytes  the length at which a file is closed; space comes back by whole files
  * @param isShort    whether the node refuses pushes for want of space
  * @param spareBytes how much copies and chunks from other nodes may still take
+ * @param bytesInEmergency how much a follower that cannot catch up may use for copying chunks out of files that it then deletes
  */
-public record ChunkRoom(long fileBytes, BooleanSupplier isShort, LongSupplier spareBytes) {
+public record ChunkRoom(
+        long fileBytes, BooleanSupplier isShort, LongSupplier spareBytes, LongSupplier bytesInEmergency) {
 
     /** Of a disk that nobody watches. */
     public static final ChunkRoom UNLIMITED = new ChunkRoom(ChunkFormat.FULL_BYTES, () -> false, () -> Long.MAX_VALUE);
+
+    /** Creates the limits of a disk that has no reserve. */
+    public ChunkRoom(long fileBytes, BooleanSupplier isShort, LongSupplier spareBytes) {
+        this(fileBytes, isShort, spareBytes, spareBytes);
+    }
 
     boolean fits(long bytes) {
         return bytes <= spareBytes.getAsLong();

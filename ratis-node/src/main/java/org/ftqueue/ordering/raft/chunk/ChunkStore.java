@@ -232,9 +232,12 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         repairs.from(peers);
     }
 
-    /** Notes the chunks of the list that are not here as missing, and repairs them in the background. Reads no file. */
+    /**
+     * Takes the list of a durable snapshot that this node has loaded. Notes the chunks that are not here as missing, and repairs them
+     * in the background. Reads no file.
+     */
     public void require(ChunkList needed) {
-        keepThrough(needed.lastNumber());
+        sweeper.loaded(needed);
         for (ChunkName name : needed.names()) {
             if (!has(name)) {
                 missing.add(name, "chunk " + name + " is missing");
@@ -280,18 +283,20 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     }
 
     /**
-     * Deletes these chunks unless a hold keeps them, even if a snapshot of this node lists them. Passes over all chunks, and blocks.
+     * Deletes these chunks unless a hold keeps them, even if a snapshot of this node lists them, and stops repairing them. Chunks
+     * after its newest snapshot stay, since a restart would write them again. Passes over all chunks, and blocks.
      *
      * @param dead whether a committed state has let go of the chunk
+     * @return whether a new snapshot would let more of them be deleted
      */
-    public void discard(Predicate<ChunkName> dead) throws IOException {
+    public boolean discard(Predicate<ChunkName> dead) throws IOException {
         requireWritable();
-        sweeper.discardAll(dead);
+        return sweeper.discardOwn(dead);
     }
 
-    /** Keeps the chunks up to this number from {@link #discardCopies}, since a snapshot that is being installed may list them. */
-    public void keepThrough(long number) {
-        sweeper.keepThrough(number);
+    /** Keeps the chunks of a snapshot that is being installed from {@link #discardCopies} and {@link #discard}. */
+    public void keepForInstallation(ChunkList snapshot) {
+        sweeper.keepForInstallation(snapshot);
     }
 
     /** Returns the length of the chunks that only snapshots before this state keep here. Passes over all chunks. */
@@ -329,6 +334,11 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     /** Returns the chunks that are written, damaged or not, in ascending order. */
     public List<ChunkName> names() {
         return index.places().stream().map(ChunkIndex.Place::name).sorted().toList();
+    }
+
+    /** Returns the chunks that this node needs and lacks a valid copy of, in ascending order. */
+    public List<ChunkName> missingNames() {
+        return missing.first(Integer.MAX_VALUE);
     }
 
     /** Returns what metrics and health show. */

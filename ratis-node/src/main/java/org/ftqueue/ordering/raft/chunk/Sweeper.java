@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ftqueue.ordering.ChunkList;
@@ -35,6 +36,12 @@ final class Sweeper {
     /** The number of the last chunk that this node's own state or snapshots may need. Guarded by the holds. */
     private long lastOwn;
 
+    /** The last number of this node's newest durable snapshot; a restart makes later chunks again. Guarded by the holds. */
+    private long lastOfSnapshot;
+
+    /** The list of the leader's snapshot while that is being installed. Guarded by the holds. */
+    private ChunkList incoming = ChunkList.EMPTY;
+
     /** Until the snapshots are known, nobody can tell that no chunk is missing. */
     private volatile boolean informed;
 
@@ -48,8 +55,34 @@ final class Sweeper {
 
     /** Takes the lists of the snapshots that are durable and kept, the newest first, for the next sweep. */
     void keepFor(List<ChunkList> snapshots) {
+        if (!snapshots.isEmpty()) {
+            noteSnapshot(snapshots.get(0));
+        }
         news.set(snapshots);
         informed = true;
+    }
+
+    /** Notes that this node has loaded a durable snapshot with this list. */
+    void loaded(ChunkList snapshot) {
+        synchronized (holds) {
+            keepThrough(snapshot.lastNumber());
+            noteSnapshot(snapshot);
+            incoming = ChunkList.EMPTY;
+        }
+    }
+
+    private void noteSnapshot(ChunkList snapshot) {
+        synchronized (holds) {
+            lastOfSnapshot = Math.max(lastOfSnapshot, snapshot.lastNumber());
+        }
+    }
+
+    /** Keeps these chunks from both kinds of discarding, until a snapshot is loaded or the leader begins to copy again. */
+    void keepForInstallation(ChunkList snapshot) {
+        synchronized (holds) {
+            keepThrough(snapshot.lastNumber());
+            incoming = snapshot;
+        }
     }
 
     /** Leaves the chunks up to this number to the snapshots of this node: {@link #discardCopies} passes over them from now on. */
@@ -64,12 +97,36 @@ final class Sweeper {
      * its log makes one of them later, that is written again. Blocks.
      */
     void discardCopies(Predicate<ChunkName> dead) throws IOException {
+        synchronized (holds) {
+            incoming = ChunkList.EMPTY;
+        }
         discard(place -> dead.test(place.name()) && forgetCopy(place));
     }
 
-    /** As {@link #discardCopies}, but also those that this node's own state and snapshots name. */
-    void discardAll(Predicate<ChunkName> dead) throws IOException {
-        discard(place -> dead.test(place.name()) && forgetUnlessHeld(place));
+    /**
+     * Forgets those of these chunks that were made before this node's newest snapshot, and frees their space, if necessary with the
+     * disk's reserve. Later chunks stay: a restart would write them again, whether or not their space is still free. Blocks.
+     *
+     * @return whether a snapshot of the present state would let more of them go
+     */
+    boolean discardOwn(Predicate<ChunkName> dead) throws IOException {
+        missing.forget(dead);
+        discard(place -> dead.test(place.name()) && forgetOwn(place));
+        sweep(room.get().bytesInEmergency());
+        return index.places().stream().map(Place::name).filter(dead).anyMatch(this::isMadeByReplay);
+    }
+
+    private boolean forgetOwn(Place place) {
+        ChunkName name = place.name();
+        synchronized (holds) {
+            return name.number() <= lastOfSnapshot && !incoming.contains(name) && forgetUnlessHeld(place);
+        }
+    }
+
+    private boolean isMadeByReplay(ChunkName name) {
+        synchronized (holds) {
+            return name.number() > lastOfSnapshot && name.number() <= lastOwn;
+        }
     }
 
     private void discard(Predicate<Place> forgets) throws IOException {
@@ -120,7 +177,12 @@ final class Sweeper {
     }
 
     /** Returns when there is nothing more to delete or to copy. */
-    synchronized void sweep() throws IOException {
+    void sweep() throws IOException {
+        sweep(room.get().spareBytes());
+    }
+
+    /** @param freeBytes how much copies may take at the moment */
+    private synchronized void sweep(LongSupplier freeBytes) throws IOException {
         do {
             List<ChunkList> snapshots = news.getAndSet(List.of());
             if (!snapshots.isEmpty()) {
@@ -128,7 +190,7 @@ final class Sweeper {
             }
             index.places().stream().filter(place -> place.dead).forEach(this::forgetUnlessHeld);
             writer.deleteUnused(informed && missing.count() == 0);
-        } while (copyOut(emptiest()));
+        } while (copyOut(emptiest(freeBytes), freeBytes));
     }
 
     private void sweepInBackground() {
@@ -167,7 +229,7 @@ final class Sweeper {
     }
 
     /** Returns the files to copy out next; together they fill about one file. */
-    private Set<Long> emptiest() {
+    private Set<Long> emptiest(LongSupplier freeBytes) {
         ChunkRoom now = room.get();
         List<FileUse> files = index.files();
         long used = files.stream().mapToLong(FileUse::usedBytes).sum();
@@ -184,7 +246,7 @@ final class Sweeper {
         for (FileUse file : candidates) {
             boolean enough =
                     unused * USED_FOR_EACH_UNUSED_BYTE <= used && !now.isShort().getAsBoolean();
-            if (enough || copied >= now.fileBytes() || !now.fits(copied + file.usedBytes())) {
+            if (enough || copied >= now.fileBytes() || copied + file.usedBytes() > freeBytes.getAsLong()) {
                 break;
             }
             chosen.add(file.number());
@@ -195,7 +257,7 @@ final class Sweeper {
     }
 
     /** Returns whether a chunk was moved. A file with a chunk that cannot be read stays until that is repaired. */
-    private boolean copyOut(Set<Long> files) throws IOException {
+    private boolean copyOut(Set<Long> files, LongSupplier freeBytes) throws IOException {
         if (files.isEmpty()) {
             return false;
         }
@@ -204,6 +266,10 @@ final class Sweeper {
         places.sort(Comparator.comparingLong(Place::file).thenComparingInt(Place::offset));
         boolean moved = false;
         for (Place place : places) {
+            if (place.name().length() > freeBytes.getAsLong()) {
+                // Entries have taken the space meanwhile.
+                break;
+            }
             byte[] bytes = local.soon(place.name()).exceptionally(noted -> null).join();
             if (bytes != null) {
                 writer.put(place.name(), bytes);

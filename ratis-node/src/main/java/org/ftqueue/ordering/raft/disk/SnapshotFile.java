@@ -105,6 +105,15 @@ public record SnapshotFile(Path path, long term, long index) {
         return path.resolveSibling(path.getFileName() + ".md5");
     }
 
+    /** Reads the whole file, and returns whether a start would accept it. False also if it cannot be read. */
+    public boolean isIntact() {
+        try {
+            return damage().isEmpty();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
     /** Reads the whole file and says what is wrong with it. */
     Optional<DamagedFileException> damage() throws IOException {
         if (!Files.exists(md5())) {

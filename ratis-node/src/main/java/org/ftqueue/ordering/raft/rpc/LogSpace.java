@@ -25,7 +25,7 @@ public interface LogSpace {
         }
 
         @Override
-        public Optional<String> refuseSnapshotPart(int bytes) {
+        public Optional<String> refuseSnapshot(long bytes) {
             return Optional.empty();
         }
     };
@@ -38,8 +38,8 @@ public interface LogSpace {
      */
     Optional<String> refuseEntries(List<LogEntryProto> entries, long leaderCommit);
 
-    /** Returns one line if a part of a snapshot with this length must not be stored. */
-    Optional<String> refuseSnapshotPart(int bytes);
+    /** Returns one line if so many further bytes of a snapshot must not be stored. */
+    Optional<String> refuseSnapshot(long bytes);
 
     /**
      * Returns a reply that fails with an {@link IOException} after the delay.

@@ -73,7 +73,7 @@ final class SnapshotReceiver {
                 deleteTransfers(division);
             }
             settleLog(division, end);
-            Optional<String> refusal = space.refuseSnapshotPart(part.getSerializedSize());
+            Optional<String> refusal = space.refuseSnapshot(neededBytes(division, part, end));
             if (refusal.isPresent()) {
                 deleteTransfers(division);
                 return LogSpace.refusal(refusal.get(), 0);
@@ -88,6 +88,14 @@ final class SnapshotReceiver {
             complete(division, part, end);
         }
         return CompletableFuture.completedFuture(reply);
+    }
+
+    /** The first part stands for the whole snapshot, unless Ratis is going to answer ALREADY_INSTALLED. */
+    private static long neededBytes(RaftServer.Division division, InstallSnapshotRequestProto part, TermIndex end) {
+        boolean begins = part.getSnapshotChunk().getRequestIndex() == 0
+                && division.getRaftLog().getLastCommittedIndex() < end.getIndex();
+        return Math.max(
+                part.getSerializedSize(), begins ? part.getSnapshotChunk().getTotalSize() : 0);
     }
 
     /**

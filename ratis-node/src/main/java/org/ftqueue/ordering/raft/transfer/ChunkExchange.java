@@ -144,6 +144,11 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
         return reports.majority();
     }
 
+    /** Returns whether enough followers have reported to this leader, or have failed to, for a spill to be judged. Does not block. */
+    public boolean hasHeardFollowers() {
+        return reports.isComplete();
+    }
+
     /**
      * Begins to copy the chunks to a node that is not a member yet.
      *
@@ -213,21 +218,23 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
      * Deletes the chunks that the leader's snapshot no longer lists; see {@link ConsumedChunks}. Call it every few seconds while this
      * node has no space to catch up. Does not block.
      *
-     * @return completes when that is done, has failed or was left out; never exceptionally
+     * @return completes when that is done, has failed or was left out, with whether a new snapshot of this node would let more be
+     *     deleted; never exceptionally
      */
-    public CompletableFuture<Void> discardConsumed() {
+    public CompletableFuture<Boolean> discardConsumed() {
         Optional<RaftPeer> leader = peers.others().stream()
                 .filter(peer -> peers.isLeader(peer.getId()))
                 .findAny();
         if (leader.isEmpty() || discarding.getAndSet(true)) {
-            return CompletableFuture.completedFuture(null);
+            return CompletableFuture.completedFuture(false);
         }
-        return CompletableFuture.runAsync(
+        return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        ConsumedChunks.discard(store, peers, leader.get());
+                        return ConsumedChunks.discard(store, peers, leader.get());
                     } catch (IOException | RuntimeException unreachableOrReported) {
                         // The next call asks again. The store itself reports a failure of the disk.
+                        return false;
                     } finally {
                         discarding.set(false);
                     }

@@ -73,7 +73,7 @@ final class ChunkPuller implements AutoCloseable {
      * @throws IOException if another chunk is missing
      */
     int requireDurable(ChunkList list) throws IOException {
-        store.keepThrough(list.lastNumber());
+        store.keepForInstallation(list);
         int without = 0;
         for (ChunkName name : list.names()) {
             if (!store.has(name)) {

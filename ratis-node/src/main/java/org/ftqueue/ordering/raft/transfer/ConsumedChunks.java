@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft.transfer;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
@@ -31,17 +32,21 @@ final class ConsumedChunks {
         return new Messages.Listed(range, numbers);
     }
 
-    /** Asks the leader, and deletes. Blocks. */
-    static void discard(ChunkStore store, Peers peers, RaftPeer leader) throws IOException {
-        List<ChunkName> names = store.names();
+    /** Asks the leader, and deletes. Returns whether a new snapshot of this node would let more be deleted. Blocks. */
+    static boolean discard(ChunkStore store, Peers peers, RaftPeer leader) throws IOException {
+        List<ChunkName> names = Stream.concat(store.names().stream(), store.missingNames().stream())
+                .sorted()
+                .toList();
+        boolean needsSnapshot = false;
         long askedThrough = 0;
         for (ChunkName name : names) {
             if (name.number() > askedThrough) {
                 Messages.Listed listed = Messages.Listed.decode(
                         peers.call(leader, Messages.encode(new Messages.Listing(name.number())), TIMEOUT_MILLIS));
-                store.discard(listed::isDead);
+                needsSnapshot |= store.discard(listed::isDead);
                 askedThrough = name.number() + MOST_NUMBERS - 1;
             }
         }
+        return needsSnapshot;
     }
 }

@@ -230,6 +230,26 @@ class ChunkStoreTest {
     }
 
     @Test
+    void aFullFollowerUsesItsReserveToFreeFilesWithOneLiveChunk() throws IOException {
+        ChunkStore store = node.open();
+        List<ChunkName> all = new ArrayList<>(file(store, names(1, 10, 1_000)));
+        all.addAll(file(store, names(11, 20, 1_000)));
+        store.require(list(20, all));
+        AtomicLong reserve = new AtomicLong(999);
+        store.limitTo(new ChunkRoom(MEBIBYTE, () -> true, () -> -1, reserve::get));
+        store.discard(name -> name.number() % 10 != 5);
+        assertThat(disk.files()).containsExactly(1L, 2L);
+
+        reserve.set(1_500);
+        store.sweep();
+        assertThat(disk.files()).as("a node that keeps up leaves the reserve").containsExactly(1L, 2L);
+        store.discard(name -> name.number() % 10 != 5);
+
+        assertThat(disk.bytes()).isLessThan(2_500);
+        assertThat(node.open().names()).containsExactly(all.get(4), all.get(14));
+    }
+
+    @Test
     void aReadFollowsAChunkThatIsCopiedMeanwhile() throws IOException {
         ChunkStore store = node.open();
         ChunkName name = file(store, names(1, 10, 100)).get(0);

@@ -93,6 +93,13 @@ public final class PlayedPeers {
     /** Sends part 0 or 1 of a snapshot as version 0.2.0 does: each part names members, and all leaders use the same id. */
     public InstallSnapshotResult snapshotPart(String leader, long term, TermIndex end, int part, LogEntryProto members)
             throws IOException {
+        return snapshotPart(leader, term, end, part, members, 2L * HALF.size());
+    }
+
+    /** Sends such a part, which announces a snapshot of this length. */
+    public InstallSnapshotResult snapshotPart(
+            String leader, long term, TermIndex end, int part, LogEntryProto members, long totalBytes)
+            throws IOException {
         InstallSnapshotRequestProto.Builder request = InstallSnapshotRequestProto.newBuilder()
                 .setServerRequest(header(leader))
                 .setLeaderTerm(term)
@@ -100,6 +107,7 @@ public final class PlayedPeers {
         request.getSnapshotChunkBuilder()
                 .setRequestId("n1-0")
                 .setRequestIndex(part)
+                .setTotalSize(totalBytes)
                 .setTermIndex(end.toProto())
                 .setDone(part == 1)
                 .addFileChunksBuilder()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkRoom;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -118,7 +119,7 @@ class CatchUpPowerCutTest {
     private PlayedGroup.Node restart(SimulatedChunkDisk disk) throws IOException {
         group.stop("n3");
         PlayedGroup.Node n3 = group.start("n3", disk);
-        n3.store.keepThrough(OWN.get(OWN.size() - 1).number());
+        n3.store.keepForInstallation(new ChunkList(OWN.get(OWN.size() - 1).number(), List.of()));
         return n3;
     }
 

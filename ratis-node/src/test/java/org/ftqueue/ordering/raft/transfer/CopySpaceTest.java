@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.raft.chunk.ChunkRoom;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,6 +144,7 @@ class CopySpaceTest {
         List<ChunkName> later = names(far, far + 2, 100);
         n3.put(OLD.subList(0, 3));
         n3.put(later);
+        n3.store.require(new ChunkList(far + 2, List.of()));
         n3.exchange.discardConsumed().join();
         assertThat(n3.store.names()).as("the leader has no snapshot").hasSize(6);
         group.snapshot(List.of(OLD.get(1), later.get(1)));
@@ -162,6 +164,49 @@ class CopySpaceTest {
         copy(NEW);
 
         assertThat(n3.store.names()).containsAll(OLD);
+    }
+
+    @Test
+    void chunksThatARestartWouldWriteAgainGoOnlyAfterItsNextSnapshot() throws IOException {
+        OLD.forEach(name -> n3.store.add(name, bytes(name.number(), LENGTH)));
+        n3.store.force();
+        n3.store.keepFor(List.of(new ChunkList(3, OLD.subList(0, 3))));
+        group.snapshot(NEW);
+
+        assertThat(n3.exchange.discardConsumed().join()).as("needs a snapshot").isTrue();
+        assertThat(n3.store.names()).isEqualTo(OLD.subList(3, 8));
+
+        n3.store.keepFor(List.of(new ChunkList(8, OLD)));
+        assertThat(n3.exchange.discardConsumed().join()).isFalse();
+        assertThat(n3.store.names()).isEmpty();
+    }
+
+    @Test
+    void consumedChunksAreNoLongerMissing() throws IOException {
+        n3.put(OLD.subList(7, 8));
+        n3.diskBytes = 0;
+        n3.store.limitTo(new ChunkRoom(LENGTH, () -> true, () -> 0));
+        n3.store.require(new ChunkList(8, OLD));
+        group.snapshot(OLD.subList(7, 8));
+
+        n3.exchange.discardConsumed().join();
+
+        assertThat(n3.store.missingNames()).isEmpty();
+    }
+
+    @Test
+    void consumedChunksStayWhileASnapshotThatListsThemIsBeingInstalled() throws IOException {
+        copy(OLD);
+        n3.store.require(new ChunkList(8, OLD));
+        n3.exchange.requireDurable(file(group.newest()));
+        group.snapshot(NEW);
+
+        n3.exchange.discardConsumed().join();
+        assertThat(n3.store.names()).isEqualTo(OLD);
+
+        copy(NEW);
+        n3.exchange.discardConsumed().join();
+        assertThat(n3.store.names()).as("the installation has failed").isEqualTo(NEW);
     }
 
     @Test

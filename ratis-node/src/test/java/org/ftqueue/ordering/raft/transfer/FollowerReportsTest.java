@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,27 @@ class FollowerReportsTest {
 
         leader.follow();
         assertThat(leader.majoritySpace()).isEqualTo(MajoritySpace.UNKNOWN);
+    }
+
+    @Test
+    void spillsWaitForOneReportOfTwoButNotForAFollowerThatIsDown() {
+        List<Runnable> calls = new ArrayList<>();
+        reports = new FollowerReports(group.node("n1"), calls::add);
+        refreshed(0, 0);
+        assertThat(reports.isComplete()).isFalse();
+        calls.get(0).run();
+        assertThat(reports.isComplete()).isTrue();
+        calls.get(1).run();
+
+        reports.forget();
+        assertThat(reports.isComplete()).isFalse();
+        group.stop("n2");
+        group.stop("n3");
+        refreshed(0, 0);
+        calls.get(2).run();
+        assertThat(reports.isComplete()).isFalse();
+        calls.get(3).run();
+        assertThat(reports.isComplete()).isTrue();
     }
 
     @Test
