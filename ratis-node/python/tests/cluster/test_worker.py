@@ -171,7 +171,7 @@ class WorkerTest(WithNodes):
         ftq("queue", "set", results, "--max-items", "1")
         with self.assertLogs("ftqueue") as logged:
             ended, _ = self.start_worker(jobs, lambda item: (runs.append(item.text), item.push(results, item.body)), count=6)
-            eventually(lambda: any("wait: LIMIT_EXCEEDED" in line for line in logged.output))
+            eventually(lambda: any("cannot be pushed yet: LIMIT_EXCEEDED" in line for line in logged.output))
         self.assertLessEqual(len(runs), 2)
         ftq("queue", "set", results, "--max-items", "99")
         ended.result(LIMIT)
