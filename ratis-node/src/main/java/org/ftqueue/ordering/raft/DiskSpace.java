@@ -137,13 +137,15 @@ final class DiskSpace {
 
     /**
      * How much a snapshot that begins now has to leave free: what is kept, or else what belongs to the log. Where that is
-     * touched already it may take half of what there is, since without a snapshot the log can only grow.
+     * touched already it may take half of what there is, since without a snapshot the log can only grow. It may never take
+     * less than on a fuller disk: just above a reserve not even a small one would fit, and the disk would stay that full.
      */
     long leftBySnapshot() {
+        long free = freeBytes();
         return switch (level()) {
-            case ENOUGH -> keptBytes;
-            case LITTLE -> lastBytes();
-            case NONE -> freeBytes() / 2;
+            case ENOUGH -> Math.min(keptBytes, free - (keptBytes - lastBytes()));
+            case LITTLE -> Math.min(lastBytes(), free - lastBytes() / 2);
+            case NONE -> free / 2;
         };
     }
 

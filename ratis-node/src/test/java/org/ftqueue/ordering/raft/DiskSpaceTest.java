@@ -68,6 +68,15 @@ class DiskSpaceTest {
         assertThat(leftBySnapshot(30)).isEqualTo(15);
     }
 
+    @Test
+    void moreFreeSpaceNeverAllowsOnlyASmallerSnapshot() {
+        for (long mebibytes = 2; mebibytes < 200; mebibytes++) {
+            assertThat(mebibytes - leftBySnapshot(mebibytes))
+                    .as("with %d MiB free", mebibytes)
+                    .isGreaterThanOrEqualTo(mebibytes - 1 - leftBySnapshot(mebibytes - 1));
+        }
+    }
+
     private long leftBySnapshot(long freeMebibytes) {
         free = freeMebibytes * MEBIBYTE;
         return disk(100_000).leftBySnapshot() / MEBIBYTE;
