@@ -167,7 +167,9 @@ public final class Campaign implements AutoCloseable {
                 }
                 TimeUnit.MILLISECONDS.sleep(step.restMillis());
             }
-            if (!plan.itemsInHeap() && violations.isEmpty() && backlog.violation().isEmpty()) {
+            if (!plan.itemsInHeap()
+                    && violations.isEmpty()
+                    && backlog.violation().isEmpty()) {
                 requireSpillsAndLoads(atFirst);
             }
             progress.accept("letting the clients finish");

@@ -166,7 +166,11 @@ public final class Faults {
             if (mutant != null) {
                 return callMutant(chosen);
             }
-            List<FaultKind> wanted = kinds != null ? kinds : Arrays.stream(FaultKind.values()).filter(kind -> !(itemsInHeap && kind.needsChunks())).toList();
+            List<FaultKind> wanted = kinds != null
+                    ? kinds
+                    : Arrays.stream(FaultKind.values())
+                            .filter(kind -> !(itemsInHeap && kind.needsChunks()))
+                            .toList();
             List<FaultKind> possible =
                     wanted.stream().filter(FaultKind::isPossible).toList();
             wanted.stream()
