@@ -68,7 +68,9 @@ class FullDiskIT {
             assertThat(refusal.reason()).isEqualTo(Reason.NO_SPACE);
             // The disks fill together, so those of the followers may be first.
             assertThat(refusal.hint())
-                    .containsAnyOf("MiB of disk left and keeps 6 free", "no majority of the nodes has free disk space");
+                    .containsAnyOf(
+                            "MiB of free disk space and needs a reserve of 6 MiB",
+                            "no majority of the nodes has free disk space");
         });
         Outcome.Applied size = applied(client.read(new QueueCommand.Query.Size(QUEUE)));
         assertThat(QueueReplies.decodeNumber(size.reply())).isEqualTo(pushed);
@@ -165,7 +167,7 @@ class FullDiskIT {
         SCENARIO.recorder().awaitFurtherAnswers(100);
         cluster.smallDisk(full).allowMoreFiles();
         cluster.smallDisk(full).leaveFree(0);
-        assertRefusesToStart(full, "0 MiB of disk left");
+        assertRefusesToStart(full, "0 MiB of free disk space");
         cluster.smallDisk(full).giveBack();
         load.finish();
         SCENARIO.conclude();

@@ -21,7 +21,7 @@ record Workload(
         Function<Target, Optional<IntFunction<CompletableFuture<?>>>> operation) {
 
     static final Workload PIPELINED =
-            new Workload("push, 64 connections, 4,096 on the way", 64, 4096, target -> Optional.of(target::push));
+            new Workload("push, 64 connections, 4,096 in flight", 64, 4096, target -> Optional.of(target::push));
     static final Workload PUSH_AND_POP = new Workload("push and pop in turn, 64 clients", 64, 64, Workload::pairs);
     static final List<Workload> ALL = List.of(
             new Workload("push, 1 client", 1, 1, target -> Optional.of(target::push)),

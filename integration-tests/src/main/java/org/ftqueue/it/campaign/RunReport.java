@@ -175,6 +175,9 @@ final class RunReport {
                                 (plan.brief() ? " --brief" : "")
                                         + (plan.tls() ? " --tls" : "")
                                         + (plan.intermediateCa() ? " --intermediate-ca" : "")
+                                        + (plan.heapMebibytes() == 0
+                                                ? ""
+                                                : " --backlog-for-heap " + plan.heapMebibytes())
                                         + (plan.itemsInHeap() ? " --items-in-heap" : ""),
                                 kinds)));
     }

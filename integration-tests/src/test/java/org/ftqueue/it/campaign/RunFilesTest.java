@@ -74,7 +74,7 @@ class RunFilesTest {
                 .startsWith("# Every guarantee held\n")
                 .contains("| kill-leader | 1 | 2500 | 2500 |")
                 .contains(
-                        "integration-tests/faults run --seed 7 --nodes 3 --faults 1 --clients 1 --users 0 --workers 1 --brief --tls --intermediate-ca --kinds kill-leader");
+                        "integration-tests/faults run --seed 7 --nodes 3 --faults 1 --clients 1 --users 0 --workers 1 --brief --tls --intermediate-ca --backlog-for-heap 128 --items-in-heap --kinds kill-leader");
         assertThat(Files.readString(files.html())).contains("<title>n2 leads term 2</title>");
     }
 

@@ -165,7 +165,8 @@ final class DiskSpace {
 
     /** One line that says how little there is. */
     String describe() {
-        return freeBytes() / MEBIBYTE + " MiB of disk left and keeps " + keptFromPushes() / MEBIBYTE + " free";
+        return freeBytes() / MEBIBYTE + " MiB of free disk space and needs a reserve of " + keptFromPushes() / MEBIBYTE
+                + " MiB";
     }
 
     /** The log is purged by whole segments, so those of a small disk are small. */

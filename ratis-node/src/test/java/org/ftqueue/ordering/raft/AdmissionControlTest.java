@@ -151,7 +151,9 @@ class AdmissionControlTest {
     @Test
     void withLittleDiskWhatAddsIsRefused() {
         freeMebibytes = 40;
-        assertRefused(ADDING, "node n1 has 40 MiB of disk left and keeps 64 free; it rejects requests that add data");
+        assertRefused(
+                ADDING,
+                "node n1 has 40 MiB of free disk space and needs a reserve of 64 MiB; it rejects requests that add data");
         assertThat(admission.forTime()).isTrue();
 
         freeMebibytes = 64;

@@ -25,7 +25,7 @@ class DiskSpaceTest {
 
         assertThat(level(disk, 64)).isEqualTo(Level.ENOUGH);
         assertThat(level(disk, 63)).isEqualTo(Level.LITTLE);
-        assertThat(disk.describe()).isEqualTo("63 MiB of disk left and keeps 64 free");
+        assertThat(disk.describe()).isEqualTo("63 MiB of free disk space and needs a reserve of 64 MiB");
         assertThat(level(disk, 32)).isEqualTo(Level.LITTLE);
         assertThat(level(disk, 31)).isEqualTo(Level.NONE);
     }
@@ -43,7 +43,7 @@ class DiskSpaceTest {
         assertThat(disk.forChunks(() -> 0).isShort().getAsBoolean()).isFalse();
         assertThat(level(disk, 551)).isEqualTo(Level.LITTLE);
         assertThat(disk.forChunks(() -> 0).isShort().getAsBoolean()).isTrue();
-        assertThat(disk.describe()).isEqualTo("551 MiB of disk left and keeps 552 free");
+        assertThat(disk.describe()).isEqualTo("551 MiB of free disk space and needs a reserve of 552 MiB");
         assertThat(disk.leftBySnapshot()).isEqualTo(32 * MEBIBYTE);
         assertThat(disk.spareBytes()).isEqualTo((551 - 10 - 32 - 16) * MEBIBYTE);
         assertThat(disk.forChunks(() -> 3 * MEBIBYTE).bytesInEmergency().getAsLong())

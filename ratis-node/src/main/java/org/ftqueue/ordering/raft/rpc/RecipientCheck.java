@@ -96,9 +96,9 @@ public final class RecipientCheck implements ServerInterceptor {
             String why = "node " + self + " belongs to cluster " + ours.get() + ", and "
                     + RaftPeerId.valueOf(header.getRequestorId()) + " to another one, " + theirs.get();
             if (!strangerNamed.getAndSet(true)) {
-                events.notice(
-                        why + ": they take no part in each other's log; keep the directory of the one that is wrong"
-                                + " here, and start it on an empty one with --join");
+                events.notice(why
+                        + ", so they do not replicate to each other. Move the data directory of the node that is in the wrong"
+                        + " cluster aside, and start that node on an empty directory with --join");
             }
             throw new IOException(why);
         }
