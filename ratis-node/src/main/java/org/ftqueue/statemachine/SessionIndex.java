@@ -8,6 +8,7 @@ import org.ftqueue.api.Identity;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.statemachine.machine.TextSize;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders sessions by their last use, overall and for each owner, so that the longest idle one is found without a scan.
@@ -23,6 +24,10 @@ final class SessionIndex {
 
     private final TreeSet<Use> all = new TreeSet<>();
     private final TreeMap<Optional<Identity>, Owner> owners = new TreeMap<>(BY_IDENTITY);
+
+    /** The one of {@link #owners} whose session grew last. Each command asks twice, and most for the same owner as the one before. */
+    private @Nullable Owner lastGrown;
+
     private long ownerBytes;
     private long sessionBytes;
 
@@ -74,15 +79,18 @@ final class SessionIndex {
         Owner owner = owners.get(session.owner());
         if (owner != null && owner.uses.remove(use) && owner.uses.isEmpty()) {
             owners.remove(owner.identity);
+            lastGrown = null;
             ownerBytes -= bytes(owner);
         }
     }
 
     /** Counts that a session in the index takes so many more bytes of heap, or fewer. */
     void grew(Session session, long bytes) {
-        Owner owner = owners.get(session.owner());
-        if (owner != null) {
-            owner.sessionBytes += bytes;
+        if (lastGrown == null || !lastGrown.identity.equals(session.owner())) {
+            lastGrown = owners.get(session.owner());
+        }
+        if (lastGrown != null) {
+            lastGrown.sessionBytes += bytes;
             sessionBytes += bytes;
         }
     }
@@ -98,6 +106,7 @@ final class SessionIndex {
         sessionBytes = 0;
         all.clear();
         owners.clear();
+        lastGrown = null;
         ownerBytes = 0;
     }
 

@@ -30,6 +30,11 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
     /** Rows that were handed out to be changed since they were last counted. */
     private final List<R> uncounted = new ArrayList<>();
 
+    /** The row that {@link #rows} has under {@link #lastKey}; both may be null. One command often changes one row several times. */
+    private R lastWritten;
+
+    private K lastKey;
+
     /** A table that does not count what its rows hold. */
     public CopyOnWriteTable() {
         this(null);
@@ -64,11 +69,12 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
 
     /** The row to change, or null. It may be changed until the table is frozen. */
     public R write(K key) {
-        R row = rows.get(key);
+        R row = key.equals(lastKey) ? lastWritten : rows.get(key);
         if (row == null) {
             return null;
         }
         if (row(row).ownedSince == epoch) {
+            remember(key, row);
             countLater(row);
             return row;
         }
@@ -88,17 +94,28 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
     private void own(K key, R row) {
         row(row).ownedSince = epoch;
         rows = rows.plus(key, row);
+        remember(key, row);
         countLater(row);
+    }
+
+    private void remember(K key, R row) {
+        lastKey = key;
+        lastWritten = row;
+    }
+
+    private void replaceRows(TreePMap<K, R> others) {
+        rows = others;
+        remember(null, null);
     }
 
     public void remove(K key) {
         uncount(key);
-        rows = rows.minus(key);
+        replaceRows(rows.minus(key));
     }
 
     public void clear() {
         count();
-        rows = TreePMap.empty();
+        replaceRows(TreePMap.empty());
         heldBytes = 0;
         movableBytes = 0;
     }
@@ -168,7 +185,7 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
      */
     public void returnTo(TreePMap<K, R> frozen, long frozenBytes, long frozenMovableBytes) {
         count();
-        rows = frozen;
+        replaceRows(frozen);
         heldBytes = frozenBytes;
         movableBytes = frozenMovableBytes;
     }

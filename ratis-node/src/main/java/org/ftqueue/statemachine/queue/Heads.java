@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue;
 
 import java.util.Iterator;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Keeps the next item of each queue known: an item at the head of a {@link FreshList} that its group holds back is set aside, to wait
@@ -31,6 +32,9 @@ final class Heads {
 
     /** Has at least the queues whose search is not finished. Derived. */
     private final TreeSet<Integer> searching = new TreeSet<>();
+
+    /** Made once: the first-tier compiler allocates a capturing lambda slowly, and each command needs this one. */
+    private final Consumer<Queue> advanceIfNeeded = this::advanceIfNeeded;
 
     private int stepsLeft;
 
@@ -72,18 +76,20 @@ final class Heads {
     private void advanceWritten() {
         // All are counted first, so that the limits do not depend on the order.
         queues.forEachWritten(Queue::countGroups);
-        queues.forEachWritten(queue -> {
-            if (queue.needsHeads()) {
-                advance(queue);
-                note(queue);
-                if (NextItem.searchesOnDisk(queue) && canGoOn(queue)) {
-                    var unused = queues.wants().needFirst(queue, 1);
-                }
-                changes.itemsArrived(queue.id());
-                queue.headsAreDone();
-            }
-        });
+        queues.forEachWritten(advanceIfNeeded);
         queues.forgetWritten();
+    }
+
+    private void advanceIfNeeded(Queue queue) {
+        if (queue.needsHeads()) {
+            advance(queue);
+            note(queue);
+            if (NextItem.searchesOnDisk(queue) && canGoOn(queue)) {
+                var unused = queues.wants().needFirst(queue, 1);
+            }
+            changes.itemsArrived(queue.id());
+            queue.headsAreDone();
+        }
     }
 
     /** Sets items aside until the next one is known, as far as the limits allow. For a queue that may be changed. */
