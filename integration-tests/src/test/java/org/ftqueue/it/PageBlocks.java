@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** What stands in fenced blocks on the pages of the manual, for tests that use it as readers do. */
-final class PageBlocks {
+public final class PageBlocks {
     private static final Path PAGES = Path.of(System.getProperty("ftq.repository"), "ratis-node/docs");
 
     private PageBlocks() {}
 
     /** Those that are marked as being in this language, in their order. */
-    static List<String> of(String page, String language) throws IOException {
+    public static List<String> of(String page, String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(Files.readString(PAGES.resolve(page)))
                 .results()
