@@ -143,3 +143,21 @@ class OperationTest(WithNodes):
         self.assertEqual((process.returncode, errors), (0, ""))
         for label in ("jobs", "results"):
             ftq("queue", "destroy", label, "--force")
+
+    def test_the_workers_of_the_readme_and_the_manual_run(self):
+        for page, pushed in (("README.md", []), ("ratis-node/docs/python.md", ["one", "two"])):
+            text = (REPOSITORY / page).read_text(encoding="utf-8")
+            (example,) = [block for block in re.findall(r"(?s)```python\n(.*?)```", text) if ".work(" in block]
+            self.client.create("jobs")
+            self.client.create("results")
+            for item in pushed:
+                self.client.push("jobs", item)
+            with self.subTest(page), start_python(example) as process:
+                try:
+                    results = self.client.pop("results", wait=LIMIT) + self.client.pop("results", wait=LIMIT)
+                finally:
+                    process.terminate()
+                errors = process.communicate(timeout=LIMIT)[1]
+                self.assertEqual((sorted(results), process.returncode, errors), ([b"ONE", b"TWO"], 0, ""))
+            for label in ("jobs", "results"):
+                ftq("queue", "destroy", label, "--force")
