@@ -24,8 +24,18 @@ public sealed interface Cell {
 
     record Whole(long value) implements Cell {}
 
-    /** A limit on items or bytes: a number for programs, and "no limit" in a table from {@link QueueLimits#NONE} on. */
-    record Limit(long value) implements Cell {}
+    /** A limit: a number for programs, and "no limit" in a table if it is lifted. */
+    record Limit(long value, boolean lifted) implements Cell {
+        /** A limit on items or bytes, which is lifted from {@link QueueLimits#NONE} on. */
+        public Limit(long value) {
+            this(value, value >= QueueLimits.NONE);
+        }
+
+        /** Returns a limit on deliveries, which 0 lifts. */
+        public static Limit onDeliveries(int most) {
+            return new Limit(most, most == 0);
+        }
+    }
 
     /** A span of time: a number of milliseconds for programs, and with a fitting unit in a table. */
     record Millis(long value) implements Cell {

@@ -7,7 +7,6 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.ftqueue.api.QueueLimits;
 
 /** Tables for people. A single value stands alone: a box around one number helps nobody. */
 final class TableRenderer {
@@ -71,7 +70,7 @@ final class TableRenderer {
         if (cell instanceof Cell.Hash hash && hash.hex().length() > HASH_DIGITS) {
             return hash.hex().substring(0, HASH_DIGITS) + "…";
         }
-        if (cell instanceof Cell.Limit limit && limit.value() >= QueueLimits.NONE) {
+        if (cell instanceof Cell.Limit limit && limit.lifted()) {
             return "no limit";
         }
         if (cell instanceof Cell.Millis millis) {

@@ -59,6 +59,10 @@ class RendererTest {
         assertThat(printed(Format.JSON, none)).isEqualTo("{\"maxBytes\":9007199254740991}\n");
         assertThat(printed(Format.TABLE, Result.one(Field.everywhere("maxBytes", new Cell.Limit(7)))))
                 .isEqualTo("7\n");
+
+        Result anyDeliveries = Result.one(Field.everywhere("maxDeliveries", Cell.Limit.onDeliveries(0)));
+        assertThat(printed(Format.TABLE, anyDeliveries)).isEqualTo("no limit\n");
+        assertThat(printed(Format.PLAIN, anyDeliveries)).isEqualTo("0\n");
     }
 
     @Test

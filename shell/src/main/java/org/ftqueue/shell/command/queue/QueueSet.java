@@ -16,6 +16,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.jspecify.annotations.Nullable;
@@ -127,7 +128,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
         var done = LevelThree.required(
                 () -> operations.change(setsSettings ? changes : new QueueCommand.SetOptions(queue, options)));
         List<Field> fields = new ArrayList<>(List.of(
-                Field.notPlain("maxDeliveries", options.maxDeliveries()),
+                Field.notPlain("maxDeliveries", Cell.Limit.onDeliveries(options.maxDeliveries())),
                 Field.notPlain(
                         "deadLetters", options.deadLettersOf(now.summary().label())),
                 done.position(),

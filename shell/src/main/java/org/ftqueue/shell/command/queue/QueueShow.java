@@ -59,7 +59,7 @@ final class QueueShow extends ShellCommand implements DashedWords {
                 Field.onlyData("popped", queue.popped()),
                 new Field(
                         Column.notPlain("maxDeliveries").titled("deliveries").rank(1),
-                        Cell.of(options.maxDeliveries())),
+                        Cell.Limit.onDeliveries(options.maxDeliveries())),
                 new Field(
                         Column.notPlain("deadLetters").titled("dead letters").rank(1),
                         Cell.of(options.deadLettersOf(queue.label())))));
