@@ -24,6 +24,12 @@ final class LeaderFailureDetector {
     /** For each question to another node. */
     static final int KNOCK_MILLIS = 50;
 
+    /**
+     * A busy node may not have noticed the loss yet, or answer too late. If it then waits for this node, a whole turn is lost. So this
+     * node asks again until so many questions have failed, which takes less than a turn.
+     */
+    private static final int MOST_FAILED_QUESTIONS = 3;
+
     private final RaftServer server;
     private final Others others;
 
@@ -32,6 +38,16 @@ final class LeaderFailureDetector {
         /** Returns the end of a node's log; throws if that node cannot be reached or still has its leader. */
         TermIndex lastEntry(RaftPeerId peer, RaftRpcRequestProto group, int patienceMillis) throws IOException;
     }
+
+    /**
+     * What the other nodes said.
+     *
+     * @param majority whether enough have lost the leader for an election. A node that stands in vain raises the term each time, and
+     *                 would unseat the leader of the others when it meets them again
+     * @param before   how many come before this node
+     * @param failed   how many refused or did not answer
+     */
+    private record Poll(boolean majority, int before, int failed) {}
 
     LeaderFailureDetector(RaftServer server, Others others) {
         this.server = server;
@@ -54,18 +70,26 @@ final class LeaderFailureDetector {
                     || !PeerAddress.isDeserted(peer.getAddress(), KNOCK_MILLIS)) {
                 return;
             }
-            TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-            if (last == null) {
-                // It has a snapshot and nothing behind it.
-                return;
-            }
-            int before = before(division, leader, last, call);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS * before));
-            if (follows(division, leader, term)) {
-                server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
-                        .setServerRequest(call)
-                        .setLeaderLastEntry(last.toProto())
-                        .build());
+            int failed = 0;
+            while (failed < MOST_FAILED_QUESTIONS && follows(division, leader, term)) {
+                TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+                if (last == null) {
+                    // It has a snapshot and nothing behind it.
+                    return;
+                }
+                Poll poll = poll(division, leader, last, call);
+                if (poll.majority()) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS * poll.before()));
+                    if (follows(division, leader, term)) {
+                        server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+                                .setServerRequest(call)
+                                .setLeaderLastEntry(last.toProto())
+                                .build());
+                    }
+                    return;
+                }
+                // With two members there is nobody to ask.
+                failed += Math.max(1, poll.failed());
             }
         } catch (IOException | RuntimeException closing) {
             // There is still the timeout.
@@ -77,18 +101,12 @@ final class LeaderFailureDetector {
         return info.isFollower() && info.getCurrentTerm() == term && leader.equals(info.getLeaderId());
     }
 
-    /**
-     * How many others come before this node.
-     *
-     * @throws IOException if too few have lost the leader for anybody to be elected. Whoever stands in vain raises the term each time,
-     *                     and would unseat the leader of the others when it meets them again
-     */
-    private int before(RaftServer.Division division, RaftPeerId leader, TermIndex last, RaftRpcRequestProto call)
-            throws IOException {
+    private Poll poll(RaftServer.Division division, RaftPeerId leader, TermIndex last, RaftRpcRequestProto call) {
         RaftPeerId self = server.getId();
         int members = 0;
         int reached = 1;
         int before = 0;
+        int failed = 0;
         for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
             members++;
             RaftPeerId id = peer.getId();
@@ -99,12 +117,10 @@ final class LeaderFailureDetector {
                     before += longer > 0 || longer == 0 && id.toString().compareTo(self.toString()) < 0 ? 1 : 0;
                 } catch (IOException gone) {
                     // It is down, or content with its leader.
+                    failed++;
                 }
             }
         }
-        if (2 * reached <= members) {
-            throw new IOException("no majority");
-        }
-        return before;
+        return new Poll(2 * reached > members, before, failed);
     }
 }

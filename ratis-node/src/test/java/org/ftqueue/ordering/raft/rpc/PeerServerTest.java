@@ -152,7 +152,7 @@ class PeerServerTest {
         return answering(RaftServer.class, Map.of("getDivision", asked, "appendEntriesAsync", called));
     }
 
-    private static <T> T answering(Class<T> type, Map<String, Supplier<Object>> answers) {
+    static <T> T answering(Class<T> type, Map<String, Supplier<Object>> answers) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, words) -> {
             assertThat(answers).containsKey(method.getName());
             return answers.get(method.getName()).get();
