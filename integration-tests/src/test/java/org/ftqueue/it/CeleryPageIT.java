@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the program and the commands of the page about Celery, with a visibility timeout of two seconds. */
-@Tag("full")
 class CeleryPageIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onSharedNodes();
@@ -86,6 +85,7 @@ class CeleryPageIT {
     }
 
     @Test
+    @Tag("full")
     void aPredefinedQueueNeedsOnlyItsUrl() throws Exception {
         run("ftq queue create predefined");
         SqsPrograms.Running worker = startWorker(application + """
