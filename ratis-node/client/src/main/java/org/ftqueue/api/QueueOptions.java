@@ -18,7 +18,7 @@ public record QueueOptions(int maxDeliveries, Optional<Label> deadLetters) {
     public QueueOptions {
         Objects.requireNonNull(deadLetters, "deadLetters");
         if (maxDeliveries < 0) {
-            throw new IllegalArgumentException("an item has at least one delivery, or any number (0)");
+            throw new IllegalArgumentException("the limit on deliveries is at least 1, or 0 for no limit");
         }
     }
 

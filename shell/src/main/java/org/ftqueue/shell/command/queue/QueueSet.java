@@ -36,10 +36,10 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  ftq queue set jobs --max-deliveries 5",
             "  ftq queue set jobs --dead-letters failed",
-            "  ftq queue set jobs --max-deliveries 0      retry forever",
+            "  ftq queue set jobs --max-deliveries none      retry forever",
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
-            "  ftq queue set mail --rate none --max-leased 0      remove both limits"
+            "  ftq queue set mail --rate none --max-leased none      remove both limits"
         })
 final class QueueSet extends ShellCommand implements DashedWords {
     @Mixin
@@ -48,8 +48,8 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(
             names = "--max-deliveries",
             paramLabel = "N",
-            description = "Maximum number of deliveries per item; 0 for no limit (default for a new queue: 20).")
-    private Integer maxDeliveries;
+            description = "Maximum number of deliveries per item; 0 or none for no limit (a new queue has 20).")
+    private @Nullable String maxDeliveries;
 
     @Option(
             names = "--dead-letters",
@@ -70,16 +70,16 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(
             names = "--max-items",
             paramLabel = "N",
-            description = "Reject pushes beyond this number of items. With 0, only the cluster's limit applies ('ftq "
-                    + "queue limits').")
-    private Long maxItems;
+            description = "Reject pushes beyond this number of items. With 0 or none, only the cluster's limit applies "
+                    + "('ftq queue limits').")
+    private @Nullable String maxItems;
 
     @Option(
             names = "--max-bytes",
             paramLabel = "N",
-            description = "Reject pushes beyond this many bytes of bodies and attributes. With 0, only the cluster's "
-                    + "limit applies.")
-    private Long maxBytes;
+            description = "Reject pushes beyond this many bytes of bodies and attributes. With 0 or none, only the "
+                    + "cluster's limit applies.")
+    private @Nullable String maxBytes;
 
     @Option(
             names = "--rate",
@@ -109,20 +109,23 @@ final class QueueSet extends ShellCommand implements DashedWords {
         }
         Optional<Rate> newRate =
                 Invocation.checked(() -> Optional.ofNullable(rate).map(Rate::parse));
-        OptionalInt newMaxLeased = maxLeased == null ? OptionalInt.empty() : OptionalInt.of(leaseLimit(maxLeased));
+        OptionalInt newMaxDeliveries = smallLimit("--max-deliveries", maxDeliveries, Integer.MAX_VALUE);
+        OptionalInt newMaxLeased = smallLimit("--max-leased", maxLeased, QueueCommand.MAX_UNREADY);
+        OptionalLong newMaxItems = limit("--max-items", maxItems, Long.MAX_VALUE);
+        OptionalLong newMaxBytes = limit("--max-bytes", maxBytes, Long.MAX_VALUE);
         var queue = argument.queue();
         Operations operations = new Operations(shell);
         QueueDetails now = LevelThree.describe(queue, operations::readNow).details();
         QueueOptions old = now.options();
         QueueOptions options = Invocation.checked(() -> new QueueOptions(
-                maxDeliveries == null ? old.maxDeliveries() : maxDeliveries,
+                newMaxDeliveries.orElse(old.maxDeliveries()),
                 deadLetters == null ? old.deadLetters() : Optional.of(deadLetters)));
         QueueCommand.Configure changes = Invocation.checked(() -> new QueueCommand.Configure(
                 queue,
                 setsOptions ? Optional.of(options) : Optional.empty(),
                 dropExpired || keepExpired ? Optional.of(dropExpired) : Optional.empty(),
-                maxItems == null ? OptionalLong.empty() : OptionalLong.of(maxItems),
-                maxBytes == null ? OptionalLong.empty() : OptionalLong.of(maxBytes),
+                newMaxItems,
+                newMaxBytes,
                 newRate,
                 newMaxLeased));
         var done = LevelThree.required(
@@ -137,14 +140,28 @@ final class QueueSet extends ShellCommand implements DashedWords {
         return operations.print(done, Result.one(fields));
     }
 
-    private static int leaseLimit(String text) {
-        if (text.equalsIgnoreCase("none")) {
-            return 0;
+    private static OptionalInt smallLimit(String option, @Nullable String text, int most) {
+        return limit(option, text, most).stream().mapToInt(Math::toIntExact).findFirst();
+    }
+
+    /** Returns the value of an option, with 0 for {@code none}, or nothing if the option is not given. */
+    private static OptionalLong limit(String option, @Nullable String text, long most) {
+        if (text == null) {
+            return OptionalLong.empty();
         }
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > QueueCommand.MAX_UNREADY) {
-            throw Failure.usage(
-                    "--max-leased is a number from 1 to " + QueueCommand.MAX_UNREADY + ", or 0 or none for no limit");
+        long value;
+        try {
+            value = text.equalsIgnoreCase("none") ? 0 : Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw badLimit(option, most);
         }
-        return Integer.parseInt(text);
+        if (value < 0 || value > most) {
+            throw badLimit(option, most);
+        }
+        return OptionalLong.of(value);
+    }
+
+    private static Failure badLimit(String option, long most) {
+        return Failure.usage(option + " is a number from 1 to " + most + ", or 0 or none for no limit");
     }
 }
