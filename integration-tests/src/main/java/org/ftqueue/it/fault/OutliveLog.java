@@ -7,8 +7,12 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.TestCluster;
 
-/** A follower that comes back when the log no longer reaches back to it, and dies once more while it catches up. */
-public record OutliveLog(TestCluster cluster, NodeId node) implements Fault {
+/**
+ * A follower that comes back when the log no longer reaches back to it.
+ *
+ * @param diesAgain whether it is killed once more while it catches up
+ */
+public record OutliveLog(TestCluster cluster, NodeId node, boolean diesAgain) implements Fault {
     public OutliveLog {
         Objects.requireNonNull(cluster, "cluster");
         Objects.requireNonNull(node, "node");
@@ -35,11 +39,13 @@ public record OutliveLog(TestCluster cluster, NodeId node) implements Fault {
     @Override
     public void heal() {
         cluster.restart(node);
-        Awaitility.await(node + " to be heard of")
-                .atMost(PATIENCE)
-                .until(() -> cluster.status(node).isPresent());
-        cluster.kill(node);
-        cluster.restart(node);
+        if (diesAgain) {
+            Awaitility.await(node + " to be heard of")
+                    .atMost(PATIENCE)
+                    .until(() -> cluster.status(node).isPresent());
+            cluster.kill(node);
+            cluster.restart(node);
+        }
         cluster.awaitCaughtUp(node);
     }
 

@@ -153,9 +153,9 @@ final class RollingUpgrade implements AutoCloseable {
     private void replaceOneByOne() throws InterruptedException {
         List<NodeId> nodes = cluster.nodes();
         replace(nodes.get(0), nodes);
-        mixed(nodes.get(0));
+        mixed(nodes.get(0), true);
         replace(nodes.get(1), nodes.subList(1, 3));
-        mixed(nodes.get(2));
+        mixed(nodes.get(2), false);
         if (from.hasWorkQueues()) {
             requireWorkOfEveryKind();
         }
@@ -198,8 +198,12 @@ final class RollingUpgrade implements AutoCloseable {
         });
     }
 
-    /** @param single the only node of its version */
-    private void mixed(NodeId single) throws InterruptedException {
+    /**
+     * @param single the only node of its version
+     * @param isCurrent whether that is the current build. Only then is it killed while it installs a snapshot, since 0.2.0 can get
+     *     stuck after such a kill.
+     */
+    private void mixed(NodeId single, boolean isCurrent) throws InterruptedException {
         NodeId other = cluster.nodes().stream()
                 .filter(node -> !node.equals(single))
                 .findFirst()
@@ -215,7 +219,7 @@ final class RollingUpgrade implements AutoCloseable {
             });
             kill.heal();
         }
-        Fault absence = new OutliveLog(cluster, single);
+        Fault absence = new OutliveLog(cluster, single, isCurrent);
         steps.take(Kind.OTHER, absence + ", and gets a snapshot of the other version", () -> {
             absence.inject();
             absence.heal();
