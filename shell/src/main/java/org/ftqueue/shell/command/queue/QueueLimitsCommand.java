@@ -10,9 +10,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "limits",
@@ -35,28 +33,16 @@ final class QueueLimitsCommand extends ShellCommand {
     @Option(
             names = "--max-items",
             paramLabel = "N",
-            converter = NumberOrNone.class,
+            converter = NumberOrNone.OfCluster.class,
             description = "Maximum number of items per queue, or none.")
     private Long maxItems;
 
     @Option(
             names = "--max-bytes",
             paramLabel = "N",
-            converter = NumberOrNone.class,
+            converter = NumberOrNone.OfCluster.class,
             description = "Maximum bytes of items per queue, or none.")
     private Long maxBytes;
-
-    /** Reads a limit. */
-    static final class NumberOrNone implements ITypeConverter<Long> {
-        @Override
-        public Long convert(String text) {
-            try {
-                return text.equals("none") ? QueueLimits.NONE : Long.parseLong(text);
-            } catch (NumberFormatException e) {
-                throw new TypeConversionException("'" + text + "' is not a whole number or 'none'");
-            }
-        }
-    }
 
     @Override
     protected ExitCode run(Invocation shell) {

@@ -48,8 +48,10 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(
             names = "--max-deliveries",
             paramLabel = "N",
-            description = "Maximum number of deliveries per item; 0 or none for no limit (a new queue has 20).")
-    private @Nullable String maxDeliveries;
+            converter = NumberOrNone.OfQueue.class,
+            description =
+                    "Maximum number of deliveries per item; 0 or none for no limit (default for a new queue: 20).")
+    private @Nullable Long maxDeliveries;
 
     @Option(
             names = "--dead-letters",
@@ -70,16 +72,18 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(
             names = "--max-items",
             paramLabel = "N",
+            converter = NumberOrNone.OfQueue.class,
             description = "Reject pushes beyond this number of items. With 0 or none, only the cluster's limit applies "
                     + "('ftq queue limits').")
-    private @Nullable String maxItems;
+    private @Nullable Long maxItems;
 
     @Option(
             names = "--max-bytes",
             paramLabel = "N",
+            converter = NumberOrNone.OfQueue.class,
             description = "Reject pushes beyond this many bytes of bodies and attributes. With 0 or none, only the "
                     + "cluster's limit applies.")
-    private @Nullable String maxBytes;
+    private @Nullable Long maxBytes;
 
     @Option(
             names = "--rate",
@@ -91,9 +95,10 @@ final class QueueSet extends ShellCommand implements DashedWords {
     @Option(
             names = "--max-leased",
             paramLabel = "N",
+            converter = NumberOrNone.OfQueue.class,
             description =
                     "Concurrency limit: maximum number of leased items across all workers; 0 or none for no limit.")
-    private @Nullable String maxLeased;
+    private @Nullable Long maxLeased;
 
     @Override
     protected ExitCode run(Invocation shell) {
@@ -140,28 +145,18 @@ final class QueueSet extends ShellCommand implements DashedWords {
         return operations.print(done, Result.one(fields));
     }
 
-    private static OptionalInt smallLimit(String option, @Nullable String text, int most) {
-        return limit(option, text, most).stream().mapToInt(Math::toIntExact).findFirst();
+    private static OptionalInt smallLimit(String option, @Nullable Long value, int most) {
+        return limit(option, value, most).stream().mapToInt(Math::toIntExact).findFirst();
     }
 
-    /** Returns the value of an option, with 0 for {@code none}, or nothing if the option is not given. */
-    private static OptionalLong limit(String option, @Nullable String text, long most) {
-        if (text == null) {
+    private static OptionalLong limit(String option, @Nullable Long value, long most) {
+        if (value == null) {
             return OptionalLong.empty();
         }
-        long value;
-        try {
-            value = text.equalsIgnoreCase("none") ? 0 : Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw badLimit(option, most);
-        }
         if (value < 0 || value > most) {
-            throw badLimit(option, most);
+            String range = most == Long.MAX_VALUE ? "upwards" : "to " + most;
+            throw Failure.usage(option + " is a number from 1 " + range + ", or 0 or none, not " + value);
         }
         return OptionalLong.of(value);
-    }
-
-    private static Failure badLimit(String option, long most) {
-        return Failure.usage(option + " is a number from 1 to " + most + ", or 0 or none for no limit");
     }
 }
