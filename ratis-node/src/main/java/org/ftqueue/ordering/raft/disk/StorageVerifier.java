@@ -86,7 +86,11 @@ public final class StorageVerifier {
         }
         checkMembers(log, snapshot.map(SnapshotFile::index).orElse(-1L), vote, seal);
         if (superseded) {
-            segments.forEach(this::finishPurge);
+            // Newest first: if a kill left only segments after the snapshot, the next start would take the gap for
+            // damage.
+            for (int i = segments.size() - 1; i >= 0; i--) {
+                finishPurge(segments.get(i));
+            }
         } else if (shortLastSegment.isPresent()) {
             finishTruncation(segments.get(segments.size() - 1), log, vote);
         }

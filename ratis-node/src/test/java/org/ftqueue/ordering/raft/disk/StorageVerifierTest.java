@@ -198,7 +198,7 @@ class StorageVerifierTest {
         assertThatThrownBy(() -> StoppedLog.of(root, group)).hasMessageContaining("its last should be 3");
     }
 
-    /** The node was killed after Ratis had put the snapshot in place, and so was a start that deleted the first segment. */
+    /** The node was killed after Ratis had put the snapshot in place, and so was a start that had deleted one segment. */
     @Test
     void aLogThatASnapshotOfTheLeaderSupersedesIsDeleted() throws IOException {
         written.closed(1);
@@ -225,6 +225,19 @@ class StorageVerifierTest {
         written.open(1, 2, 3);
         SnapshotFile.create(written.directory.snapshots(), 2, 2, out -> out.write(1));
         assertThat(cured().log().entries()).isZero();
+    }
+
+    @Test
+    void aStartMayBeKilledAfterEachSegmentOfALongerLogThatItDeletes() throws IOException {
+        written.closed(1);
+        written.closed(2);
+        written.closed(3);
+        written.open(4);
+        SnapshotFile.create(written.directory.snapshots(), 2, 2, out -> out.write(1));
+        while (!examine().remains().isEmpty()) {
+            examine().remains().get(0).clearing().run();
+        }
+        assertThat(written.directory.segments()).isEmpty();
     }
 
     /** Version 0.2.0 kept the conflicting entry 9, and acknowledged entries after it. */
