@@ -3,7 +3,7 @@ package org.ftqueue.config;
 import java.util.Optional;
 import org.ftqueue.api.QueueLimits;
 
-/** A limit on the items or bytes of one queue, as a configuration has it: a number, or {@code none}. */
+/** A limit on the items or bytes of one queue, as a configuration has it: a number, or {@code none} in any case. */
 record QueueLimit(long value) {
     private static final String NONE = "none";
 
@@ -13,7 +13,7 @@ record QueueLimit(long value) {
         return new ValueType<>(
                 number.says() + ", or " + NONE,
                 unit,
-                text -> text.equals(NONE)
+                text -> text.equalsIgnoreCase(NONE)
                         ? Optional.of(new QueueLimit(QueueLimits.NONE))
                         : number.parse().apply(text).map(QueueLimit::new));
     }

@@ -144,6 +144,8 @@ class ClusterConfigFileTest {
     void aLimitCanBeNone() {
         assertThat(parse(LEAST + "\nlimits: {maxItemsPerQueue: none}\n").limits())
                 .isEqualTo(new QueueLimits(100_000, QueueLimits.NONE, QueueLimits.NONE));
+        assertThat(parse(LEAST + "\nlimits: {maxItemsPerQueue: None}\n").limits())
+                .isEqualTo(new QueueLimits(100_000, QueueLimits.NONE, QueueLimits.NONE));
     }
 
     @Test
