@@ -44,7 +44,8 @@ class CeleryPageIT {
 
     private SqsPrograms.Running startWorker(String source) throws IOException {
         Files.writeString(directory.resolve("tasks.py"), source);
-        return programs.start(SqsPrograms.PYTHON, "-m", "celery", "-A", "tasks", "worker", "-c", 1);
+        String arguments = commands(1).get(0).replace(" &", " -c 1");
+        return programs.start("bash", "-c", "exec " + SqsPrograms.PYTHON + " -m " + arguments);
     }
 
     private String run(String line) throws IOException, InterruptedException {
@@ -63,7 +64,7 @@ class CeleryPageIT {
     @Test
     void aTaskThatRaisesBecomesADeadLetterAndCanBeRetried() throws Exception {
         SqsPrograms.Running worker = startWorker(application);
-        await().until(() -> run("ftq queue list").contains("celery"));
+        await().until(() -> worker.output().contains(" ready."));
         assertThat(run("ftq queue show celery -o table")).contains("no limit");
 
         for (String command : commands(1).subList(1, 3)) {
@@ -75,6 +76,12 @@ class CeleryPageIT {
         assertThat(failures(worker)).isEqualTo(3);
         assertThat(run(commands(2).get(1))).isEqualTo("1\n");
         await().until(() -> failures(worker) > 3);
+
+        String change = "/usr/bin/" + commands(3).get(0).replace("127.0.0.1:9324", endpoint.getAuthority());
+        run(change);
+        assertThat(run(change.replace("set-queue", "get-queue")
+                        .replaceFirst("--attributes .*", "--attribute-names All")))
+                .contains("\"VisibilityTimeout\": \"600\"");
     }
 
     private static long failures(SqsPrograms.Running worker) throws IOException {
