@@ -1,13 +1,11 @@
 package org.ftqueue.it.bench;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -22,7 +20,7 @@ import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Measures the heap that the state machine takes for each item of plain pushes, ready and delayed. Each figure comes from a JVM with
- * the options and jars of a node, so the system property {@code ftq.baseline} can name another distribution to compare with.
+ * the options of a node.
  */
 public final class ItemHeap {
     private static final List<Integer> BODY_BYTES = List.of(4, 100, 1024);
@@ -36,41 +34,31 @@ public final class ItemHeap {
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         int items = args.length > 0 ? Integer.parseInt(args[0]) : 300_000;
-        Optional<Distribution> baseline = Distribution.baseline();
-        Table table = new Table("item | body bytes | heap bytes" + (baseline.isEmpty() ? "" : " | baseline | ratio"));
+        Table table = new Table("item | body bytes | heap bytes");
         for (boolean delayed : List.of(false, true)) {
             for (int bodyBytes : BODY_BYTES) {
-                String state = delayed ? "delayed" : "ready";
-                double ours = measure(Distribution.ofSystemProperty(), items, bodyBytes, delayed);
-                if (baseline.isEmpty()) {
-                    table.row("%s | %,d | %.1f", state, bodyBytes, ours);
-                } else {
-                    double theirs = measure(baseline.get(), items, bodyBytes, delayed);
-                    table.row("%s | %,d | %.1f | %.1f | **%.2f**", state, bodyBytes, ours, theirs, ours / theirs);
-                }
+                table.row(
+                        "%s | %,d | %.1f",
+                        delayed ? "delayed" : "ready", bodyBytes, measure(items, bodyBytes, delayed));
             }
         }
         System.out.print(table);
     }
 
-    private static double measure(Distribution distribution, int items, int bodyBytes, boolean delayed)
-            throws IOException, InterruptedException {
-        // The distribution's jars come first, so its state machine is the one that is loaded.
-        String classPath = distribution.home().resolve("lib") + File.separator + "*" + File.pathSeparator
-                + System.getProperty("java.class.path");
+    private static double measure(int items, int bodyBytes, boolean delayed) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of(Distribution.javaExecutable().toString()));
-        command.addAll(distribution.nodeJvmOptions());
+        command.addAll(Distribution.ofSystemProperty().nodeJvmOptions());
         // Otherwise the used heap also counts allocation buffers, and garbage that a full collection leaves in place.
         command.addAll(List.of("-XX:-UseTLAB", "-XX:MarkSweepDeadRatio=0"));
-        command.addAll(List.of("-cp", classPath, OneQueue.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), OneQueue.class.getName()));
         command.addAll(List.of(Integer.toString(items), Integer.toString(bodyBytes), Boolean.toString(delayed)));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (process.waitFor() != 0) {
-            throw new IllegalStateException("the measurement of " + distribution.home() + " failed: " + output);
+            throw new IllegalStateException("the measurement failed: " + output);
         }
         return Double.parseDouble(output);
     }
