@@ -74,6 +74,10 @@ class CeleryPageIT {
         await().until(() -> run(listing + " -o json").contains("lease expired"));
 
         assertThat(failures(worker)).isEqualTo(3);
+        String[] deadLetter =
+                run(PageBlocks.of("celery.md", "sh").get(0)).strip().split(" ");
+        assertThat(worker.output()).contains("Task tasks.divide[" + deadLetter[2] + "] raised");
+        assertThat(deadLetter[1]).isEqualTo("tasks.divide");
         assertThat(run(commands(2).get(1))).isEqualTo("1\n");
         await().until(() -> failures(worker) > 3);
 
