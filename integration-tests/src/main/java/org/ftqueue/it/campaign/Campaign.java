@@ -85,7 +85,8 @@ public final class Campaign implements AutoCloseable {
     public Campaign(Plan plan, Distribution distribution, Consumer<String> progress) {
         this.plan = plan;
         this.progress = progress;
-        RaftConfig raft = (plan.nodes() < 5 ? ClusterSpec.ofThree() : ClusterSpec.ofFive()).raft();
+        ClusterSpec defaults = plan.nodes() < 5 ? ClusterSpec.ofThree() : ClusterSpec.ofFive();
+        RaftConfig raft = (plan.transport() == Transport.GRPC ? defaults.throughGrpc() : defaults).raft();
         boolean disks = plan.kinds().stream().anyMatch(FaultKind::needsDisks);
         Set<Own> own = EnumSet.of(Own.LINKS, Own.SQS_PORT);
         if (disks) {
@@ -100,7 +101,7 @@ public final class Campaign implements AutoCloseable {
         if (plan.intermediateCa()) {
             own.add(Own.INTERMEDIATE_CA);
         }
-        progress.accept("starting " + plan.nodes() + " nodes");
+        progress.accept("starting " + plan.nodes() + " nodes with the transport " + plan.transport());
         this.cluster = TestCluster.start(
                 distribution,
                 new ClusterSpec(plan.nodes(), raft, own, 0, plan.heapMebibytes())

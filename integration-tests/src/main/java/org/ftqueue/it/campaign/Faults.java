@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.mutant.Mutant;
@@ -52,12 +53,24 @@ public final class Faults {
                 name -> FaultKind.named(name)
                         .orElseThrow(() -> new CommandLine.TypeConversionException(
                                 "'" + name + "' is no kind of fault; 'integration-tests/faults list' shows them")));
+        commands.registerConverter(Transport.class, converter(Transport::parse));
         commands.setExecutionExceptionHandler((e, line, result) -> {
             boolean wrong = e instanceof IllegalArgumentException || e instanceof IOException;
             line.getErr().println("faults: " + (wrong ? e.getMessage() : e));
             return wrong ? WRONG : UNDECIDED;
         });
         System.exit(arguments.length == 0 ? usage(commands) : commands.execute(arguments));
+    }
+
+    /** Makes picocli print the message of the parser, without the name of its exception. */
+    private static <T> CommandLine.ITypeConverter<T> converter(Function<String, T> parser) {
+        return text -> {
+            try {
+                return parser.apply(text);
+            } catch (IllegalArgumentException e) {
+                throw new CommandLine.TypeConversionException(e.getMessage());
+            }
+        };
     }
 
     private static int usage(CommandLine commands) {
@@ -140,6 +153,9 @@ public final class Faults {
         @Option(names = "--items-in-heap", description = "No item goes to disk; leaves out the faults of chunks.")
         private boolean itemsInHeap;
 
+        @Option(names = "--transport", description = "Between the nodes: frames or grpc (default: frames).")
+        private Transport transport = Transport.FRAMES;
+
         @Option(
                 names = "--mutant",
                 description = "Break a server with this bug, by what shows it; '--mutant list' names them.")
@@ -189,7 +205,8 @@ public final class Faults {
                     tls || intermediateCa,
                     intermediateCa,
                     heap,
-                    itemsInHeap);
+                    itemsInHeap,
+                    transport);
             RunFiles files = place.files();
             files.begin(plan);
             return execute(plan, Distribution.ofSystemProperty(), files);
@@ -221,7 +238,8 @@ public final class Faults {
                     tls || intermediateCa,
                     intermediateCa,
                     heap,
-                    itemsInHeap || bug.needsItemsInHeap());
+                    itemsInHeap || bug.needsItemsInHeap(),
+                    transport);
             RunFiles files = place.files();
             files.begin(plan);
             System.err.println("a server with a bug: " + bug.bug());

@@ -22,6 +22,7 @@ import org.ftqueue.it.fault.FaultKind;
  * @param intermediateCa with TLS, the certificates are of an intermediate CA, which is the only trusted one
  * @param heapMebibytes of each node, and the standing backlog is ten times as large; 0 for the usual heap and a small backlog
  * @param itemsInHeap items stay in the heap, as those of short queues do in production; otherwise nearly all go to disk
+ * @param transport between the nodes
  */
 public record Plan(
         long seed,
@@ -35,7 +36,8 @@ public record Plan(
         boolean tls,
         boolean intermediateCa,
         int heapMebibytes,
-        boolean itemsInHeap) {
+        boolean itemsInHeap,
+        Transport transport) {
     /** One fault of a plan: it stays for so long, and the next one comes so long after it was healed. */
     public record Step(FaultKind kind, int millis, int restMillis, SplittableRandom random) {}
 

@@ -148,7 +148,8 @@ public record RunFiles(Path directory) {
                 Boolean.parseBoolean(properties.getProperty("tls")),
                 Boolean.parseBoolean(properties.getProperty("intermediateCa")),
                 Integer.parseInt(properties.getProperty("heapMebibytes", "0")),
-                Boolean.parseBoolean(properties.getProperty("itemsInHeap")));
+                Boolean.parseBoolean(properties.getProperty("itemsInHeap")),
+                Transport.parse(properties.getProperty("transport", "frames")));
     }
 
     private static List<String> lines(Plan plan) {
@@ -164,7 +165,8 @@ public record RunFiles(Path directory) {
                 "tls=" + plan.tls(),
                 "intermediateCa=" + plan.intermediateCa(),
                 "heapMebibytes=" + plan.heapMebibytes(),
-                "itemsInHeap=" + plan.itemsInHeap());
+                "itemsInHeap=" + plan.itemsInHeap(),
+                "transport=" + plan.transport());
     }
 
     private void pack(String file, String text) throws IOException {

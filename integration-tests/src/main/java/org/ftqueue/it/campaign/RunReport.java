@@ -178,7 +178,10 @@ final class RunReport {
                                         + (plan.heapMebibytes() == 0
                                                 ? ""
                                                 : " --backlog-for-heap " + plan.heapMebibytes())
-                                        + (plan.itemsInHeap() ? " --items-in-heap" : ""),
+                                        + (plan.itemsInHeap() ? " --items-in-heap" : "")
+                                        + (plan.transport() == Transport.FRAMES
+                                                ? ""
+                                                : " --transport " + plan.transport()),
                                 kinds)));
     }
 

@@ -43,6 +43,9 @@ record SecondCluster(TestCluster first, Experiment experiment) implements Fault 
                 first.spec().own().stream().filter(Own.CERTIFICATE::equals).collect(Collectors.toSet());
         ClusterSpec spec = new ClusterSpec(first.nodes().size(), RaftConfig.DEFAULT, own, 0, 0)
                 .withElectionTimeout(ELECTION_TIMEOUT_MILLIS);
+        if (first.spec().raft().throughGrpc()) {
+            spec = spec.throughGrpc();
+        }
         try (TestCluster cluster = TestCluster.start(first.distribution(), experiment.adapt(spec))) {
             try {
                 runAndCompare(cluster);

@@ -22,7 +22,8 @@ class RunFilesTest {
     Path directory;
 
     private static Recorded run(String answer, String... incidents) {
-        Plan plan = new Plan(7, 3, 1, List.of(FaultKind.KILL_LEADER), 1, 0, 1, true, true, true, 128, true);
+        Plan plan =
+                new Plan(7, 3, 1, List.of(FaultKind.KILL_LEADER), 1, 0, 1, true, true, true, 128, true, Transport.GRPC);
         FaultInterval interval =
                 new FaultInterval(FaultKind.KILL_LEADER, "kill n1", 2 * SECOND, 2 * SECOND + 5, 3 * SECOND, 5 * SECOND);
         return new Recorded(
@@ -74,7 +75,7 @@ class RunFilesTest {
                 .startsWith("# Every guarantee held\n")
                 .contains("| kill-leader | 1 | 2500 | 2500 |")
                 .contains(
-                        "integration-tests/faults run --seed 7 --nodes 3 --faults 1 --clients 1 --users 0 --workers 1 --brief --tls --intermediate-ca --backlog-for-heap 128 --items-in-heap --kinds kill-leader");
+                        "integration-tests/faults run --seed 7 --nodes 3 --faults 1 --clients 1 --users 0 --workers 1 --brief --tls --intermediate-ca --backlog-for-heap 128 --items-in-heap --transport grpc --kinds kill-leader");
         assertThat(Files.readString(files.html())).contains("<title>n2 leads term 2</title>");
     }
 
