@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -19,9 +20,11 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.awaitility.Awaitility;
 import org.ftqueue.FreePorts;
@@ -125,6 +128,22 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(() -> division().getInfo().isLeaderReady());
+    }
+
+    /** Sends a request for a pre-vote through this server's transport, in the name of {@code sender}. Returns whether it is granted. */
+    boolean askForPreVote(String sender, String voter) throws IOException {
+        RequestVoteRequestProto.Builder request = RequestVoteRequestProto.newBuilder()
+                .setPreVote(true)
+                .setCandidateLastEntry(TermIndex.valueOf(1, 0).toProto());
+        request.getServerRequestBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(sender))
+                .setReplyId(ByteString.copyFromUtf8(voter))
+                .getRaftGroupIdBuilder()
+                .setId(GROUP.toByteString());
+        return ratis.getServerRpc()
+                .requestVote(request.build())
+                .getServerReply()
+                .getSuccess();
     }
 
     /** Completes with whether it was committed. */

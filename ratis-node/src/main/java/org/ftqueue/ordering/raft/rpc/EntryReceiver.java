@@ -39,7 +39,7 @@ final class EntryReceiver {
         }
         Timestamp arrived = Timestamp.currentTime();
         return handover.inTurn(
-                request.getServerRequest(),
+                request,
                 request.getLeaderTerm(),
                 division -> appendOrRefuse(division, request, arrived)
                         .thenApply(reply -> acknowledge(division, request, reply)));

@@ -14,7 +14,9 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -48,6 +50,7 @@ public final class GrpcRpc implements RpcType {
     private static final class Factory extends GrpcFactory {
         private final RecipientCheck self;
         private final PeerServices added;
+        private final GrpcRedial redial = new GrpcRedial();
         private volatile GrpcServicesImpl services;
 
         Factory(Parameters parameters) {
@@ -60,15 +63,19 @@ public final class GrpcRpc implements RpcType {
         public GrpcServices newRaftServerRpc(RaftServer server) {
             services = (GrpcServicesImpl)
                     super.newRaftServerRpc(RaftRuleCheck.ifWanted(RatisGuard.around(server, added), self.events()));
-            return signing(services, server);
+            return signing(server);
         }
 
         /** Votes and elections are sent through it, and nothing else. */
-        private GrpcServices signing(GrpcServices services, RaftServer server) {
+        private GrpcServices signing(RaftServer server) {
             return (GrpcServices) Proxy.newProxyInstance(
                     Factory.class.getClassLoader(), new Class<?>[] {GrpcServices.class}, (proxy, method, arguments) -> {
                         if (arguments != null && arguments[0] instanceof RequestVoteRequestProto request) {
                             RaftMetadata.syncVote(server, request);
+                            return redial.call(
+                                    services,
+                                    recipient(request.getServerRequest()),
+                                    () -> services.requestVote(self.signed(request)));
                         }
                         try {
                             return arguments != null && arguments[0] instanceof Message request
@@ -80,8 +87,13 @@ public final class GrpcRpc implements RpcType {
                     });
         }
 
+        private static RaftPeerId recipient(RaftRpcRequestProto header) {
+            return RaftPeerId.valueOf(header.getReplyId());
+        }
+
         @Override
         public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
+            redial.inUse(follower.getId());
             return new SigningAppender(leader, state, follower);
         }
 
@@ -89,6 +101,7 @@ public final class GrpcRpc implements RpcType {
             private static final long POLL_MILLIS = 25;
 
             private final CatchUp catchUp;
+            private final AppendThrottle throttle = new AppendThrottle();
 
             /** Whether the follower needs a snapshot that cannot be sent yet. Appender's thread only, as the next. */
             private boolean preparing;
@@ -121,18 +134,26 @@ public final class GrpcRpc implements RpcType {
                 return ready == null ? null : ready.snapshot();
             }
 
+            private boolean sendsOnlyHeartbeats() {
+                return preparing || !throttle.allows(getFollower().getMatchIndex(), System.nanoTime());
+            }
+
             @Override
             public long getWaitTimeMs() {
-                return preparing ? POLL_MILLIS : super.getWaitTimeMs();
+                return sendsOnlyHeartbeats() ? POLL_MILLIS : super.getWaitTimeMs();
             }
 
             @Override
             public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                     throws RaftLogIOException {
-                if (preparing && getHeartbeatWaitTimeMs() > 0) {
+                boolean onlyHeartbeats = sendsOnlyHeartbeats();
+                if (onlyHeartbeats && getHeartbeatWaitTimeMs() > 0) {
                     return null;
                 }
-                AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || preparing);
+                AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || onlyHeartbeats);
+                if (request != null && request.getEntriesCount() > 0) {
+                    throttle.sent(request.getSerializedSize(), System.nanoTime());
+                }
                 return request == null ? null : self.signed(request);
             }
 

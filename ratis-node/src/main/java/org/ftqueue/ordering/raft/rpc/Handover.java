@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -10,6 +11,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 
 /**
  * Runs the requests that change a follower's log or commit index: one at a time, and each as one step under the division's monitor. Thread-safe.
@@ -20,7 +22,14 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * monitor. A vote in that gap would be decided on a log without the entries.
  */
 final class Handover {
+    /** Several times what a leader has in flight to a follower that answers. */
+    private static final long MAX_WAITING_BYTES = 32 << 20;
+
+    /** Each request counts as at least this, so that at most 256 wait: each one can answer the next on the same stack. */
+    private static final int MIN_REQUEST_BYTES = 128 << 10;
+
     private final RaftServer server;
+    private final AtomicLong waitingBytes = new AtomicLong();
 
     /** Completed when the newest request is answered. */
     private final AtomicReference<CompletableFuture<Void>> last =
@@ -39,13 +48,24 @@ final class Handover {
 
     /**
      * Runs the step when all earlier ones are answered: on this thread, or on the thread that answers the previous one. During the
-     * step this node is a follower, unless {@code leaderTerm} is older than its own.
+     * step this node is a follower, unless {@code leaderTerm} is older than its own. Fails at once if too many bytes are waiting
+     * already, as they do while the disk hangs.
      */
-    <A> CompletableFuture<A> inTurn(RaftRpcRequestProto header, long leaderTerm, Step<A> step) {
+    <A> CompletableFuture<A> inTurn(Message request, long leaderTerm, Step<A> step) {
+        RaftRpcRequestProto header = RequestHeader.of(request).orElseThrow();
+        int bytes = Math.max(request.getSerializedSize(), MIN_REQUEST_BYTES);
+        if (waitingBytes.getAndAdd(bytes) >= MAX_WAITING_BYTES) {
+            waitingBytes.addAndGet(-bytes);
+            return CompletableFuture.failedFuture(
+                    new IOException("too many requests are waiting for the disk of " + server.getId()));
+        }
         CompletableFuture<Void> answered = new CompletableFuture<>();
         return last.getAndSet(answered)
                 .thenCompose(previous -> asFollower(header, leaderTerm, step))
-                .whenComplete((reply, failure) -> answered.complete(null));
+                .whenComplete((reply, failure) -> {
+                    waitingBytes.addAndGet(-bytes);
+                    answered.complete(null);
+                });
     }
 
     /**

@@ -52,7 +52,7 @@ final class SnapshotReceiver {
             chunks.force();
         }
         try {
-            return handover.inTurn(part.getServerRequest(), part.getLeaderTerm(), division -> receive(division, part))
+            return handover.inTurn(part, part.getLeaderTerm(), division -> receive(division, part))
                     .join();
         } catch (CompletionException e) {
             throw IOUtils.asIOException(e.getCause() == null ? e : e.getCause());
