@@ -9,6 +9,11 @@ import java.nio.file.NoSuchFileException;
 public final class FileErrors {
     private FileErrors() {}
 
+    /** Returns whether the system's message says so. Java gives no error number, so a translated message is not recognised. */
+    public static boolean isDiskFull(Throwable failure) {
+        return line(failure).contains("No space left on device");
+    }
+
     public static String line(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof AccessDeniedException denied) {

@@ -61,6 +61,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private static final long READ_LOOK_MILLIS = 5;
 
     private static final long DISK_LOOK_MILLIS = 1_000;
+    private static final long REPAIR_MILLIS = 250;
     private static final long EXPIRY_LOOK_MILLIS = 1_000;
     private static final long HEARD_WITHIN_TIMEOUTS = 3;
 
@@ -84,6 +85,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ClientId ownClient = ClientId.randomId();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-timer"));
+    private final ScheduledExecutorService repairing =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-files"));
     private final ExecutorService submitter = Executors.newSingleThreadExecutor(DaemonThreads.named("raft-submit"));
     private final ExecutorService paging = Executors.newSingleThreadExecutor(DaemonThreads.named("pager"));
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -238,6 +241,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         new PeriodicTask("close idle sessions", expiry::look, events::warning)
                 .start(timer, EXPIRY_LOOK_MILLIS, EXPIRY_LOOK_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
+        FailedWrites writes = new FailedWrites(
+                server.getDivision(group.getGroupId()), disk.snapshots().members(), events);
+        new PeriodicTask("repair its small files", writes::repair, events::warning).start(repairing, 0, REPAIR_MILLIS);
     }
 
     private boolean leadsAtLevelThree() {
@@ -509,6 +515,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         watch.pause();
         timer.shutdownNow();
         paging.shutdownNow();
+        repairing.shutdown();
         batcher.sendSoon();
         transfers.close();
 

@@ -237,6 +237,13 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftProtos.RaftConfigurationProto members) {
+        snapshots
+                .members()
+                .expect(RaftProtos.LogEntryProto.newBuilder()
+                        .setTerm(term)
+                        .setIndex(index)
+                        .setConfigurationEntry(members)
+                        .build());
         listener.membersChanged(members.getPeersList().stream()
                 .map(member -> RaftPeerId.valueOf(member.getId()))
                 .toList());

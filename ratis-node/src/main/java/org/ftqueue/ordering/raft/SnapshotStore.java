@@ -23,14 +23,17 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.ftqueue.env.DurableFiles;
+import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.disk.MembersFile;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 
 /**
- * Snapshots as files where Ratis looks for them: {@code sm/snapshot.TERM_INDEX} and its MD5 beside it. The file is on
- * disk before its MD5 is written and before anybody is told, because the log is purged up to what is told. Two are kept,
+ * Snapshots as files where Ratis looks for them: {@code sm/snapshot.TERM_INDEX} and its MD5 beside it. Both are on
+ * disk, the MD5 first, before anybody is told, because the log is purged up to what is told. Two are kept,
  * since a follower may be receiving the older one; while there is little room, one. Its chunks are on disk before a
  * snapshot is, and stay as long as it does.
  */
@@ -43,6 +46,7 @@ final class SnapshotStore {
     private final ChunkStore chunks;
     private final Consumer<SingleFileSnapshotInfo> onInstalled;
     private Path received;
+    private MembersFile members;
 
     /** Ratis asks for the latest before each call to a follower, and its storage would list the directory while there is none. */
     private volatile boolean empty;
@@ -66,6 +70,13 @@ final class SnapshotStore {
     void open(RaftStorage raftStorage) throws IOException {
         storage.init(raftStorage);
         received = raftStorage.getStorageDir().getTmpDir().toPath();
+        members = new MembersFile(
+                new RaftDirectory(raftStorage.getStorageDir().getRoot().toPath()));
+    }
+
+    /** Returns the file that has the members in place of the purged log. After {@link #open}. */
+    MembersFile members() {
+        return members;
     }
 
     /**
@@ -93,20 +104,19 @@ final class SnapshotStore {
         Path unfinished = path.resolveSibling(SnapshotFile.UNFINISHED + file.getName());
         MessageDigest md5 = MD5FileUtil.newMD5();
         try {
+            members.store();
             DurableFiles.replace(unfinished, path, out -> {
                 OutputStream content =
                         new BufferedOutputStream(new DigestOutputStream(new Bounded(out), md5), BUFFER_BYTES);
                 SnapshotFile.write(state::writeTo, content);
                 content.flush();
+                new SnapshotFile(path, at.getTerm(), at.getIndex()).writeMd5(MD5Hash.newInstance(md5.digest()));
             });
-            MD5Hash digest = MD5Hash.newInstance(md5.digest());
-            MD5FileUtil.saveMD5File(file, digest);
-            DurableFiles.forceDirectory(path.getParent());
             storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(path, null), at));
             empty = false;
         } catch (IOException e) {
             // Looked at before the file goes, which makes the room that it lacked.
-            boolean full = room.level() == DiskSpace.Level.NONE;
+            boolean full = room.level() == DiskSpace.Level.NONE || FileErrors.isDiskFull(e);
             Files.deleteIfExists(unfinished);
             throw full && !(e instanceof OutOfSpaceException) ? new OutOfSpaceException(e.getMessage()) : e;
         }

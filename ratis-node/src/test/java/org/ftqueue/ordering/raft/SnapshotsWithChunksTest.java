@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.add;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.list;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.names;
@@ -25,12 +26,16 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.chunk.SimulatedChunkDisk;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
+import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real snapshot files beside chunks on a simulated disk, whose power is cut at every step of a snapshot. */
 @Timeout(60)
@@ -100,6 +105,22 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
                         .flatMap(list -> list.names().stream())
                         .distinct()
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sm/md5.tmp", "current/raft-meta.conf.new.tmp"})
+    void thereIsNoSnapshotUntilItsSmallFilesAreWritten(String temporary) throws IOException {
+        Path obstacle = Files.createDirectories(group.resolve(temporary).resolve("content"));
+        snapshots.members().expect(PlayedPeers.configuration(1, 0, "n1 n2"));
+        TermIndex at = TermIndex.valueOf(1, 5);
+
+        assertThatThrownBy(() -> snapshots.write(at, freeze().state())).hasMessageContaining(temporary);
+        assertThat(SnapshotFile.in(group.resolve("sm"))).isEmpty();
+
+        Files.delete(obstacle);
+        snapshots.write(at, freeze().state());
+        assertThat(snapshots.isLatestIntact()).isTrue();
+        assertThat(new RaftDirectory(group).members()).isPresent();
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.ftqueue.FreePorts;
@@ -26,13 +27,21 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.NodeMetrics;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.disk.CrashLeftover;
+import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.statemachine.Replica;
 
 /** Three engines of one group in this JVM, each with its own replica, log and metrics; nothing is in front of them. */
 final class ThreeEngines implements AutoCloseable {
     private static final Duration LONGEST_ELECTION = Duration.ofSeconds(30);
+    private static final UUID GROUP = new UUID(1, 1);
 
+    private final Path data;
+    private final RaftConfig config;
+    private final Map<NodeId, NodeConfig> nodes = new LinkedHashMap<>();
+    private final Map<NodeId, MetadataChecksumWriter> seals = new LinkedHashMap<>();
     private final Map<NodeId, RaftEngine> engines = new LinkedHashMap<>();
     private final List<NodeMetrics> metrics = new ArrayList<>();
 
@@ -40,41 +49,82 @@ final class ThreeEngines implements AutoCloseable {
     final Map<NodeId, String> halted = new ConcurrentHashMap<>();
 
     ThreeEngines(Path data) throws Exception {
-        List<NodeConfig> nodes = new ArrayList<>();
+        this(data, false);
+    }
+
+    ThreeEngines(Path data, boolean throughGrpc) throws Exception {
+        this.data = data;
+        this.config = new RaftConfig(300, 600, 1, 100_000, 1_024, 3_600, 64, throughGrpc);
         for (int i = 1; i <= 3; i++) {
-            nodes.add(new NodeConfig(new NodeId("n" + i), "127.0.0.1", FreePorts.take(), FreePorts.take()));
+            NodeId id = new NodeId("n" + i);
+            nodes.put(id, new NodeConfig(id, "127.0.0.1", FreePorts.take(), FreePorts.take()));
         }
-        List<Member> founders = nodes.stream()
+        for (NodeId id : nodes.keySet()) {
+            start(id);
+        }
+    }
+
+    /** Examines the directory as a node does, and starts an engine on it. */
+    void start(NodeId id) throws IOException {
+        List<Member> founders = nodes.values().stream()
                 .map(node -> new Member(node.id(), 1, node.endpoints()))
                 .toList();
-        UUID group = new UUID(1, 1);
-        for (NodeConfig node : nodes) {
-            Path directory = Files.createDirectories(data.resolve(node.id().value()));
-            NodeMetrics own = new NodeMetrics(directory);
-            metrics.add(own);
-            ChunkStore chunks = ChunkStore.at(
-                    RaftDirectory.of(directory.resolve("raft"), group).chunks());
-            engines.put(
-                    node.id(),
-                    new RaftEngine(
-                            RaftConfig.DEFAULT,
-                            node,
-                            new RaftMember(node.id(), 1, group, founders),
-                            Optional::empty,
-                            Optional::empty,
-                            Optional.empty(),
-                            directory.resolve("raft"),
-                            new Replica(Runnable::run, () -> 0, chunks),
-                            chunks,
-                            Clock.system(),
-                            Runnable::run,
-                            (why, cause) -> halted.put(node.id(), why),
-                            own.raft(),
-                            new EventLog(node.id())));
+        Path directory = Files.createDirectories(data.resolve(id.value()));
+        for (CrashLeftover leftover :
+                StorageVerifier.examine(directory(id), false).remains()) {
+            leftover.clearing().run();
         }
-        for (RaftEngine engine : engines.values()) {
-            engine.start();
-        }
+        seals.put(id, new MetadataChecksumWriter(directory(id)));
+        NodeMetrics own = new NodeMetrics(directory);
+        metrics.add(own);
+        ChunkStore chunks = ChunkStore.at(directory(id).chunks());
+        engines.put(
+                id,
+                new RaftEngine(
+                        config,
+                        nodes.get(id),
+                        new RaftMember(id, 1, GROUP, founders),
+                        Optional::empty,
+                        Optional::empty,
+                        Optional.empty(),
+                        directory.resolve("raft"),
+                        new Replica(Runnable::run, () -> 0, chunks),
+                        chunks,
+                        Clock.system(),
+                        Runnable::run,
+                        (why, cause) -> halted.put(id, why),
+                        own.raft(),
+                        new EventLog(id)));
+        engine(id).start();
+    }
+
+    void stop(NodeId id) throws IOException {
+        engines.remove(id).close();
+        seals.remove(id).close();
+    }
+
+    RaftDirectory directory(NodeId id) {
+        return RaftDirectory.of(data.resolve(id.value()).resolve("raft"), GROUP);
+    }
+
+    RaftServer.Division division(NodeId id) {
+        return engine(id).division().orElseThrow();
+    }
+
+    /** Returns the engines that run. */
+    List<NodeId> all() {
+        return List.copyOf(engines.keySet());
+    }
+
+    /** Waits until a new request is committed, and applied by these engines, one of which leads. */
+    void awaitServing(List<NodeId> ids) {
+        Outcome.Applied applied = (Outcome.Applied) await().until(
+                        () -> open(ids.stream()
+                                .filter(id -> engine(id).accepting())
+                                .findFirst()
+                                .orElse(ids.get(0))),
+                        Outcome.Applied.class::isInstance);
+        ids.forEach(id -> awaitApplied(id, applied.position().index()));
     }
 
     /** Who leads, once somebody does and takes requests. */
@@ -111,14 +161,14 @@ final class ThreeEngines implements AutoCloseable {
         await().until(() -> engine(id).status().appliedIndex() >= index);
     }
 
-    private static ConditionFactory await() {
+    static ConditionFactory await() {
         return Awaitility.await().atMost(LONGEST_ELECTION).pollInterval(Duration.ofMillis(5));
     }
 
     @Override
     public void close() throws IOException {
-        for (RaftEngine engine : engines.values()) {
-            engine.close();
+        for (NodeId id : all()) {
+            stop(id);
         }
         metrics.forEach(NodeMetrics::close);
     }

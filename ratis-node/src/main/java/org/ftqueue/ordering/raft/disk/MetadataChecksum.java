@@ -33,8 +33,7 @@ record MetadataChecksum(int vote, long promises, int members, long index) {
         return new MetadataChecksum(
                 crc(vote),
                 TermAndVote.parse(directory.metadata(), vote).promises(),
-                members.map(entry -> crc(entry.getConfigurationEntry().toByteArray()))
-                        .orElse(0),
+                members.map(MetadataChecksum::crcOfMembers).orElse(0),
                 members.map(LogEntryProto::getIndex).orElse(-1L));
     }
 
@@ -94,8 +93,12 @@ record MetadataChecksum(int vote, long promises, int members, long index) {
      *
      * @param logged whether the log has that entry, with the same members; Ratis writes those again after a restart
      */
-    boolean allowsMembers(MetadataChecksum found, boolean logged) {
-        return found.index == index ? found.members == members : found.index > index || logged;
+    boolean allowsMembers(LogEntryProto found, boolean logged) {
+        return found.getIndex() == index ? crcOfMembers(found) == members : found.getIndex() > index || logged;
+    }
+
+    private static int crcOfMembers(LogEntryProto entry) {
+        return crc(entry.getConfigurationEntry().toByteArray());
     }
 
     private static int number(String hex) {

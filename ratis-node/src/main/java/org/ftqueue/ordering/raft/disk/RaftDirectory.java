@@ -117,10 +117,10 @@ public record RaftDirectory(Path root) {
         throw DamagedFileException.at(file, 0, "no list of members");
     }
 
-    /** Replaces the stored members of a stopped node; on return they are on disk. */
+    /** Replaces the stored members; on return they are on disk. The temporary file is not the one that Ratis uses. */
     void writeMembers(LogEntryProto members) throws IOException {
         DurableFiles.replace(
-                current().resolve(configuration().getFileName() + ".tmp"), configuration(), members::writeTo);
+                current().resolve(configuration().getFileName() + ".new.tmp"), configuration(), members::writeTo);
     }
 
     /** Returns where the chunks are, if there ever was one. Not below {@code sm/}, which Ratis replaces as a whole. */

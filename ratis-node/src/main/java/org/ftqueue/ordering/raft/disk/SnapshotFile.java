@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.util.MD5FileUtil;
 import org.ftqueue.env.BlockReader;
 import org.ftqueue.env.BlockWriter;
@@ -71,8 +72,19 @@ public record SnapshotFile(Path path, long term, long index) {
         String name = "snapshot." + term + "_" + index;
         Path file = directory.resolve(name);
         DurableFiles.replace(directory.resolve(UNFINISHED + name), file, out -> write(state, out));
-        MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
-        DurableFiles.forceDirectory(directory);
+        new SnapshotFile(file, term, index).writeMd5(MD5FileUtil.computeMd5ForFile(file.toFile()));
+    }
+
+    /** Writes the MD5 file in Ratis' format, whole or not at all; on return it is on disk. */
+    public void writeMd5(MD5Hash digest) throws IOException {
+        String line = digest + " *" + path.getFileName() + "\n";
+        DurableFiles.replace(
+                path.resolveSibling("md5.tmp"), md5(), out -> out.write(line.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** Returns whether the MD5 file is as Ratis' own method leaves it on a full disk. */
+    boolean hasEmptyMd5() throws IOException {
+        return Files.exists(md5()) && Files.size(md5()) == 0;
     }
 
     /** @throws IOException one line with the file, and the place if it is damaged */

@@ -23,9 +23,6 @@ import org.ftqueue.ordering.raft.disk.VerifyResult.LogExtent;
  * <p>Reads the whole log, the newest snapshot and all small files, and writes nothing.
  */
 public final class StorageVerifier {
-    /** More than there can be between two looks of a {@link MetadataChecksumWriter} that has no room to write. */
-    private static final long MORE_TERMS = 1_000;
-
     private final RaftDirectory directory;
     private final Optional<DamagedTail> dropped;
     private final List<CrashLeftover> remains = new ArrayList<>();
@@ -237,6 +234,13 @@ public final class StorageVerifier {
                     snapshot::putAside));
         }
         long next = good.map(SnapshotFile::index).orElse(-1L) + 1;
+        for (SnapshotFile older : snapshots) {
+            // Ratis reads the MD5 of every snapshot, and loads none if one is empty.
+            if (older.index() < next - 1 && older.hasEmptyMd5()) {
+                remains.add(new CrashLeftover(
+                        older.path(), older.path() + " was not finished, as on a full disk", older::putAside));
+            }
+        }
         if (log.first() > next) {
             throw damage != null
                     ? damage
@@ -291,8 +295,8 @@ public final class StorageVerifier {
                         file, 0, "term " + vote.term() + ", but there are entries of term " + reached);
             }
         }
-        long known = Math.max(reached, seal.map(last -> last.promises() / 2).orElse(0L));
-        TermAndVote next = new TermAndVote(known + MORE_TERMS, "");
+        long known = Math.max(reached, VoteLimit.sealedTerm(seal));
+        TermAndVote next = new TermAndVote(known + VoteLimit.TERMS, "");
         remains.add(new CrashLeftover(
                 file,
                 file + " could not be written, as on a full disk; the node continues in term " + next.term(),
@@ -331,8 +335,7 @@ public final class StorageVerifier {
         }
         boolean rightTerm = entry.getTerm() == 0
                 || (inLog == null ? entry.getTerm() <= vote.term() : entry.getTerm() == inLog.term());
-        if (!rightTerm
-                || seal.isPresent() && !seal.get().allowsMembers(MetadataChecksum.of(directory), inLog != null)) {
+        if (!rightTerm || seal.isPresent() && !seal.get().allowsMembers(entry, inLog != null)) {
             throw DamagedFileException.at(
                     file, 0, "the members are not those that this node knew, according to " + directory.seal());
         }

@@ -52,6 +52,9 @@ final class EntryReceiver {
         Optional<String> refusal = mayBeAppended(division, missing)
                 ? space.refuseEntries(missing.getEntriesList(), missing.getLeaderCommit())
                 : Optional.empty();
+        if (refusal.isEmpty()) {
+            RaftMetadata.storeTerm(division);
+        }
         return refusal.isPresent() ? refuse(missing, refusal.get(), arrived) : appendMissing(log, missing);
     }
 

@@ -91,8 +91,8 @@ final class LeaderFailureDetector {
                 // With two members there is nobody to ask.
                 failed += Math.max(1, poll.failed());
             }
-        } catch (IOException | RuntimeException closing) {
-            // There is still the timeout.
+        } catch (IOException | RuntimeException closingOrFull) {
+            // A follower still has its timeout. A candidate that cannot store its vote gets it back from FailedWrites.
         }
     }
 

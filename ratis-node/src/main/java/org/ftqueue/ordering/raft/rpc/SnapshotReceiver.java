@@ -158,6 +158,10 @@ final class SnapshotReceiver {
                     membersToStore(division, last.getLastRaftConfigurationLogEntryProto(), end));
         }
         requireAccepted(members);
+        if (members.hasLastRaftConfigurationLogEntryProto()) {
+            RaftMetadata.requireMembers(
+                    division, members.getLastRaftConfigurationLogEntryProto().getIndex());
+        }
         // Entries from here on conflict with the snapshot, and Ratis would keep them.
         division.getRaftLog().truncate(end.getIndex()).join();
         RaftMetadata.sync(division);

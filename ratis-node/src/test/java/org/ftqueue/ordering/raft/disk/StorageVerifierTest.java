@@ -16,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
 import org.ftqueue.env.BlockWriter;
 import org.ftqueue.ordering.raft.StoppedLog;
@@ -458,13 +459,47 @@ class StorageVerifierTest {
         assertThat(refusal()).hasMessageContaining("term 3, but there are entries of term 4");
 
         MetadataChecksum.of(written.directory).write(written.directory);
-        assertThat(cured().vote()).contains(new TermAndVote(1004, ""));
-        assertThat(Files.readString(meta)).isEqualTo("term=1004\nvotedFor=\n");
+        assertThat(cured().vote()).contains(new TermAndVote(1_000_004, ""));
+        assertThat(Files.readString(meta)).isEqualTo("term=1000004\nvotedFor=\n");
 
         Files.write(meta, new byte[0]);
         Files.write(written.directory.configuration(), new byte[0]);
-        assertThat(cured().vote()).contains(new TermAndVote(1004, ""));
+        assertThat(cured().vote()).contains(new TermAndVote(1_000_004, ""));
         assertThat(written.directory.configuration()).doesNotExist();
+    }
+
+    /** Ratis leaves a file that it could not write empty, and so does the mark. All others leave an empty temporary file. */
+    @Test
+    void everyCombinationOfFailedWritesOfSmallFilesStarts() throws IOException {
+        List<String> files = List.of(
+                "current/raft-meta", "current/raft-meta.conf", "sm/snapshot.1_2.md5", "sm/snapshot.1_4.md5", "applied");
+        List<String> temporary =
+                List.of("seal.tmp", "sm/md5.tmp", "current/raft-meta.tmp", "current/raft-meta.conf.new.tmp");
+        for (int failed = 0; failed < 1 << files.size(); failed++) {
+            Path group = root.resolve("case" + failed);
+            written = new WrittenDirectory(group, 1);
+            written.open(1, 2, 3, 4, 5);
+            written.snapshot(2);
+            written.snapshot(4);
+            written.members(0);
+            MetadataChecksum.of(written.directory).write(written.directory);
+            for (int i = 0; i < files.size(); i++) {
+                if ((failed & 1 << i) != 0) {
+                    Files.write(group.resolve(files.get(i)), new byte[0]);
+                }
+            }
+            Files.createFile(group.resolve(temporary.get(failed % temporary.size())));
+
+            VerifyResult found = cured();
+
+            assertThat(found.log().last()).isEqualTo(5);
+            assertThat(found.vote())
+                    .contains(failed % 2 == 0 ? new TermAndVote(3, "n1") : new TermAndVote(3 + VoteLimit.TERMS, ""));
+            for (SnapshotFile snapshot : SnapshotFile.in(written.directory.snapshots())) {
+                assertThat(MD5FileUtil.readStoredMd5ForFile(snapshot.path().toFile()))
+                        .isNotNull();
+            }
+        }
     }
 
     /** A node that voted before it stored anything has a seal. */
