@@ -32,6 +32,7 @@ class RefusedEntriesTest implements LogSpace {
 
     private volatile Optional<String> refusal = Optional.empty();
     private volatile long freeBytes = Long.MAX_VALUE;
+    private volatile long seenCommit;
     private TestServer follower;
     private PlayedPeers peers;
 
@@ -59,6 +60,7 @@ class RefusedEntriesTest implements LogSpace {
 
     @Override
     public Optional<String> refuseEntries(List<LogEntryProto> entries, long leaderCommit) {
+        seenCommit = leaderCommit;
         return refusal;
     }
 
@@ -78,6 +80,14 @@ class RefusedEntriesTest implements LogSpace {
 
         refusal = Optional.empty();
         assertThat(peers.append("n2", 1, START, entry(1, 1), entry(1, 2)).get()).isEqualTo(AppendResult.SUCCESS);
+    }
+
+    @Test
+    void theDecisionSeesCommitsBeyondTheRequest() throws Exception {
+        assertThatThrownBy(peers.appendCommitted("n2", START, entry(1, 1), 500)::get)
+                .hasRootCauseMessage("full");
+
+        assertThat(seenCommit).isEqualTo(500);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -50,12 +51,21 @@ final class EntryReceiver {
         RaftLog log = division.getRaftLog();
         AppendEntriesRequestProto missing = withoutStoredEntries(log, request);
         Optional<String> refusal = mayBeAppended(division, missing)
-                ? space.refuseEntries(missing.getEntriesList(), missing.getLeaderCommit())
+                ? space.refuseEntries(missing.getEntriesList(), committedByLeader(missing))
                 : Optional.empty();
         if (refusal.isEmpty()) {
             RaftMetadata.storeTerm(division);
         }
         return refusal.isPresent() ? refuse(missing, refusal.get(), arrived) : appendMissing(log, missing);
+    }
+
+    /** Ratis caps the field {@code leaderCommit} at the request's last entry, so that field stands still for a follower far behind. */
+    private static long committedByLeader(AppendEntriesRequestProto request) {
+        long committed = request.getLeaderCommit();
+        for (CommitInfoProto node : request.getCommitInfosList()) {
+            committed = Math.max(committed, node.getCommitIndex());
+        }
+        return committed;
     }
 
     /** Ratis rejects the entries of a former leader, and those that would leave a gap, as all do that follow a refused request. */

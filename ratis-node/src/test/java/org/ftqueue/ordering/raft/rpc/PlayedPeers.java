@@ -66,6 +66,22 @@ public final class PlayedPeers {
         return send(leader, term, previous, commit);
     }
 
+    /** Sends one entry as Ratis does to a follower that is far behind the leader's commit index. */
+    public CompletableFuture<AppendResult> appendCommitted(
+            String leader, TermIndex previous, LogEntryProto entry, long commit) throws IOException {
+        AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header(leader))
+                .setLeaderTerm(entry.getTerm())
+                .setPreviousLog(previous.toProto())
+                .setLeaderCommit(entry.getIndex())
+                .addEntries(entry);
+        request.addCommitInfosBuilder()
+                .setCommitIndex(commit)
+                .getServerBuilder()
+                .setId(ByteString.copyFromUtf8(leader));
+        return server.appendEntriesAsync(request.build()).thenApply(AppendEntriesReplyProto::getResult);
+    }
+
     private CompletableFuture<AppendResult> send(
             String leader, long term, TermIndex previous, long commit, LogEntryProto... entries) throws IOException {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
