@@ -1,13 +1,13 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
-import java.util.Arrays;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.disk.MembersFile;
+import org.ftqueue.ordering.raft.rpc.ElectionGuard;
+import org.ftqueue.ordering.raft.rpc.ElectionThreads;
 import org.ftqueue.ordering.raft.rpc.RaftMetadata;
 
 /**
@@ -15,9 +15,6 @@ import org.ftqueue.ordering.raft.rpc.RaftMetadata;
  * only in memory, and members that are only in the log. Confined to one thread.
  */
 final class FailedWrites {
-    /** Part of the name of the thread that runs a candidate's election. */
-    private static final String ELECTION_THREAD = "LeaderElection";
-
     private final RaftServer.Division division;
     private final MembersFile members;
     private final EventLog events;
@@ -34,7 +31,7 @@ final class FailedWrites {
         NodeId self = RaftPeers.node(division.getId());
         try {
             if (hasLostElectionThread()) {
-                becomeFollower();
+                ElectionGuard.becomeFollower(division, division.getInfo().getCurrentTerm());
             }
             RaftMetadata.storeTerm(division);
             members.store();
@@ -51,30 +48,9 @@ final class FailedWrites {
         }
     }
 
-    /** Ratis changes the role and starts the thread under the monitor. No method tells whether that thread has ended. */
     private boolean hasLostElectionThread() {
         synchronized (division) {
-            if (!division.getInfo().isCandidate()) {
-                return false;
-            }
-            ThreadGroup group = division.getThreadGroup();
-            Thread[] threads = new Thread[2 * group.activeCount() + 1];
-            int count = group.enumerate(threads);
-            return count < threads.length
-                    && Arrays.stream(threads, 0, count)
-                            .noneMatch(thread -> thread.getName().contains(ELECTION_THREAD));
+            return division.getInfo().isCandidate() && ElectionThreads.count(division) == 0;
         }
-    }
-
-    /** A request for a vote makes a candidate a follower with a timer. Its own request changes neither its term nor its vote. */
-    private void becomeFollower() throws IOException {
-        RequestVoteRequestProto.Builder request = RequestVoteRequestProto.newBuilder()
-                .setCandidateTerm(division.getInfo().getCurrentTerm());
-        request.getServerRequestBuilder()
-                .setRequestorId(division.getId().toByteString())
-                .setReplyId(division.getId().toByteString())
-                .getRaftGroupIdBuilder()
-                .setId(division.getMemberId().getGroupId().toByteString());
-        division.getRaftServer().requestVote(request.build());
     }
 }

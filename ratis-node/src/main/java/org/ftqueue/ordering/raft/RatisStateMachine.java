@@ -25,6 +25,7 @@ import org.ftqueue.env.DurableFiles;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.rpc.ElectionGuard;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -228,11 +229,20 @@ final class RatisStateMachine extends BaseStateMachine {
     public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
         // Ratis tells of the first leader before it takes an entry or a commit index from it.
         try {
-            cacheLimit.raise(getServer().join().getDivision(getGroupId()).getRaftLog());
+            RaftServer.Division division = getServer().join().getDivision(getGroupId());
+            cacheLimit.raise(division.getRaftLog());
+            if (newLeaderId.equals(division.getId())) {
+                ElectionGuard.objectionToOnlyMember(division).ifPresent(this::refuseToLead);
+            }
         } catch (IOException closing) {
             // The group is gone, and nothing will be replayed.
         }
         listener.leadershipChanged();
+    }
+
+    private void refuseToLead(String objection) {
+        listener.fatal("Ratis made it leader, but " + objection + "; start the node again", null);
+        throw new IllegalStateException(objection);
     }
 
     @Override

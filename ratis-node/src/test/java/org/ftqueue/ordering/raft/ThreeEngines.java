@@ -53,9 +53,14 @@ final class ThreeEngines implements AutoCloseable {
     }
 
     ThreeEngines(Path data, boolean throughGrpc) throws Exception {
+        this(data, 3, new RaftConfig(300, 600, 1, 100_000, 1_024, 3_600, 64, throughGrpc));
+    }
+
+    /** Starts another number of engines, with these settings. */
+    ThreeEngines(Path data, int count, RaftConfig config) throws Exception {
         this.data = data;
-        this.config = new RaftConfig(300, 600, 1, 100_000, 1_024, 3_600, 64, throughGrpc);
-        for (int i = 1; i <= 3; i++) {
+        this.config = config;
+        for (int i = 1; i <= count; i++) {
             NodeId id = new NodeId("n" + i);
             nodes.put(id, new NodeConfig(id, "127.0.0.1", FreePorts.take(), FreePorts.take()));
         }

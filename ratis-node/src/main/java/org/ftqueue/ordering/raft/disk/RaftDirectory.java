@@ -86,7 +86,7 @@ public record RaftDirectory(Path root) {
     }
 
     /** Term and vote. */
-    Path metadata() {
+    public Path metadata() {
         return current().resolve("raft-meta");
     }
 

@@ -18,7 +18,7 @@ public record TermAndVote(long term, String votedFor) {
     private static final Pattern VALUE = Pattern.compile("term=(?<term>\\d{1,18})|votedFor=(?<vote>n\\d+(\\.\\d+)?)?");
 
     /** Reads what the file holds, strictly: what Ratis would skip or misread is damage. */
-    static TermAndVote parse(Path file, byte[] bytes) throws DamagedFileException {
+    public static TermAndVote parse(Path file, byte[] bytes) throws DamagedFileException {
         long term = -1;
         String votedFor = null;
         int position = 0;
@@ -45,7 +45,7 @@ public record TermAndVote(long term, String votedFor) {
     }
 
     /** Writes them as Ratis does. */
-    void write(Path file) throws IOException {
+    public void write(Path file) throws IOException {
         String text = "term=" + term + "\nvotedFor=" + votedFor + "\n";
         DurableFiles.replace(
                 file.resolveSibling(file.getFileName() + ".tmp"),
@@ -54,7 +54,7 @@ public record TermAndVote(long term, String votedFor) {
     }
 
     /** Grows with each term and each vote: in one term a node votes once. */
-    long promises() {
+    public long promises() {
         return 2 * term + (votedFor.isEmpty() ? 0 : 1);
     }
 }

@@ -52,6 +52,7 @@ public final class GrpcRpc implements RpcType {
         private final PeerServices added;
         private final GrpcRedial redial = new GrpcRedial();
         private volatile GrpcServicesImpl services;
+        private volatile RatisBorder border;
 
         Factory(Parameters parameters) {
             super(parameters);
@@ -61,21 +62,22 @@ public final class GrpcRpc implements RpcType {
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            services = (GrpcServicesImpl)
-                    super.newRaftServerRpc(RaftRuleCheck.ifWanted(RatisGuard.around(server, added), self.events()));
-            return signing(server);
+            border = new RatisBorder(server, added, self.events());
+            services = (GrpcServicesImpl) super.newRaftServerRpc(border.incoming());
+            return signing();
         }
 
         /** Votes and elections are sent through it, and nothing else. */
-        private GrpcServices signing(RaftServer server) {
+        private GrpcServices signing() {
             return (GrpcServices) Proxy.newProxyInstance(
                     Factory.class.getClassLoader(), new Class<?>[] {GrpcServices.class}, (proxy, method, arguments) -> {
                         if (arguments != null && arguments[0] instanceof RequestVoteRequestProto request) {
-                            RaftMetadata.syncVote(server, request);
-                            return redial.call(
-                                    services,
-                                    recipient(request.getServerRequest()),
-                                    () -> services.requestVote(self.signed(request)));
+                            return border.askForVote(
+                                    request,
+                                    () -> redial.call(
+                                            services,
+                                            recipient(request.getServerRequest()),
+                                            () -> services.requestVote(self.signed(request))));
                         }
                         try {
                             return arguments != null && arguments[0] instanceof Message request
@@ -93,6 +95,7 @@ public final class GrpcRpc implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
+            border.beforeAppender(leader);
             redial.inUse(follower.getId());
             return new SigningAppender(leader, state, follower);
         }
@@ -151,10 +154,14 @@ public final class GrpcRpc implements RpcType {
                     return null;
                 }
                 AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || onlyHeartbeats);
-                if (request != null && request.getEntriesCount() > 0) {
+                if (request == null) {
+                    return null;
+                }
+                border.beforeSending(request);
+                if (request.getEntriesCount() > 0) {
                     throttle.sent(request.getSerializedSize(), System.nanoTime());
                 }
-                return request == null ? null : self.signed(request);
+                return self.signed(request);
             }
 
             @Override

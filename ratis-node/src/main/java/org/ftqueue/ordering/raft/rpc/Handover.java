@@ -35,6 +35,9 @@ final class Handover {
     private final AtomicReference<CompletableFuture<Void>> last =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
+    /** The newest term in which {@link VoteFile#settle} has passed. Changed by one request at a time. */
+    private volatile long settledTerm = -1;
+
     /** Passes one request to Ratis. */
     @FunctionalInterface
     interface Step<A> {
@@ -96,9 +99,18 @@ final class Handover {
                 // Stepping down waits for threads that need the monitor, so a heartbeat causes it beforehand.
                 CompletableFuture<?> unused = server.appendEntriesAsync(announcement(header, leaderTerm));
             }
+            boolean newLeader =
+                    leaderTerm > settledTerm && leaderTerm >= division.getInfo().getCurrentTerm();
+            if (newLeader) {
+                ElectionThreads.awaitAtMost(0, division);
+            }
             synchronized (division) {
                 if (mustStepDown(division, leaderTerm)) {
                     throw new IOException(server.getId() + " is not a follower yet");
+                }
+                if (newLeader) {
+                    VoteFile.settle(division, null);
+                    settledTerm = division.getInfo().getCurrentTerm();
                 }
                 return step.run(division);
             }

@@ -1,8 +1,12 @@
 package org.ftqueue.ordering.raft.rpc;
 
 import java.io.IOException;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -11,13 +15,16 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.observe.EventLog;
 
 /**
- * Checks a node's replies against the rules of Raft while tests run: {@link VoteRule}, {@link TermRule} and {@link MemberRule}. It
- * sits between the transport and {@link RatisGuard}, changes no message, and shares no logic with the guard. Thread-safe.
+ * Checks a node's messages against the rules of Raft while tests run: {@link VoteRule}, {@link TermRule}, {@link MemberRule} and
+ * {@link CandidateRule}. It sits between the transport and the guards, changes no message, and shares no logic with the guards.
+ * Thread-safe.
  */
 public final class RaftRuleCheck implements PeerCalls {
     /** The system property that switches the check on if it is {@code true}. A violation then halts the JVM with exit code 70. */
@@ -29,32 +36,54 @@ public final class RaftRuleCheck implements PeerCalls {
     private final VoteRule votes;
     private final TermRule terms;
     private final MemberRule members;
+    private final CandidateRule candidates;
 
-    private RaftRuleCheck(RaftServer server, Consumer<String> violations) {
+    /** @param violations gets a description of each violation before the message leaves, on the thread of that message */
+    RaftRuleCheck(RaftServer server, Consumer<String> violations) {
         this.server = server;
         this.votes = new VoteRule(violations);
         this.terms = new TermRule(violations);
         this.members = new MemberRule(violations);
+        this.candidates = new CandidateRule(violations);
     }
 
-    /** Returns the server behind a check if {@link #PROPERTY} is set, and otherwise the server itself. */
-    static RaftServer ifWanted(RaftServer server, EventLog events) {
+    /** Returns a check of the server if {@link #PROPERTY} is set. */
+    static Optional<RaftRuleCheck> ifWanted(RaftServer server, EventLog events) {
         if (!Boolean.getBoolean(PROPERTY)) {
-            return server;
+            return Optional.empty();
         }
-        return around(server, violation -> {
+        return Optional.of(new RaftRuleCheck(server, violation -> {
             events.halting("it broke a rule of Raft: " + violation, null);
             Runtime.getRuntime().halt(EXIT_BUG);
-        });
+        }));
     }
 
-    /**
-     * Returns the server behind a check.
-     *
-     * @param violations gets a description of each violation before the reply leaves, on the thread of that reply
-     */
-    static RaftServer around(RaftServer server, Consumer<String> violations) {
-        return new RaftRuleCheck(server, violations).before(server);
+    /** Records the reply to a vote request of this node. */
+    void voteAnswered(RequestVoteRequestProto request, RequestVoteReplyProto reply) {
+        if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
+            candidates.received(
+                    reply.getTerm(), reply.getServerReply().getReplyId().toStringUtf8());
+        }
+    }
+
+    /** Checks a node that gets an appender. The first one of a term comes before the members change in that term. */
+    void leads(RaftServer.Division division) {
+        // Without the monitor Ratis only replaces an appender, and the term may be over.
+        if (Thread.holdsLock(division)) {
+            long term = division.getInfo().getCurrentTerm();
+            RaftConfiguration now = division.getRaftConf();
+            candidates.leads(
+                    term, division.getId().toString(), ids(now.getCurrentPeers()), ids(now.getPreviousPeers()));
+        }
+    }
+
+    /** Checks entries or a heartbeat of this node. */
+    void sends(AppendEntriesRequestProto request) {
+        candidates.sends(request.getLeaderTerm(), request.getEntriesList());
+    }
+
+    private static Set<String> ids(Collection<RaftPeer> peers) {
+        return peers.stream().map(peer -> peer.getId().toString()).collect(Collectors.toSet());
     }
 
     @Override
@@ -94,6 +123,9 @@ public final class RaftRuleCheck implements PeerCalls {
                 PeerCalls.division(server, request.getServerRequest()).getRaftLog()::getFlushIndex);
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
             votes.granted(request.getCandidateTerm(), TermIndex.valueOf(request.getCandidateLastEntry()));
+            candidates.granted(
+                    request.getCandidateTerm(),
+                    request.getServerRequest().getRequestorId().toStringUtf8());
         }
         return reply;
     }

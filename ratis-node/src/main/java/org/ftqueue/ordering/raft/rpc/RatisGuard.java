@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.ftqueue.ordering.raft.disk.TermAndVote;
 
 /** Sits between both transports and Ratis, and keeps the rules of Raft that Ratis 3.3.0 breaks. Thread-safe. */
 final class RatisGuard implements PeerCalls {
@@ -51,6 +52,12 @@ final class RatisGuard implements PeerCalls {
             RequestVoteReplyProto.Builder denied = reply.toBuilder();
             denied.getServerReplyBuilder().setSuccess(false);
             return denied.build();
+        }
+        if (!request.getPreVote()) {
+            RaftServer.Division division = PeerCalls.division(server, request.getServerRequest());
+            String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
+            ElectionThreads.awaitAtMost(0, division);
+            VoteFile.settle(division, new TermAndVote(request.getCandidateTerm(), candidate));
         }
         RaftMetadata.syncVote(server, request);
         return reply;

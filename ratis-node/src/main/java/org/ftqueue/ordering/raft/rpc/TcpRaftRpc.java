@@ -32,7 +32,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
 
     private static final int NARROW_BYTES_PER_SECOND = 1 << 15;
 
-    private final RaftServer server;
+    private final RatisBorder border;
     private final RpcType type;
     private final RecipientCheck self;
     private final InetSocketAddress address;
@@ -40,13 +40,16 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     private final int appendMillis;
     private final PeerServer peerServer;
 
-    TcpRaftRpc(RaftServer server, RpcType type, RecipientCheck self, PeerSecurity security, PeerServices services) {
+    TcpRaftRpc(RatisBorder border, RpcType type, RecipientCheck self, PeerSecurity security, PeerServices services) {
         super(
-                server::getId,
+                border.incoming()::getId,
                 id -> new PeerProxyMap<>(
-                        id.toString(), peer -> new PeerClient(peer, security, electionMillis(server.getProperties()))));
+                        id.toString(),
+                        peer -> new PeerClient(
+                                peer, security, electionMillis(border.incoming().getProperties()))));
+        RaftServer server = border.incoming();
         RaftProperties properties = server.getProperties();
-        this.server = server;
+        this.border = border;
         this.type = type;
         this.self = self;
         this.address =
@@ -96,9 +99,10 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto call) throws IOException {
-        RaftMetadata.syncVote(server, call);
-        return peer(call.getServerRequest())
-                .ask(Frames.VOTE, self.signed(call), RequestVoteReplyProto.parser(), voteMillis);
+        return border.askForVote(
+                call,
+                () -> peer(call.getServerRequest())
+                        .ask(Frames.VOTE, self.signed(call), RequestVoteReplyProto.parser(), voteMillis));
     }
 
     @Override
@@ -110,13 +114,18 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto call) throws IOException {
         return peer(call.getServerRequest())
-                .send(Frames.APPEND, self.signed(call), AppendEntriesReplyProto.parser(), appendMillis(call));
+                .send(Frames.APPEND, outgoing(call), AppendEntriesReplyProto.parser(), appendMillis(call));
     }
 
     /** As {@link #appendEntries}, without waiting for the reply; only to a follower that has sent a {@link HandlingTime}. */
     CompletableFuture<AppendEntriesReplyProto> startAppend(AppendEntriesRequestProto call) throws IOException {
         return peer(call.getServerRequest())
-                .start(Frames.APPEND, self.signed(call), AppendEntriesReplyProto.parser(), appendMillis(call));
+                .start(Frames.APPEND, outgoing(call), AppendEntriesReplyProto.parser(), appendMillis(call));
+    }
+
+    private AppendEntriesRequestProto outgoing(AppendEntriesRequestProto call) {
+        border.beforeSending(call);
+        return self.signed(call);
     }
 
     /** Long enough for a narrow link. A connection that a firewall has forgotten is not waited for much longer than that. */
@@ -127,7 +136,7 @@ final class TcpRaftRpc extends RaftServerRpcWithProxy<PeerClient, PeerProxyMap<P
     /** Past the entries that are on their way. */
     AppendEntriesReplyProto heartbeat(AppendEntriesRequestProto call) throws IOException {
         return peer(call.getServerRequest())
-                .sendBeside(Frames.APPEND, self.signed(call), AppendEntriesReplyProto.parser(), voteMillis);
+                .sendBeside(Frames.APPEND, outgoing(call), AppendEntriesReplyProto.parser(), voteMillis);
     }
 
     /** Ends the call over which entries or a snapshot are on their way, with a failure. */

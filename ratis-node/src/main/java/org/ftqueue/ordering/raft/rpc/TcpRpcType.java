@@ -21,6 +21,7 @@ public final class TcpRpcType implements RpcType, ServerFactory {
     private final PeerSecurity security;
     private final PeerServices services;
     private final RoundTrips roundTrips;
+    private volatile RatisBorder border;
 
     /** For Ratis, which asks it for a factory with parameters. */
     public TcpRpcType() {
@@ -62,16 +63,13 @@ public final class TcpRpcType implements RpcType, ServerFactory {
 
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-        return new TcpRaftRpc(
-                RaftRuleCheck.ifWanted(RatisGuard.around(server, services), self.events()),
-                this,
-                self,
-                security,
-                services);
+        border = new RatisBorder(server, services, self.events());
+        return new TcpRaftRpc(border, this, self, security, services);
     }
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
+        border.beforeAppender(leader);
         return new Appender(leader, state, follower, self, services, roundTrips);
     }
 }

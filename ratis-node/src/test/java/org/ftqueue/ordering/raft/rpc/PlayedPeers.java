@@ -46,7 +46,8 @@ public final class PlayedPeers {
                 new PeerServices(PeerServices.none().messages(), SnapshotChunks.NONE, new LogPins(), space);
         RaftServer ratis = division.getRaftServer();
         this.division = division;
-        this.server = RaftRuleCheck.around(guarded ? RatisGuard.around(ratis, services) : ratis, violations::add);
+        RaftServer checked = guarded ? RatisGuard.around(ratis, services) : ratis;
+        this.server = new RaftRuleCheck(checked, violations::add).before(checked);
     }
 
     /** What the check has reported so far. */
