@@ -1,6 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -88,6 +89,32 @@ class MembersIT {
         SCENARIO.recorder().awaitFurtherAnswers(ANSWERS_BETWEEN);
         load.finish();
         SCENARIO.conclude();
+    }
+
+    /** The first step of each order is made here, as by a command that was then interrupted. */
+    @Test
+    void aHalfDoneReplacementIsFinishedByTheSameCommand() throws Exception {
+        TestCluster cluster = SCENARIO.cluster();
+        NodeId added = cluster.startOneMore();
+        NodeId waiting = cluster.startOneMore();
+
+        operator.add(added);
+        String replaced =
+                ftq("replace", first.get(0).value(), cluster.address(added).toString());
+        cluster.forget(first.get(0));
+        assertThat(ftq("replace", first.get(0).value(), cluster.address(added).toString()))
+                .isEqualTo(replaced);
+
+        assertThatThrownBy(() -> ftq("replace", "n9", cluster.address(waiting).toString()))
+                .hasMessageContaining("n9 does not belong to the cluster; add --yes");
+        assertThatThrownBy(() -> ftq(
+                        "replace", first.get(1).value(), cluster.address(added).toString()))
+                .hasMessageContaining("is a member already");
+
+        operator.remove(first.get(1));
+        ftq("replace", first.get(1).value(), cluster.address(waiting).toString());
+
+        assertThat(operator.members().members()).extracting(Member::id).containsExactly(first.get(2), added, waiting);
     }
 
     /** Whoever is drained first can even be killed: nobody needs it. */

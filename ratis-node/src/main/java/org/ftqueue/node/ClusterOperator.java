@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -46,7 +47,8 @@ final class ClusterOperator implements ClusterChanges {
     @Override
     public CompletableFuture<Outcome> carryOut(ClusterChange change) {
         if (change instanceof ClusterChange.Members members) {
-            return members(members);
+            return members(members)
+                    .thenApply(outcome -> new MemberSteps(members).explained(outcome, view.membership()));
         } else if (change instanceof ClusterChange.HandOver handOver) {
             return group.handOver(handOver, this::answers);
         }
@@ -68,9 +70,7 @@ final class ClusterOperator implements ClusterChanges {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        return change.after().stream()
-                .filter(member -> !change.before().contains(member.name()))
-                .findFirst()
+        return group.newcomer(change)
                 .map(newcomer -> notJoining(newcomer)
                         .thenCompose(why ->
                                 why.map(CompletableFuture::completedFuture).orElseGet(() -> changeGroup(change))))

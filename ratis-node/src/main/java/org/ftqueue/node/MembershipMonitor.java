@@ -101,9 +101,9 @@ final class MembershipMonitor {
     }
 
     private void look() {
+        RaftStatus raft = engine.status();
         Membership log = engine.membership();
-        // A leader that removes itself stays until the others have agreed.
-        if (!engine.accepting() && namesUsNoMore(log)) {
+        if (namesUsNoMore(log) && log.index() <= raft.committedIndex()) {
             end.removed();
             return;
         }
@@ -118,9 +118,11 @@ final class MembershipMonitor {
                 .ifPresent(level ->
                         remember(who -> who.atLevel(level), "cluster " + view.cluster() + " is at level " + level));
         lookAtAccessControl();
-        // A node that is being added keeps its leader's name even when that is gone.
-        boolean mayMissNews =
-                engine.leadership().leader().isEmpty() || !identity.get().member();
+        // A node that is being added or removed keeps its leader's name even when that is gone.
+        boolean mayMissNews = engine.leadership().leader().isEmpty()
+                || !identity.get().member()
+                || log.changing()
+                || namesUsNoMore(log);
         Stream.of(log.members().stream(), configuredBeside(log), members.beyondLog().stream())
                 .flatMap(some -> some)
                 .distinct()
@@ -189,8 +191,8 @@ final class MembershipMonitor {
         if (believed && engine.leadership().leader().isEmpty()) {
             reinstatements.ask(who.node(), addressOf(expected));
         }
-        if (believed && who.membership().index() > engine.membership().index() && namesUsNoMore(who.membership())) {
-            end.removed();
+        if (believed && isNewsOfRemoval(who.membership())) {
+            endIfRemovalIsCommitted(expected, who);
         } else if (bothFounded && met.add(expected.id())) {
             remember(us -> us.met(expected.id()), "node " + view.self() + " has met " + expected.id());
         }
@@ -215,10 +217,33 @@ final class MembershipMonitor {
         }
     }
 
-    /** Members that do not change any more were written down after a majority had agreed to them. */
+    /**
+     * A new leader writes members without this node before a majority has agreed, and the next leader may discard them. The commit
+     * index is asked first: members that the node reports afterwards, at or below that index, are committed.
+     */
+    private void endIfRemovalIsCommitted(Member witness, NodeInfo first) {
+        NodeAddress address = addressOf(witness);
+        NodeProbe.status(sockets, address, ANSWER_TIME)
+                .thenCompose(status -> NodeProbe.introduction(sockets, address, ANSWER_TIME)
+                        .thenAccept(who -> {
+                            if (status.id().equals(first.node())
+                                    && who.equals(first)
+                                    && who.membership().index() <= status.committedIndex()) {
+                                end.removed();
+                            }
+                        }));
+    }
+
+    private boolean isNewsOfRemoval(Membership reported) {
+        return reported.index() >= engine.membership().index() && namesUsNoMore(reported);
+    }
+
     private boolean namesUsNoMore(Membership membership) {
         NodeIdentity us = identity.get();
-        return us.member() && membership.index() >= 0 && !membership.changing() && !us.isNamedBy(membership);
+        return (us.member() || engine.belonged())
+                && membership.index() >= 0
+                && !membership.changing()
+                && !us.isNamedBy(membership);
     }
 
     private void remember(UnaryOperator<NodeIdentity> change, String news) {

@@ -90,6 +90,7 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
             case "starting" -> Check.of("started", false, "the node is starting");
             case "installing-snapshot" -> Check.of("started", false, "the node is installing a snapshot of its leader");
             case NodeStatus.WAITING -> Check.of("started", false, "the node waits to be added to the cluster");
+            case NodeStatus.LEAVING -> Check.of("started", false, "the node is being removed from the cluster");
             case "drained" -> Check.of("started", false, "the node is about to stop and serves no clients");
             default -> Check.of("started", true, "");
         };

@@ -18,6 +18,7 @@ import org.ftqueue.api.CopyProgress;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -80,6 +81,15 @@ public final class ClusterAdmin {
      * @throws RejectedException    if it belongs to the cluster already, or does not know yet who it is
      */
     public Member waitingAt(NodeAddress address, Membership members) throws InterruptedException {
+        return newcomerAt(address, members, false);
+    }
+
+    /** As {@link #waitingAt}, but also returns a node that was added already. A founding member is refused. */
+    public Member waitingOrAddedAt(NodeAddress address, Membership members) throws InterruptedException {
+        return newcomerAt(address, members, true);
+    }
+
+    private Member newcomerAt(NodeAddress address, Membership members, boolean mayBeAdded) throws InterruptedException {
         while (true) {
             String why = "no node answers at " + address;
             try {
@@ -87,7 +97,12 @@ public final class ClusterAdmin {
                 Membership membership =
                         NodeProbe.membership(report.address(), PROBE_TIMEOUT).join();
                 if (!isStarting(report.status())) {
-                    return waiting(address, report.status(), membership, members);
+                    return membership
+                            .member(report.status().id())
+                            .filter(there -> mayBeAdded
+                                    && there.incarnation() > 1
+                                    && members.members().contains(there))
+                            .orElseGet(() -> waiting(address, report.status(), membership, members));
                 }
             } catch (CompletionException silent) {
                 if (silent.getCause() instanceof RejectedException refusal) {
@@ -117,11 +132,11 @@ public final class ClusterAdmin {
     }
 
     /**
-     * Lets one node go, or join, or both in one step, if nobody has changed the members since {@code before}. Returns when
-     * that is effective.
+     * Lets one node go, or join, or both, if nobody has changed the members since {@code before}. Returns when that is
+     * effective. Both take {@linkplain MemberSteps two steps}; after an interruption, the same call makes the second.
      *
      * @param force also if too few of the nodes that are left answer
-     * @throws RejectedException       nothing was changed, for this reason
+     * @throws RejectedException       nothing was changed, for this reason; or only the first step, which the message then says
      * @throws OutcomeUnknownException the time was up; {@link #members} tells what has become of it
      */
     public Membership change(Membership before, Optional<Member> leaving, Optional<Member> joining, boolean force)
@@ -149,7 +164,7 @@ public final class ClusterAdmin {
         boolean doubtful = false;
         CopyProgress copied = null;
         while (true) {
-            Outcome outcome = askLeader(change);
+            Outcome outcome = askLeader(new MemberSteps(change), before);
             if (outcome instanceof Outcome.Applied applied) {
                 return StatusCodec.decodeMembership(applied.reply());
             }
@@ -249,6 +264,30 @@ public final class ClusterAdmin {
         return leader.isPresent()
                 ? ChangeRequest.send(leader.get(), change, left()).join()
                 : Outcome.rejected(Reason.NO_LEADER, "no node leads");
+    }
+
+    /** A leader of FTQueue 0.3.0 or earlier would make a replacement in one step, which can lose items. It gets the steps one by one. */
+    private Outcome askLeader(MemberSteps steps, Membership before) throws InterruptedException {
+        if (!steps.isReplacement()) {
+            return askLeader(steps.change());
+        }
+        Optional<NodeAddress> leader = leader();
+        Optional<NodeInfo> who = leader.flatMap(
+                address -> answer(NodeProbe.introduction(ClientThreads.SOCKETS, address, PROBE_TIMEOUT)));
+        if (who.isEmpty()) {
+            return Outcome.rejected(Reason.NO_LEADER, "no node leads");
+        }
+        if (who.get().levels().node().isAbove(Level.THIRD)) {
+            return ChangeRequest.send(leader.get(), steps.change(), left()).join();
+        }
+        Membership now = who.get().membership();
+        reach(known);
+        ClusterChange.Members step =
+                steps.next((steps.isHalfDone(now.members()) ? now : before).members(), answeredAt.keySet());
+        Outcome outcome = ChangeRequest.send(leader.get(), step, left()).join();
+        return outcome instanceof Outcome.Applied && steps.isHalfDone(step.after())
+                ? new Outcome.Unknown("the replacement is half done")
+                : steps.explained(outcome, now);
     }
 
     private Optional<NodeAddress> leader() throws InterruptedException {

@@ -1,5 +1,6 @@
 package org.ftqueue.ordering.raft;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,6 +15,7 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -63,46 +65,78 @@ public final class GroupChanges {
 
     /** Why the change is not tried; empty if nothing here speaks against it. */
     public Optional<Outcome> refusal(ClusterChange.Members change) {
-        return context.accepting()
-                ? MemberRules.refusal(change, context.membership(), context.status(), patienceMillis)
-                : Optional.of(notLeading());
+        return refusal(change, context.membership(), context.status());
+    }
+
+    private Optional<Outcome> refusal(ClusterChange.Members change, Membership now, RaftStatus raft) {
+        return context.accepting() ? MemberRules.refusal(change, now, raft, patienceMillis) : Optional.of(notLeading());
     }
 
     /**
      * Completes when the change is effective, or refused, or when this node cannot know what becomes of it. A leader that
      * is to leave hands over first, and leaves the change to its successor: whoever wants it is sent there. While a new node gets the
-     * backlog, the answer is BUSY.
+     * backlog, the answer is BUSY. A replacement takes two steps; the same change continues after the first.
      */
     public CompletableFuture<Outcome> change(ClusterChange.Members change, Presence presence) {
         Optional<Outcome> refusal = refusal(change);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        String ownName = context.membership().member(self).map(Member::name).orElse("");
-        if (change.after().stream().noneMatch(member -> member.name().equals(ownName))) {
-            return handOver(
-                            new ClusterChange.HandOver(Optional.empty()),
-                            node -> change.after().stream()
-                                    .anyMatch(member -> member.id().equals(node)
-                                            && change.before().contains(member.name())),
-                            presence)
+        MemberSteps steps = new MemberSteps(change);
+        List<NodeId> staying = context.membership().members().stream()
+                .filter(member -> !steps.leaving().contains(member.name()))
+                .map(Member::id)
+                .toList();
+        if (!staying.isEmpty() && !staying.contains(self)) {
+            return handOver(new ClusterChange.HandOver(Optional.empty()), staying::contains, presence)
                     .thenApply(outcome -> outcome instanceof Outcome.Applied ? notLeading() : outcome);
         }
-        if (changing.get() > 0) {
-            // Ratis tells this change from the one that it is making.
-            return setMembers(change);
+        // Ratis tells this change from the one that it is making.
+        if (changing.get() > 0 || newcomer(change).isEmpty()) {
+            return nextStep(steps, presence);
         }
         return copy.obstacle(change)
-                .thenCompose(obstacle -> obstacle.or(() -> refusal(change))
-                        .map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> setMembers(change)));
+                .thenCompose(obstacle ->
+                        obstacle.map(CompletableFuture::completedFuture).orElseGet(() -> nextStep(steps, presence)));
     }
 
-    private CompletableFuture<Outcome> setMembers(ClusterChange.Members change) {
+    /** Returns the node that the change has yet to add. */
+    public Optional<Member> newcomer(ClusterChange.Members change) {
+        List<String> now =
+                context.membership().members().stream().map(Member::name).toList();
+        return new MemberSteps(change)
+                .joining().stream()
+                        .filter(member -> !now.contains(member.name()))
+                        .findFirst();
+    }
+
+    /** The only caller of Ratis' change of members. Ratis refuses a step if the members are no longer those that it was made for. */
+    private CompletableFuture<Outcome> nextStep(MemberSteps steps, Presence presence) {
+        Membership now = context.membership();
+        RaftStatus raft = context.status();
+        Optional<Outcome> refusal = refusal(steps.change(), now, raft);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+        }
+        ClusterChange.Members step = steps.next(now.members(), raft.heard(patienceMillis));
         changing.incrementAndGet();
-        return ratis.members(change.before(), change.after())
+        return ratis.members(step.before(), step.after())
                 .whenComplete((failure, never) -> changing.decrementAndGet())
-                .thenApply(failure -> failure.map(this::notChanged).orElseGet(this::effective));
+                .thenCompose(failure -> failure.isEmpty() && steps.isHalfDone(step.after())
+                        ? secondStep(steps, presence)
+                        : CompletableFuture.completedFuture(
+                                failure.map(this::notChanged).orElseGet(this::effective)));
+    }
+
+    /** Leaves Ratis' thread, which holds the division's monitor. NO_LEADER would tell the caller that nothing has changed. */
+    private CompletableFuture<Outcome> secondStep(MemberSteps steps, Presence presence) {
+        Outcome unfinished = new Outcome.Unknown("the replacement is half done, and the next leader must finish it");
+        return CompletableFuture.completedFuture(steps.change())
+                .thenComposeAsync(change -> change(change, presence), timer)
+                .handle((outcome, closing) -> closing != null
+                                || (outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.NO_LEADER)
+                        ? unfinished
+                        : outcome);
     }
 
     /**

@@ -1,12 +1,12 @@
 package org.ftqueue.ordering.raft;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
@@ -14,8 +14,8 @@ import org.ftqueue.api.Reason;
 
 /** Which changes of members are made, and why others are not. Pure. */
 final class MemberRules {
-    /** With fewer members, a new one in the place of an old one would be half of them: it could decide without the past. */
-    private static final int FEWEST_TO_REPLACE_ONE_OF = 3;
+    /** A successor with the same id joins after the removal, and one node alone would have all data meanwhile. */
+    private static final int FEWEST_TO_REUSE_AN_ID = 3;
 
     private MemberRules() {}
 
@@ -31,9 +31,8 @@ final class MemberRules {
         if (now.changing()) {
             return refused(Reason.CHANGE_GOING_ON, "another membership change is in progress; wait until it is done");
         }
-        Set<String> before = names(now.members());
-        Set<String> after = names(change.after());
-        if (!before.equals(new HashSet<>(change.before()))) {
+        MemberSteps steps = new MemberSteps(change);
+        if (!steps.appliesTo(now.members())) {
             return refused(
                     Reason.MEMBERS_DIFFER,
                     "the members are " + listed(now.members()) + " now, not " + String.join(", ", change.before()));
@@ -42,19 +41,26 @@ final class MemberRules {
         if (ids.isEmpty() || ids.size() < change.after().size()) {
             return refused(Reason.MALFORMED, "a cluster has at least one node, and each id once");
         }
-        long joining = after.stream().filter(name -> !before.contains(name)).count();
-        long leaving = before.stream().filter(name -> !after.contains(name)).count();
+        int joining = steps.joining().size();
+        int leaving = steps.leaving().size();
         if (joining > 1 || leaving > 1) {
             return refused(
                     Reason.LIMIT_EXCEEDED, "one node at a time; this would add " + joining + " and remove " + leaving);
         }
-        if (joining == 1 && leaving == 1 && before.size() < FEWEST_TO_REPLACE_ONE_OF) {
+        if (steps.isReplacement()
+                && !steps.isHalfDone(now.members())
+                && now.member(steps.joining().get(0).id()).isPresent()
+                && now.members().size() < FEWEST_TO_REUSE_AN_ID) {
             return refused(
                     Reason.LIMIT_EXCEEDED,
-                    "one node of " + before.size()
-                            + " cannot be replaced at once; add the new one, then remove the old");
+                    "one node of " + now.members().size()
+                            + " cannot be replaced under its own id; give the new node another id");
         }
-        return change.force() || leaving == 0 ? Optional.empty() : quorumAtRisk(change, raft, patienceMillis);
+        if (change.force() || leaving == 0) {
+            return Optional.empty();
+        }
+        return quorumAtRisk(change, raft, patienceMillis)
+                .or(() -> quorumAtRisk(steps.next(now.members(), raft.heard(patienceMillis)), raft, patienceMillis));
     }
 
     /** Whoever joins has answered a moment ago. */
@@ -74,10 +80,6 @@ final class MemberRules {
 
     private static Optional<Outcome> refused(Reason reason, String hint) {
         return Optional.of(Outcome.rejected(reason, hint));
-    }
-
-    private static Set<String> names(List<Member> members) {
-        return members.stream().map(Member::name).collect(Collectors.toSet());
     }
 
     private static String listed(List<Member> members) {

@@ -1,11 +1,11 @@
 package org.ftqueue.ordering.raft;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.raft.transfer.BacklogCopy;
@@ -32,16 +32,15 @@ final class NewcomerCopy {
 
     /** Completes within a second: empty if the members may change now, otherwise with the answer to the change. */
     synchronized CompletableFuture<Optional<Outcome>> obstacle(ClusterChange.Members change) {
-        Optional<Member> joining = change.after().stream()
-                .filter(member -> !change.before().contains(member.name()))
-                .findFirst();
+        MemberSteps steps = new MemberSteps(change);
+        Optional<Member> joining = steps.joining().stream().findFirst();
         if (joining.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Running current = running;
         if (current == null || !current.copy().isWanted()) {
             current = transfers
-                    .copyAhead(joining.get(), leaving(change))
+                    .copyAhead(joining.get(), steps.leaving())
                     .map(copy -> new Running(change, joining.get(), copy))
                     .orElse(null);
             running = current;
@@ -55,11 +54,6 @@ final class NewcomerCopy {
                     "the backlog is being copied to " + current.newcomer().id() + "; one change at a time")));
         }
         return awaitBriefly(current);
-    }
-
-    private static List<String> leaving(ClusterChange.Members change) {
-        List<String> staying = change.after().stream().map(Member::name).toList();
-        return change.before().stream().filter(name -> !staying.contains(name)).toList();
     }
 
     private static CompletableFuture<Optional<Outcome>> awaitBriefly(Running running) {

@@ -83,6 +83,12 @@ final class RaftPeers {
                 List.copyOf(members.values()));
     }
 
+    /** Returns whether the node is only in the old half of a joint configuration. */
+    static boolean isLeaving(RaftPeerId node, RaftConfiguration configuration) {
+        RaftPeer peer = configuration.getPeer(node);
+        return peer != null && !configuration.getCurrentPeers().contains(peer);
+    }
+
     static NodeId node(RaftPeerId id) {
         return new NodeId(parts(id).get(0));
     }

@@ -3,13 +3,16 @@ package org.ftqueue.ordering.raft;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeStatus;
 
 /**
  * How Raft stands on this node. It looks at the division, not only at the server: a closed division hides behind a
@@ -52,7 +55,9 @@ public record RaftStatus(
             heard.put(nodeOf(led), led.getLastRpcElapsedTimeMs());
         }
         return new RaftStatus(
-                state(info, leader),
+                info.isAlive() && RaftPeers.isLeaving(division.getId(), division.getRaftConf())
+                        ? NodeStatus.LEAVING
+                        : state(info, leader),
                 role(info),
                 info.getCurrentTerm(),
                 leader,
@@ -86,6 +91,13 @@ public record RaftStatus(
     boolean hears(NodeId node, long millis) {
         long heard = lastHeardMillis.getOrDefault(node, -1L);
         return heard >= 0 && heard <= millis;
+    }
+
+    /** Returns the nodes that the leader has heard within this time. */
+    Set<NodeId> heard(long millis) {
+        return lastHeardMillis.keySet().stream()
+                .filter(node -> hears(node, millis))
+                .collect(Collectors.toSet());
     }
 
     static NodeId nodeOf(RaftProtos.ServerRpcProto peer) {

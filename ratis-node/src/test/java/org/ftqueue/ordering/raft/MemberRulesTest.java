@@ -11,11 +11,14 @@ import java.util.stream.Stream;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.MemberSteps;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which changes of members are made, and why others are not. The leader is n1. */
 class MemberRulesTest {
@@ -36,11 +39,47 @@ class MemberRulesTest {
         assertThat(refusal("n1 n2 n3", "n1", "")).contains(Reason.LIMIT_EXCEEDED);
     }
 
-    /** Half of the new members would know nothing of what was decided before. */
     @Test
-    void oneOfTwoIsNotReplacedInOneStep() {
-        assertThat(refusal("n1 n2", "n1 n3", "")).contains(Reason.LIMIT_EXCEEDED);
-        assertThat(refusal("n1", "n2", "")).contains(Reason.LIMIT_EXCEEDED);
+    void oneOfTwoIsReplacedOnlyUnderAnotherId() {
+        assertThat(refusal("n1 n2", "n1 n3", "")).isEmpty();
+        assertThat(refusal("n1", "n2", "")).isEmpty();
+        assertThat(refusal("n1 n2", "n1 n2.7", "")).contains(Reason.LIMIT_EXCEEDED);
+        assertThat(refusal("n1", "n1.7", "")).contains(Reason.LIMIT_EXCEEDED);
+    }
+
+    @Test
+    void theMembersBetweenTheStepsOfAReplacementHaveAQuorum() {
+        assertThat(refusal("n1 n2 n3", "n1 n2 n4", "n2")).isEmpty();
+        assertThat(refusal("n1 n2 n3", "n1 n2 n3.7", "n2")).contains(Reason.QUORUM_AT_RISK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "n1 n2 n4, n1 n2 n3, n1 n2 n3, n1 n2 n3 n4",
+        "n1 n2 n4, n1 n2 n3, n1 n2, n1 n2",
+        "n1 n2 n3.7, n1 n2 n3, n1 n2 n3, n1 n2",
+        "n1 n2 n3.7, n1 n2, n1 n2, n1 n2 n3.7",
+        "n1 n2 n4, n1 n2 n3 n4, n1 n2 n4, n1 n2 n4"
+    })
+    void aReplacementAdvancesByOneNode(String goal, String now, String heard, String next) {
+        ClusterChange.Members change = new ClusterChange.Members(names("n1 n2 n3"), members(goal), false);
+
+        assertThat(MemberRules.refusal(change, membership(now, false), hearing(heard), PATIENCE_MILLIS))
+                .isEmpty();
+        assertThat(new MemberSteps(change).next(members(now), hearing(heard).heard(PATIENCE_MILLIS)))
+                .isEqualTo(new ClusterChange.Members(names(now), members(next), false));
+    }
+
+    @Test
+    void aRefusalOfTheSecondStepNamesTheFirst() {
+        MemberSteps steps = new MemberSteps(new ClusterChange.Members(names("n1 n2 n3"), members("n1 n2 n4"), false));
+        Outcome refusal = Outcome.rejected(Reason.NOT_JOINING, "n4 is silent");
+
+        assertThat(steps.explained(refusal, membership("n1 n2 n3", false))).isEqualTo(refusal);
+        assertThat(steps.explained(refusal, membership("n1 n2", false)))
+                .isEqualTo(Outcome.rejected(
+                        Reason.NOT_JOINING,
+                        "n4 is silent; n3 was removed already, and the same command finishes the replacement"));
     }
 
     @Test

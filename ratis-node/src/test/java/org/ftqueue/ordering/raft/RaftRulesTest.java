@@ -45,12 +45,16 @@ class RaftRulesTest {
 
     /** Starts n1, whose log then has one entry from the leader n2. */
     private void start(boolean guarded) throws Exception {
+        open(guarded, machine);
+        store("n2", 1, null, FOUNDERS);
+    }
+
+    private void open(boolean guarded, SnapshotMachine state) throws IOException {
         List<NodeConfig> nodes =
                 Stream.of("n1", "n2", "n3").map(TestServer::node).toList();
         follower = TestServer.start(
-                TestServer.patient(1, false), nodes.get(0), nodes, directory, machine, TestServer.NEVER_MILLIS);
+                TestServer.patient(1, false), nodes.get(0), nodes, directory, state, TestServer.NEVER_MILLIS);
         peers = new PlayedPeers(follower.division(), guarded);
-        store("n2", 1, null, FOUNDERS);
     }
 
     @AfterEach
@@ -87,6 +91,31 @@ class RaftRulesTest {
                 guarded,
                 "it acknowledged entry (t:1, i:1) in term 1, after it had reached term 2",
                 "it acknowledged entry (t:1, i:1) in term 1, and voted in term 2 for a log that ends at (t:1, i:0)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCandidateWasAddedAfterTheEndOfTheLog(boolean guarded) throws Exception {
+        start(guarded);
+
+        assertThat(peers.vote("n4", 2, START)).as("a log that is not ahead").isFalse();
+        assertThat(peers.vote("n4", 2, TermIndex.valueOf(1, 5))).isEqualTo(guarded);
+    }
+
+    @Test
+    void aVoteForANodeOutsideTheConfigurationIsTheOnlyOneOfItsTerm() throws Exception {
+        start(true);
+        TermIndex ahead = TermIndex.valueOf(1, 5);
+        assertThat(peers.vote("n3", 2, ahead)).isTrue();
+        assertThat(peers.vote("n4", 2, ahead)).isFalse();
+        assertThat(peers.vote("n4", 3, ahead)).isTrue();
+
+        follower.close();
+        open(true, new SnapshotMachine());
+
+        assertThat(peers.vote("n5", 3, ahead)).isFalse();
+        assertThat(peers.vote("n3", 3, ahead)).isFalse();
+        assertThat(peers.append("n4", 3, START, entry(3, 1)).get()).isEqualTo(AppendResult.SUCCESS);
     }
 
     @ParameterizedTest

@@ -27,7 +27,7 @@ final class RatisGuard implements PeerCalls {
 
     /** Returns the server as its transport must see it. Call it once for each server. */
     static RaftServer around(RaftServer server, PeerServices services) {
-        return new RatisGuard(server, services).before(server);
+        return new RatisGuard(VotesAcrossChanges.around(server), services).before(server);
     }
 
     @Override

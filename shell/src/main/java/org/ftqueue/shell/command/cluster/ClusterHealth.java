@@ -31,8 +31,11 @@ final class ClusterHealth extends ShellCommand {
         ClusterView view = shell.view();
         List<String> silent = view.notAnswering();
         String health = !quorum ? "no quorum" : silent.isEmpty() ? "healthy" : "degraded";
+        String stuck = quorum
+                ? ""
+                : StuckElection.explain(view).map(line -> "; " + line).orElse("");
         shell.print(Result.one(
-                Field.everywhere("summary", health + ": " + details(view, silent)),
+                Field.everywhere("summary", health + ": " + details(view, silent) + stuck),
                 Field.onlyData("health", health),
                 Field.onlyData("nodes", view.members().size()),
                 Field.onlyData("answering", view.answering().size()),

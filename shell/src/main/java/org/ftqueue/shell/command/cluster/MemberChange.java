@@ -55,15 +55,23 @@ public final class MemberChange {
 
     /** Who waits at this address to be added; on a local cluster its id is enough. */
     public Member joining(String node) throws InterruptedException {
+        return new ClusterAdmin(cluster.nodes(), shell.deadline()).waitingAt(address(node), before);
+    }
+
+    /** As {@link #joining}, but the node may have been added already. */
+    Member joiningOrJoined(String node) throws InterruptedException {
+        return new ClusterAdmin(cluster.nodes(), shell.deadline()).waitingOrAddedAt(address(node), before);
+    }
+
+    private NodeAddress address(String node) {
         NodeAddress contact = cluster.nodes().get(0);
-        NodeAddress address = cluster.config().stream()
+        return cluster.config().stream()
                 .flatMap(config -> config.nodes().stream())
                 .filter(known -> known.id().value().equals(node)
                         || Integer.toString(known.id().number()).equals(node))
                 .map(known -> contact.another(known.binaryAddress()))
                 .findFirst()
                 .orElseGet(() -> Invocation.checked(() -> contact.another(node)));
-        return new ClusterAdmin(cluster.nodes(), shell.deadline()).waitingAt(address, before);
     }
 
     /** Returns when the one has gone and the other votes. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -64,7 +65,7 @@ final class MemberCommands {
             shell.confirm("remove " + leaving.id() + " from the cluster, which has " + left
                     + (left == 1 ? " node" : " nodes") + " then");
             Membership now = change.carryOut(Optional.of(leaving), Optional.empty(), force);
-            forget(leaving, now, shell);
+            forget(leaving.id(), now, shell);
             return print(shell, leaving, now);
         }
     }
@@ -72,8 +73,9 @@ final class MemberCommands {
     @Command(
             name = "replace",
             description = {
-                "Replace a member, in one step, with a node that was started with --join.",
-                "Use it for a node that lost its disk or will not return. The new node may reuse the old id."
+                "Replace a member with a node that was started with --join.",
+                "Use it for a node that lost its disk or will not return. The new node may reuse the old id.",
+                "It adds and removes in two steps. If it is interrupted, run it again with the id of the old node."
             },
             footer = {
                 "",
@@ -94,18 +96,23 @@ final class MemberCommands {
         @Override
         protected ExitCode run(Invocation shell) throws IOException, InterruptedException {
             MemberChange change = MemberChange.begin(shell, "cluster replace");
-            Member leaving = change.named(node);
-            Member joining = change.joining(address);
-            Membership now = change.carryOut(Optional.of(leaving), Optional.of(joining), false);
-            forget(leaving, now, shell);
-            return print(shell, joining, now);
+            Replacement rest = Replacement.remaining(change, node, address, shell);
+            Membership now = change.carryOut(rest.leaving(), rest.joining(), false);
+            if (rest.isDone()) {
+                shell.environment()
+                        .err()
+                        .println("nothing was changed: " + rest.successor().id() + " is a member already");
+            }
+            forget(rest.old(), now, shell);
+            return print(shell, rest.successor(), now);
         }
     }
 
     /** A cluster of this machine has a file that says which nodes it starts. */
-    private static void forget(Member gone, Membership now, Invocation shell) throws IOException {
-        if (shell.cluster().config().isPresent() && now.member(gone.id()).isEmpty()) {
-            shell.localCluster().forget(gone.id());
+    private static void forget(NodeId gone, Membership now, Invocation shell) throws IOException {
+        if (shell.cluster().config().flatMap(config -> config.node(gone)).isPresent()
+                && now.member(gone).isEmpty()) {
+            shell.localCluster().forget(gone);
         }
     }
 
