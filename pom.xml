@@ -66,6 +66,8 @@
 
     <!-- Options of the JVM that runs the tests: small, one collector thread, quick to start and to hash passwords. -->
     <test.jvm.options>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
+    <!-- Options that bin/ftq, too, gives to a newer JVM; a profile sets them. -->
+    <test.jvm.access/>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
     <test.jvm.number>-Dftq.jvm=${surefire.forkNumber}</test.jvm.number>
     <!-- How many JVMs run unit tests at the same time: many wait, for elections and leases. -->
@@ -370,6 +372,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <!-- With -Dmaven.test.skip the test jars are empty, but must exist: other modules depend on them. -->
+            <skip>false</skip>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -391,7 +397,6 @@
               <!-- "processing" only says that an annotation has no processor, "classfile" speaks of other people's jars. -->
               <arg>-Xlint:-processing</arg>
               <arg>-Xlint:-classfile</arg>
-              <arg>-Werror</arg>
               <arg>-parameters</arg>
               <!-- The first "a" + b of a program costs a command 20 ms otherwise. -->
               <arg>-XDstringConcat=inline</arg>
@@ -403,7 +408,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm.options} ${test.jvm.number}</argLine>
+            <argLine>${test.jvm.options} ${test.jvm.access} ${test.jvm.number}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <runOrder>${test.order}</runOrder>
             <forkCount>${test.jvms}</forkCount>
@@ -424,7 +429,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.jvm.options} ${test.jvm.number}</argLine>
+            <argLine>${test.jvm.options} ${test.jvm.access} ${test.jvm.number}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- The longest first, as it happens: all JVMs end at about the same time. -->
             <runOrder>reversealphabetical</runOrder>
@@ -455,6 +460,11 @@
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[17,)</version>
+                </requireJavaVersion>
+                <requireJavaVersion>
+                  <level>WARN</level>
+                  <version>(,26)</version>
+                  <message>The formatter, Error Prone and NullAway are left out, and warnings are no errors: these checks need a JDK from 17 to 25.</message>
                 </requireJavaVersion>
                 <requirePluginVersions>
                   <banLatest>true</banLatest>
@@ -492,9 +502,11 @@
   <profiles>
     <profile>
       <!-- Error Prone on all code and NullAway on main code, except on the files in .ci/lint-exempt.properties.
-           They run in Maven's JVM; .mvn/jvm.config opens the internals of javac to them. -->
+           They run in Maven's JVM; .mvn/jvm.config opens the internals of javac to them.
+           Warnings are errors only here, so that a new warning of a later JDK stops no build. -->
       <id>lint</id>
       <activation>
+        <jdk>[17,26)</jdk>
         <property>
           <name>!skipTests</name>
         </property>
@@ -538,6 +550,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
@@ -581,6 +594,27 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The formatter, like the lint, uses internals of javac. An enforcer rule above reports that both are left out. -->
+      <id>jdk-26-and-later</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>jdk-23-and-later</id>
+      <activation>
+        <jdk>[23,)</jdk>
+      </activation>
+      <properties>
+        <!-- Without it, javac no longer runs the generator of the benchmarks from the class path. -->
+        <maven.compiler.proc>full</maven.compiler.proc>
+        <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
+      </properties>
     </profile>
     <profile>
       <!-- Tests what an earlier call of Maven has built here: nothing is compiled or packaged again. -->

@@ -65,6 +65,7 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
 
     private final AtomicLong tickets = new AtomicLong();
 
+    @SuppressWarnings("this-escape") // No subclass overrides the methods that it calls.
     public FakeNode() {
         leads(SELF, true);
     }

@@ -11,6 +11,7 @@ import org.ftqueue.api.UserName;
 
 /** A replica with the users anna (1) and bert (2). */
 public class ChatReplica extends ReplicaRig {
+    @SuppressWarnings("this-escape") // No subclass overrides the methods that it calls.
     public ChatReplica() {
         apply(new CreateAccount(UserName.parse("anna"), Optional.empty()));
         apply(new CreateAccount(UserName.parse("bert"), Optional.empty()));

@@ -23,6 +23,7 @@ public class ReplicaRig {
     private long number;
     private long stampNanos;
 
+    @SuppressWarnings("this-escape") // No subclass overrides the methods that it calls.
     public ReplicaRig() {
         deliver(Envelope.open());
     }
