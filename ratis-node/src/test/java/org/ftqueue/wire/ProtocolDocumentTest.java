@@ -84,7 +84,7 @@ class ProtocolDocumentTest {
 
     @Test
     void everyLevelIsInTheTable() {
-        for (Level level : List.of(Level.FIRST, Level.SECOND, Level.NEWEST)) {
+        for (Level level : List.of(Level.FIRST, Level.SECOND, Level.THIRD, Level.NEWEST)) {
             assertRow("| " + level.number() + " | " + level.since() + " |");
         }
     }

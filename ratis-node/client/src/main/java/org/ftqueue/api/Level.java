@@ -22,8 +22,11 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.3.0; {@code upgrading.md} lists what it changes. */
     public static final Level THIRD = new Level(3, "0.3.0");
 
+    /** The level of FTQueue 0.4.0; {@code upgrading.md} lists what it changes. */
+    public static final Level FOURTH = new Level(4, "0.4.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = THIRD;
+    public static final Level NEWEST = FOURTH;
 
     private static final int HIGHEST = 0xFFFF;
 
