@@ -36,7 +36,7 @@ final class Workload {
     /** A restored cluster goes on so many indexes later. */
     private static final long ERA = 1_000_000_000_000L;
 
-    private static final List<Level> LEVELS = List.of(Level.FIRST, Level.SECOND, Level.THIRD);
+    private static final List<Level> LEVELS = List.of(Level.FIRST, Level.SECOND, Level.NEWEST);
 
     private final Random random;
     private final Level highest;
@@ -78,7 +78,7 @@ final class Workload {
         this.requests = new RandomRequests(random, atLimits);
     }
 
-    /** The level is raised after a tenth of the entries, and again after three tenths. At level 3, two thirds end with a restore. */
+    /** The level is raised after a tenth of the entries, and again after three tenths. From level 3 on, two thirds end with a restore. */
     List<OrderedEntry> entries(int count) {
         List<OrderedEntry> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -3,7 +3,6 @@ package org.ftqueue.statemachine.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -347,7 +346,7 @@ class SqsCommandsTest {
                 .containsExactly(JOBS);
     }
 
-    /** The file was written by this test with {@code -Dftq.write=true}. It must not change once level 3 is released. */
+    /** FTQueue 0.3.0 wrote the file, so it must not change. */
     @Test
     void aStoredSnapshotWithEveryPartOpensAndGoesOn() throws IOException {
         queue.machine.entryBegins(0, 1, RandomCommands.FIRST_DAY_MILLIS);
@@ -359,9 +358,6 @@ class SqsCommandsTest {
         queue.apply(new SqsStartMove(DEAD, "", Optional.empty(), 1));
         byte[] written = QueueModelTest.write(queue.machine.freeze());
         Path file = Path.of("src/test/resources/sqs-snapshot-level-3.bin");
-        if (Boolean.getBoolean("ftq.write")) {
-            Files.write(file, written);
-        }
         assertThat(file).hasBinaryContent(written);
         queue.restart();
         assertThat(send("send", fifo("a"), fifo("b"))).containsExactly(2L, 3L);
