@@ -9,3 +9,6 @@ if [ -z "$built" ] || [ ! -d "$home/lib" ] || [ ! -d "$classes" ]; then
   echo "nothing is built; run: mvn -q -DskipTests -DskipITs package" >&2
   exit 7
 fi
+# Java 17 does not know the last option; newer ones warn without the last two.
+java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED
+  --sun-misc-unsafe-memory-access=allow)

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.ordering.raft.rpc.RaftRuleCheck;
+import org.ftqueue.shell.local.JavaCommand;
 
 /**
  * An unpacked distribution: what users run is what is tested.
@@ -73,8 +74,7 @@ public record Distribution(Path home, Optional<Path> before) {
     }
 
     private List<String> serverCommand(String kind, List<String> jvmOptions, String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(javaExecutable().toString());
+        List<String> command = new ArrayList<>(JavaCommand.ofThisJvm());
         command.addAll(nodeJvmOptions());
         ClassArchive.nodeOptions(this).forEach(command::add);
         command.add(ruleCheckOption());

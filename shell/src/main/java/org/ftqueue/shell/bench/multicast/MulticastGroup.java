@@ -1,13 +1,13 @@
 package org.ftqueue.shell.bench.multicast;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.local.FreePorts;
+import org.ftqueue.shell.local.JavaCommand;
 
 /** Member processes on this machine: a fresh group for each run, ended with it. */
 public final class MulticastGroup implements AutoCloseable {
@@ -45,8 +45,7 @@ public final class MulticastGroup implements AutoCloseable {
     private void start(Class<?> program) throws IOException {
         List<Integer> ports = FreePorts.findUdp(plan.members(), RandomGenerator.getDefault());
         for (int member = 0; member < plan.members(); member++) {
-            List<String> command = new ArrayList<>();
-            command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+            List<String> command = new ArrayList<>(JavaCommand.ofThisJvm());
             command.addAll(JVM_OPTIONS);
             command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
             command.add(new Place(member, ports).word());

@@ -18,6 +18,7 @@ import org.ftqueue.lab.clock.process.RealRun;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.SilentLogging;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.local.JavaCommand;
 
 /**
  * Makes runs in either world, and tells of machines that die.
@@ -117,8 +118,7 @@ record ClockRuns(Invocation shell, int firstPort, Duration patience) {
                 .home()
                 .map(home -> home.resolve("lib") + "/*")
                 .orElse(System.getProperty("java.class.path"));
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = new ArrayList<>(JavaCommand.ofThisJvm());
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", classPath, FTQ, "clocks", "machine"));
         return command;
