@@ -1,4 +1,4 @@
-"""One client, from a node of release 0.2.0 through level 2 on this version to level 3."""
+"""One client, from a node of release 0.2.0 through level 2 on this version to the newest level."""
 
 from pathlib import Path
 from queue import SimpleQueue
