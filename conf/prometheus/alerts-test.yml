@@ -43,6 +43,18 @@ tests:
       - {eval_time: 20m, alertname: FtqueueNodeNotReady, exp_alerts: []}
   - interval: 1m
     input_series:
+      - {series: 'ftqueue_disk_wait_seconds{job="ftqueue", instance="n1:7301"}', values: '0x4 30+60x6 0x20'}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: FtqueueDiskHangs
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', severity: 'warning'}
+            exp_annotations:
+              summary: 'Node n1:7301 has waited seconds for its disk'
+              description: 'Check the disk and the kernel''s log on that machine; the node continues when its disk does.'
+      - {eval_time: 20m, alertname: FtqueueDiskHangs, exp_alerts: []}
+  - interval: 1m
+    input_series:
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n1:7301", role="leader"}', values: '1x40'}
       - {series: 'ftqueue_raft_last_heard_seconds{job="ftqueue", instance="n1:7301", peer="n3"}', values: '0x4 30+60x6 0x20'}
       - {series: 'ftqueue_raft_role{job="ftqueue", instance="n2:7301", role="leader"}', values: '0x40'}

@@ -28,6 +28,13 @@ groups:
           summary: Node {{ $labels.instance }} runs, but serves no requests
           description: "Read the reason: curl {{ $labels.instance }}/readyz"
 
+      - alert: FtqueueDiskHangs
+        expr: max_over_time(ftqueue_disk_wait_seconds[2m]) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} has waited seconds for its disk
+          description: Check the disk and the kernel's log on that machine; the node continues when its disk does.
+
       - alert: FtqueueMemberMissing
         expr: >-
           ftqueue_raft_last_heard_seconds > 30

@@ -176,6 +176,9 @@ final class NodeView implements NodeDirectory {
         if (!identity.get().member()) {
             return NodeStatus.WAITING;
         }
+        if (engine.progress().stalled() && !raft.state().equals("closed")) {
+            return NodeStatus.STALLED;
+        }
         return drained() && raft.state().equals("running") ? "drained" : raft.state();
     }
 
@@ -225,7 +228,8 @@ final class NodeView implements NodeDirectory {
                 engine.shortage(),
                 replica.memoryFigures(),
                 engine.chunks().figures(),
-                backlogFigures());
+                backlogFigures(),
+                engine.progress());
     }
 
     private BacklogFigures backlogFigures() {

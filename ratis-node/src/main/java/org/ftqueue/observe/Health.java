@@ -1,6 +1,7 @@
 package org.ftqueue.observe;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,9 +50,14 @@ public record Health(List<Check> live, List<Check> ready, Check room, List<Check
     /** @param patience a node that was not heard for longer is taken for lost */
     public static Health of(NodeState nodeState, Duration patience) {
         Check raft = raft(nodeState.status());
+        List<Check> ready = new ArrayList<>(
+                List.of(raft, started(nodeState.status()), leader(nodeState, patience), applied(nodeState)));
+        if (nodeState.progress().failure().isPresent()) {
+            ready.add(new Check("progress", nodeState.progress().failure()));
+        }
         return new Health(
                 List.of(raft),
-                List.of(raft, started(nodeState.status()), leader(nodeState, patience), applied(nodeState)),
+                ready,
                 new Check("room", nodeState.shortage()),
                 Stream.of(chunks(nodeState.chunks()), queues(nodeState.backlog()))
                         .filter(check -> !check.passed())

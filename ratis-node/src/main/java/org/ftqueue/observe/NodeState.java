@@ -20,7 +20,8 @@ public record NodeState(
         Optional<String> shortage,
         MemoryFigures memory,
         ChunkFigures chunks,
-        BacklogFigures backlog) {
+        BacklogFigures backlog,
+        Progress progress) {
 
     public NodeState {
         Objects.requireNonNull(status, "status");
@@ -30,6 +31,6 @@ public record NodeState(
     /** Of a node that never had a chunk. */
     public NodeState(
             NodeStatus status, RaftFigures raft, boolean accepting, Optional<String> shortage, MemoryFigures memory) {
-        this(status, raft, accepting, shortage, memory, ChunkFigures.NONE, BacklogFigures.NONE);
+        this(status, raft, accepting, shortage, memory, ChunkFigures.NONE, BacklogFigures.NONE, Progress.OK);
     }
 }

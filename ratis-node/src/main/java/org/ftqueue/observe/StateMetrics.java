@@ -43,6 +43,10 @@ final class StateMetrics {
                 "1 while this node, if it leads, rejects requests that add data",
                 at -> flag(at.shortage().isPresent()));
         gauge(
+                "ftqueue_disk_wait_seconds",
+                "How long this node has been waiting for its disk",
+                at -> at.progress().diskWaitMillis() / 1e3);
+        gauge(
                 "ftqueue_cluster_level",
                 "Level that the cluster is at",
                 at -> at.status().levels().cluster().number());

@@ -69,7 +69,8 @@ class HealthTest {
                 well.shortage(),
                 well.memory(),
                 new ChunkFigures(9, 0, 0, 5, List.of("1-0a", "2-0b"), 0),
-                new BacklogFigures(0, 0, 1, List.of("jobs waits")));
+                new BacklogFigures(0, 0, 1, List.of("jobs waits")),
+                Progress.OK);
 
         assertThat(Health.of(well, PATIENCE).backlog()).isEmpty();
         assertThat(unready(lacking)).isEmpty();
@@ -157,6 +158,23 @@ class HealthTest {
         NodeState installing = standing("installing-snapshot", "n2", 0, 0, 1);
         assertThat(unready(installing)).containsExactly("started: the node is installing a snapshot of its leader");
         assertThat(dead(installing)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatMakesNoProgressIsAliveAndNotReady() {
+        NodeState well = standing("running", "n2", 0, 0, 1);
+        NodeState stalled = new NodeState(
+                well.status(),
+                well.raft(),
+                false,
+                well.shortage(),
+                well.memory(),
+                well.chunks(),
+                well.backlog(),
+                new Progress(3_000, true, Optional.of("its disk hangs")));
+
+        assertThat(unready(stalled)).containsExactly("progress: its disk hangs");
+        assertThat(dead(stalled)).isEmpty();
     }
 
     @Test

@@ -196,7 +196,7 @@ final class OutputContract {
                         "cluster health",
                         "",
                         "healthy: 3 of 3 nodes answer.*\n",
-                        "health summary nodes answering leader silent"),
+                        "health summary nodes answering leader silent stalled"),
                 answering(
                         "cluster members",
                         "",

@@ -9,7 +9,7 @@ import java.util.UUID;
  *
  * @param clusterId      empty until the cluster is founded
  * @param state          {@code starting}, {@value #WAITING} (to be added to the cluster), {@code running}, {@code drained}
- *                       (serves no clients), {@value #LEAVING}, {@code electing}, {@code installing-snapshot} or {@code closed}
+ *                       (serves no clients), {@value #LEAVING}, {@value #STALLED}, {@code electing}, {@code installing-snapshot} or {@code closed}
  * @param role           {@code leader}, {@code follower}, {@code candidate} or {@code none}
  * @param leader         whom this node believes to lead
  * @param appliedIndex   index of the last entry applied here; equals {@code committedIndex} when nothing is on the way
@@ -44,6 +44,9 @@ public record NodeStatus(
 
     /** State of a node that is being removed. It still votes, and exits when it learns that the removal is committed. */
     public static final String LEAVING = "leaving";
+
+    /** The state of a node that has been waiting for its disk for seconds. */
+    public static final String STALLED = "stalled";
 
     /**
      * @param lastHeardMillis milliseconds since this node last heard it, 0 for itself, -1 if it does not know

@@ -35,6 +35,7 @@ final class ChunkTransfers implements AutoCloseable {
     private final RaftGroupId group;
     private final StorageMaintenance storage;
     private final LongSupplier appliedIndex;
+    private final ProgressWatch progress;
 
     private final PeerMessages messages;
     private final ChunkExchange exchange;
@@ -48,6 +49,7 @@ final class ChunkTransfers implements AutoCloseable {
             Parameters parameters,
             Supplier<Optional<RaftServer.Division>> division,
             StorageMaintenance storage,
+            ProgressWatch progress,
             LongSupplier appliedIndex,
             Clock clock,
             EventLog events) {
@@ -55,6 +57,7 @@ final class ChunkTransfers implements AutoCloseable {
         RaftPeerId id = RaftPeers.id(self.node(), self.incarnation());
         this.group = RaftGroupId.valueOf(self.group());
         this.storage = storage;
+        this.progress = progress;
         this.appliedIndex = appliedIndex;
         this.pins = new LogPins(clock);
         this.events = events;
@@ -67,9 +70,13 @@ final class ChunkTransfers implements AutoCloseable {
                 () -> Optional.ofNullable(storage.snapshots().latest()),
                 clock,
                 events);
-        new PeerServices(this::answer, exchange, pins, storage.followerSpace()).addTo(parameters);
+        new PeerServices(this::answer, exchange, pins, storage.followerSpace(), progress.gate()).addTo(parameters);
         store.repairFrom(exchange::repair);
         storage.room().alsoRequire(exchange::majoritySpace);
+    }
+
+    PeerMessages messages() {
+        return messages;
     }
 
     private SpaceReport ownSpace() {
@@ -80,6 +87,9 @@ final class ChunkTransfers implements AutoCloseable {
     private ByteString answer(RaftRpcRequestProto header, ByteString message) throws IOException {
         if (!header.getRaftGroupId().getId().equals(group.toByteString())) {
             throw new IOException("this node belongs to another cluster");
+        }
+        if (message.equals(DiskQuestion.MESSAGE)) {
+            return DiskQuestion.answer(progress.slowestMillis());
         }
         return exchange.answer(RaftPeerId.valueOf(header.getRequestorId()), message);
     }

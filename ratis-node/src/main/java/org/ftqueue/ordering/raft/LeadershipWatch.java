@@ -18,6 +18,7 @@ final class LeadershipWatch {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     private volatile Leadership leadership = Leadership.NONE;
+    private volatile Leadership heard = Leadership.NONE;
     private volatile boolean accepting;
     private volatile boolean leads;
     private volatile boolean begins;
@@ -48,11 +49,24 @@ final class LeadershipWatch {
     }
 
     Leadership leadership() {
-        return leadership;
+        Leadership own = leadership;
+        Leadership other = heard;
+        // A candidate that waits for its own vote is one term ahead of the others.
+        long oldestTerm = own.leader().isEmpty() ? own.term() - 1 : own.term() + 1;
+        return other.leader().isPresent() && other.term() >= oldestTerm ? other : own;
+    }
+
+    /**
+     * Names a leader that Ratis may not know, since it waits for the disk. Requests then go to that leader. Any thread.
+     *
+     * @param leader {@link Leadership#NONE} to rely on Ratis again
+     */
+    void hear(Leadership leader) {
+        heard = leader;
     }
 
     boolean accepting() {
-        return accepting;
+        return accepting && heard.term() <= leadership.term();
     }
 
     /** Whether this node leads and can add to the log, also while it accepts nothing. */

@@ -42,6 +42,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.observe.Progress;
 import org.ftqueue.observe.RaftFigures;
 import org.ftqueue.observe.RaftMetrics;
 import org.ftqueue.ordering.OrderingEngine;
@@ -61,7 +62,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private static final long READ_LOOK_MILLIS = 5;
 
     private static final long DISK_LOOK_MILLIS = 1_000;
-    private static final long REPAIR_MILLIS = 250;
     private static final long EXPIRY_LOOK_MILLIS = 1_000;
     private static final long HEARD_WITHIN_TIMEOUTS = 3;
 
@@ -95,6 +95,8 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final LeadershipWatch watch;
     private final EntrySubmission submission;
     private final LeaderStepDown stepDown;
+    private final RatisAdmin admin;
+    private final ProgressWatch progress;
     private final ChunkTransfers transfers;
     private final GroupChanges changes;
     private final SessionExpiry expiry;
@@ -182,12 +184,14 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
         new PeerSecurity(tls).addTo(parameters);
         roundTrips.addTo(parameters);
+        this.progress = new ProgressWatch(raftMember.node(), clock, events);
         this.transfers = new ChunkTransfers(
                 raftMember,
                 config.throughGrpc(),
                 parameters,
                 this::division,
                 disk,
+                progress,
                 stateMachine::deliveredIndex,
                 clock,
                 events);
@@ -211,7 +215,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 .setParameters(parameters)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
-        RatisAdmin admin = new RatisAdmin(server, group.getGroupId());
+        this.admin = new RatisAdmin(server, group.getGroupId());
         this.stepDown = new LeaderStepDown(raftMember.node(), this::division, watch, admin, events);
         this.changes = new GroupChanges(
                 raftMember.node(),
@@ -241,9 +245,23 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         new PeriodicTask("close idle sessions", expiry::look, events::warning)
                 .start(timer, EXPIRY_LOOK_MILLIS, EXPIRY_LOOK_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
-        FailedWrites writes = new FailedWrites(
-                server.getDivision(group.getGroupId()), disk.snapshots().members(), events);
-        new PeriodicTask("repair its small files", writes::repair, events::warning).start(repairing, 0, REPAIR_MILLIS);
+        watchDisk(server.getDivision(group.getGroupId()));
+    }
+
+    private void watchDisk(RaftServer.Division division) {
+        FailedWrites writes = new FailedWrites(division, disk.snapshots().members(), events);
+        new PeriodicTask("repair its small files", writes::repair, events::warning)
+                .start(repairing, 0, ProgressWatch.LOOK_MILLIS);
+        new PeriodicTask(
+                        "read its log's indices",
+                        () -> progress.sample(division, machine.installing()),
+                        events::warning)
+                .start(repairing, 0, ProgressWatch.LOOK_MILLIS);
+        progress.start(
+                division, disk::diskTicks, new StalledLeader(division, transfers.messages(), admin, events), leader -> {
+                    watch.hear(leader);
+                    timer.execute(watch::announce);
+                });
     }
 
     private boolean leadsAtLevelThree() {
@@ -333,7 +351,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         stepDown.look();
         boolean needsTime = watch.accepting() && (stateMachine.needsTime() || changes.needEntries());
         boolean awaited = watch.leads() && batcher.busy();
-        switch (stallDetector.look(stateMachine.deliveredIndex(), needsTime, awaited, watch.begins())) {
+        // With a slow disk StalledLeader decides, which knows whether an election would help.
+        boolean begins = watch.begins() && !progress.isDiskSlow();
+        switch (stallDetector.look(stateMachine.deliveredIndex(), needsTime, awaited, begins)) {
             case NONE -> {
                 if (!awaited && needsTime && stateMachine.nextDueNanos() <= stamps.next()) {
                     addEmptyEntry();
@@ -504,6 +524,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         return !submission.isOpen() ? RaftFigures.NONE : RatisFigures.of(server, group.getGroupId());
     }
 
+    /** Returns whether this node gets its work done. Any thread; never blocks. */
+    public Progress progress() {
+        return progress.progress();
+    }
+
     /** What this node has too little of to catch up, or to order what adds to the state, in one line. Any thread. */
     public Optional<String> shortage() {
         return transfers.shortage().or(disk.room()::shortage);
@@ -513,6 +538,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     public void close() throws IOException {
         closing.set(true);
         watch.pause();
+        progress.close();
         timer.shutdownNow();
         paging.shutdownNow();
         repairing.shutdown();

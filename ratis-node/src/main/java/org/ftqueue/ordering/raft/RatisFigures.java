@@ -1,15 +1,16 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.RaftLogMetricsBase;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Snapshot;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 import org.ftqueue.api.NodeId;
@@ -33,26 +34,39 @@ final class RatisFigures {
     }
 
     private static RaftFigures of(RaftServer.Division division) {
-        long committed = division.getCommitInfos().stream()
+        return new RaftFigures(knownCommittedIndex(division), lag(division), logSync(division));
+    }
+
+    /** Returns the highest index that some node is known to have committed. */
+    static long knownCommittedIndex(RaftServer.Division division) {
+        return division.getCommitInfos().stream()
                 .mapToLong(RaftProtos.CommitInfoProto::getCommitIndex)
                 .reduce(division.getRaftLog().getLastCommittedIndex(), Math::max);
-        return new RaftFigures(committed, lag(division), logSync(division));
     }
 
     private static Map<NodeId, Long> lag(RaftServer.Division division) {
+        Map<NodeId, Long> lag = new TreeMap<>();
+        matchIndices(division)
+                .forEach((follower, match) -> lag.put(
+                        RaftPeers.node(follower),
+                        Math.max(0, division.getRaftLog().getNextIndex() - 1 - match)));
+        return lag;
+    }
+
+    /** Returns the last index that each follower has acknowledged; none unless this node leads. Never blocks. */
+    static Map<RaftPeerId, Long> matchIndices(RaftServer.Division division) {
         List<RaftProtos.ServerRpcProto> followers =
                 division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
         long[] matches = division.getInfo().getFollowerMatchIndices();
-        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         // Both go through the same senders in the same order; of unequal length, the group changed in between.
-        if (matches == null || last == null || matches.length != followers.size()) {
+        if (matches == null || matches.length != followers.size()) {
             return Map.of();
         }
-        Map<NodeId, Long> lag = new TreeMap<>();
+        Map<RaftPeerId, Long> indices = new HashMap<>();
         for (int i = 0; i < matches.length; i++) {
-            lag.put(RaftStatus.nodeOf(followers.get(i)), Math.max(0, last.getIndex() - matches[i]));
+            indices.put(RaftPeerId.valueOf(followers.get(i).getId().getId()), matches[i]);
         }
-        return lag;
+        return indices;
     }
 
     /** The registry is there already, under the name of this node's log. */

@@ -142,6 +142,11 @@ final class StorageMaintenance implements AutoCloseable {
         purge = purgeLog;
     }
 
+    /** See {@link AppliedMarkWriter#ticks}. After {@link #begin}. */
+    long diskTicks() {
+        return mark.ticks();
+    }
+
     /** An entry was applied. Apply thread, which holds no lock; it waits here while the writer of chunks is behind. */
     void applied(int entryBytes) {
         noteState();

@@ -53,7 +53,11 @@ final class ThreeEngines implements AutoCloseable {
     }
 
     ThreeEngines(Path data, boolean throughGrpc) throws Exception {
-        this(data, 3, new RaftConfig(300, 600, 1, 100_000, 1_024, 3_600, 64, throughGrpc));
+        this(data, throughGrpc, RaftConfig.DEFAULT.electionTimeoutMinMillis());
+    }
+
+    ThreeEngines(Path data, boolean throughGrpc, int electionMillis) throws Exception {
+        this(data, 3, new RaftConfig(electionMillis, 2 * electionMillis, 1, 100_000, 1_024, 3_600, 64, throughGrpc));
     }
 
     /** Starts another number of engines, with these settings. */

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.ftqueue.env.DaemonThreads;
 
 /**
  * Advances the {@link AppliedMark} of a running node, on a thread of its own, so that no entry waits for it. The mark is
- * written every 100 ms and fsynced every second, but only if it has changed.
+ * written every 100 ms if it has changed. Every second it is written and fsynced in any case, so that an idle node also notices
+ * a disk that hangs.
  */
 public final class AppliedMarkWriter implements AutoCloseable {
     private static final long WRITE_MILLIS = 100;
@@ -21,8 +23,7 @@ public final class AppliedMarkWriter implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-applied"));
 
     private long written;
-    private long fsynced = -1;
-    private long ticks;
+    private final AtomicLong ticks = new AtomicLong();
 
     private AppliedMarkWriter(RaftDirectory directory, LongSupplier appliedIndex) throws IOException {
         this.directory = directory;
@@ -42,20 +43,23 @@ public final class AppliedMarkWriter implements AutoCloseable {
         return writer;
     }
 
+    /** Returns a number that grows every 100 ms, except while a write is unfinished. Any thread; never blocks. */
+    public long ticks() {
+        return ticks.get();
+    }
+
     private synchronized void tick() {
-        ticks++;
-        advance(ticks % WRITES_PER_FSYNC == 0);
+        advance(ticks.incrementAndGet() % WRITES_PER_FSYNC == 0);
     }
 
     private synchronized void advance(boolean fsync) {
         long index = Math.max(written, appliedIndex.getAsLong());
-        if (index == (fsync ? fsynced : written)) {
+        if (index == written && !fsync) {
             return;
         }
         try {
             AppliedMark.write(directory, index, fsync);
             written = index;
-            fsynced = fsync ? index : fsynced;
         } catch (IOException e) {
             // The disk is full, or the directory is being removed. The older mark stays true.
         }

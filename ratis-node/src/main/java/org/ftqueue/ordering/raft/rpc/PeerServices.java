@@ -15,8 +15,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
  *
  * @param messages answers what other nodes send with {@link PeerMessages}
  */
-public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space) {
+public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space, StallGate gate) {
     private static final String KEY = "ftq.services";
+
+    /** Of a server whose progress nobody watches. */
+    public PeerServices(Answering messages, SnapshotChunks chunks, LogPins pins, LogSpace space) {
+        this(messages, chunks, pins, space, new StallGate());
+    }
 
     /** Answers the messages of other nodes. Called on a thread of the transport, several at once; may block. */
     @FunctionalInterface

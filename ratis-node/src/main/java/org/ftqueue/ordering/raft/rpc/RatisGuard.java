@@ -15,12 +15,14 @@ import org.ftqueue.ordering.raft.disk.TermAndVote;
 /** Sits between both transports and Ratis, and keeps the rules of Raft that Ratis 3.3.0 breaks. Thread-safe. */
 final class RatisGuard implements PeerCalls {
     private final RaftServer server;
+    private final StallGate gate;
     private final EntryReceiver entries;
     private final SnapshotReceiver snapshots;
 
     private RatisGuard(RaftServer server, PeerServices services) {
         Handover handover = new Handover(server);
         this.server = server;
+        this.gate = services.gate();
         this.entries = new EntryReceiver(server, handover, services.space());
         this.snapshots = new SnapshotReceiver(server, handover, services.chunks(), services.space());
     }
@@ -32,16 +34,20 @@ final class RatisGuard implements PeerCalls {
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        gate.noteLeader(request);
+        gate.admit(server, request.getServerRequest());
         return entries.append(request);
     }
 
     @Override
     public InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+        gate.admit(server, request.getServerRequest());
         return snapshots.install(request);
     }
 
     @Override
     public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        gate.admit(server, request.getServerRequest());
         RequestVoteReplyProto reply = server.requestVote(request);
         if (!reply.getServerReply().getSuccess()) {
             return reply;

@@ -36,6 +36,15 @@ public final class LeaderFaults {
         stop.invoke(state, senders);
     }
 
+    /** Makes a follower a candidate at once, as a hand-over does. Blocks while it stores its vote. */
+    public static void standForElection(RaftServer.Division node) {
+        synchronized (node) {
+            if (node.getInfo().isFollower()) {
+                ((RaftServerImpl) node).changeToCandidate(true);
+            }
+        }
+    }
+
     private static LeaderStateImpl state(RaftServerImpl server) {
         return server.getRole().getLeaderStateNonNull();
     }

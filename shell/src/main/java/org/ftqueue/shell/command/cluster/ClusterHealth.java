@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.cluster;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ExitCode;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Command;
         name = "health",
         description = {
             "Print the health of the cluster in one line.",
-            "Exit code 0: healthy; 1: degraded (available, but a node is missing); 4: no quorum.",
+            "Exit code 0: healthy; 1: degraded (available, but a node is missing or stalled); 4: no quorum.",
             "The quorum is tested with a linearizable read, not taken from the status that nodes report."
         },
         footer = {"", "Examples:", "  ftq cluster health", "  ftq cluster health --deadline 2s || echo unhealthy"})
@@ -30,18 +31,25 @@ final class ClusterHealth extends ShellCommand {
         boolean quorum = strictReadWorks(shell);
         ClusterView view = shell.view();
         List<String> silent = view.notAnswering();
-        String health = !quorum ? "no quorum" : silent.isEmpty() ? "healthy" : "degraded";
+        List<String> stalled = view.answering().stream()
+                .filter(status -> status.state().equals(NodeStatus.STALLED))
+                .map(status -> status.id().value())
+                .toList();
+        boolean complete = silent.isEmpty() && stalled.isEmpty();
+        String hanging = stalled.isEmpty() ? "" : "; the disk hangs on: " + String.join(", ", stalled);
+        String health = !quorum ? "no quorum" : complete ? "healthy" : "degraded";
         String stuck = quorum
                 ? ""
                 : StuckElection.explain(view).map(line -> "; " + line).orElse("");
         shell.print(Result.one(
-                Field.everywhere("summary", health + ": " + details(view, silent) + stuck),
+                Field.everywhere("summary", health + ": " + details(view, silent) + hanging + stuck),
                 Field.onlyData("health", health),
                 Field.onlyData("nodes", view.members().size()),
                 Field.onlyData("answering", view.answering().size()),
                 Field.onlyData("leader", view.leader().map(leader -> leader.id())),
-                Field.onlyData("silent", new Cell.Names(silent))));
-        return !quorum ? ExitCode.UNAVAILABLE : silent.isEmpty() ? ExitCode.APPLIED : ExitCode.REJECTED;
+                Field.onlyData("silent", new Cell.Names(silent)),
+                Field.onlyData("stalled", new Cell.Names(stalled))));
+        return !quorum ? ExitCode.UNAVAILABLE : complete ? ExitCode.APPLIED : ExitCode.REJECTED;
     }
 
     private static String details(ClusterView view, List<String> silent) {

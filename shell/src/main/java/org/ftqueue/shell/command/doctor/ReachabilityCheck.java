@@ -61,6 +61,9 @@ record ReachabilityCheck(Optional<NodeId> toStart, Supplier<ClusterView> look) i
         if (status.state().equals("closed")) {
             return failed(subject, found, "read its log, then restart it");
         }
+        if (status.state().equals(NodeStatus.STALLED)) {
+            return failed(subject, found, "check its disk, which does not finish writes");
+        }
         return status.state().equals("running")
                 ? ok(subject, found)
                 : warning(subject, found, "wait; if this persists, read its log");

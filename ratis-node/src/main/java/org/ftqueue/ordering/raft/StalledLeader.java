@@ -1,0 +1,130 @@
+package org.ftqueue.ordering.raft;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.raft.rpc.PeerMessages;
+
+/**
+ * Replaces a leader whose disk hangs. Ratis commits only what the leader itself has stored, and its heartbeats prevent an election.
+ * The leader stays unless the members with much faster disks are a majority, since no other leader could do better.
+ *
+ * <p>Needs neither the disk nor the division's monitor nor the log's lock. One thread at a time.
+ */
+final class StalledLeader {
+    /** Disks whose waits differ by a smaller factor are equally slow. */
+    private static final int FASTER = 3;
+
+    private static final int ANSWER_MILLIS = 1_000;
+
+    private final RaftServer.Division division;
+    private final PeerMessages messages;
+    private final RatisAdmin ratis;
+    private final EventLog events;
+    private long loggedTerm = -1;
+
+    StalledLeader(RaftServer.Division division, PeerMessages messages, RatisAdmin ratis, EventLog events) {
+        this.division = division;
+        this.messages = messages;
+        this.ratis = ratis;
+        this.events = events;
+    }
+
+    /** Returns whether a disk with this slowest write would serve better than the leader's. */
+    static boolean isFaster(long slowestMillis, long leaderWaitMillis) {
+        return slowestMillis < leaderWaitMillis / FASTER;
+    }
+
+    /**
+     * Has another node elected if that helps. Blocks while the others answer.
+     *
+     * @param waitMillis how long this node has waited for its disk
+     * @param threads    runs the questions in parallel
+     */
+    void handOver(long waitMillis, Executor threads) {
+        long term = division.getInfo().getCurrentTerm();
+        Map<RaftPeerId, Long> matches = RatisFigures.matchIndices(division);
+        Collection<RaftPeer> members = division.getRaftConf().getCurrentPeers();
+        Map<RaftPeerId, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
+        for (RaftPeer member : members) {
+            Long match = matches.get(member.getId());
+            if (match != null) {
+                answers.put(
+                        member.getId(),
+                        CompletableFuture.supplyAsync(() -> hasFasterDisk(member, match, waitMillis), threads)
+                                .completeOnTimeout(false, ANSWER_MILLIS, TimeUnit.MILLISECONDS));
+            }
+        }
+        answers.values().removeIf(faster -> !faster.join());
+        if (2 * answers.size() <= members.size() || division.getInfo().getCurrentTerm() != term) {
+            return;
+        }
+        RaftPeerId successor =
+                Collections.max(answers.keySet(), Comparator.comparing(id -> matches.getOrDefault(id, -1L)));
+        if (!startElection(successor, term)) {
+            Future<?> unused = ratis.stepDown(ANSWER_MILLIS);
+        }
+        // Last, since the node's log may be on the same disk.
+        if (loggedTerm != term) {
+            loggedTerm = term;
+            events.warning("node " + RaftPeers.node(division.getId()) + " asks " + RaftPeers.node(successor)
+                    + " to lead, since its own disk hangs");
+        }
+    }
+
+    private boolean hasFasterDisk(RaftPeer member, long matchIndex, long waitMillis) {
+        try {
+            return isFaster(
+                    DiskQuestion.slowestMillis(messages.call(member, DiskQuestion.MESSAGE, ANSWER_MILLIS)), waitMillis);
+        } catch (InterruptedIOException silent) {
+            return false;
+        } catch (IOException refused) {
+            // Releases before 0.4.0 do not know the question.
+            return matchIndex > division.getRaftLog().getFlushIndex() && isHeard(member.getId());
+        }
+    }
+
+    private boolean isHeard(RaftPeerId member) {
+        return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                .anyMatch(follower -> follower.getId().getId().equals(member.toByteString())
+                        && follower.getLastRpcElapsedTimeMs()
+                                <= division.properties().maxRpcTimeoutMs());
+    }
+
+    /**
+     * Sends the last step of Ratis' own transfer, which would first need the monitor and a committed configuration. Any entry of this
+     * term qualifies the successor: the voters compare the logs, and even a lost election ends this term.
+     */
+    private boolean startElection(RaftPeerId successor, long term) {
+        StartLeaderElectionRequestProto.Builder request = StartLeaderElectionRequestProto.newBuilder()
+                .setLeaderLastEntry(TermIndex.valueOf(term, 0).toProto());
+        request.getServerRequestBuilder()
+                .setRequestorId(division.getId().toByteString())
+                .setReplyId(successor.toByteString())
+                .getRaftGroupIdBuilder()
+                .setId(division.getMemberId().getGroupId().toByteString());
+        try {
+            return division.getRaftServer()
+                    .getServerRpc()
+                    .startLeaderElection(request.build())
+                    .getServerReply()
+                    .getSuccess();
+        } catch (IOException | RuntimeException unreachable) {
+            return false;
+        }
+    }
+}
