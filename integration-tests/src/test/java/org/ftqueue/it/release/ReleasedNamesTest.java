@@ -81,7 +81,8 @@ class ReleasedNamesTest {
                 "metrics.txt",
                 now,
                 (name, before, all) -> all.containsKey(name)
-                        && words(all.get(name).replace("untyped", "gauge")).containsAll(words(before)));
+                        && words(all.get(name).replace("untyped", "gauge"))
+                                .containsAll(words(before.replace("untyped", "gauge"))));
     }
 
     /** What could be left out still can; what had to be there need not be any more. */
