@@ -36,7 +36,8 @@ public interface Chunks {
 
     /**
      * Returns the bytes of a chunk, checked against its name; nobody may change them. The future always ends, on any thread: with an
-     * {@link IOException} of one line if no good copy is to be had, here or from another node. Any thread.
+     * {@link IOException} of one line if no good copy is to be had, here or from another node. That is an
+     * {@link java.io.InterruptedIOException} if this node's disk has only not answered in time. Any thread.
      */
     CompletableFuture<byte[]> read(ChunkName name);
 

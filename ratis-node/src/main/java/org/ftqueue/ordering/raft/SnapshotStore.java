@@ -25,6 +25,7 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.ChunkList;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.MembersFile;
@@ -83,8 +84,15 @@ final class SnapshotStore {
      * Writes the state; on return it survives a power cut.
      *
      * @throws OutOfSpaceException if it does not fit beside what is kept free; nothing is left of it then
+     * @throws LogStillNeededException if the log can make a damaged chunk again, and the disk has space to keep the log
      */
     void write(TermIndex at, ReplicatedStateMachine.Frozen state) throws IOException {
+        if (hasChunks()) {
+            List<ChunkName> lacking = chunks.lackingBeforePurge(state.chunks());
+            if (!lacking.isEmpty() && room.level() == DiskSpace.Level.ENOUGH) {
+                throw new LogStillNeededException(lacking.get(0));
+            }
+        }
         chunks.force();
         try {
             writeBesideOthers(at, state);

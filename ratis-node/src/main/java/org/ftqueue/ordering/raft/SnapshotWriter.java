@@ -158,6 +158,9 @@ final class SnapshotWriter {
             postponed = false;
             listener.written(clock.monotonicNanos() - began);
             listener.neededBehind(store.oldestIndex());
+        } catch (LogStillNeededException e) {
+            schedule.postpone();
+            tellPostponed(e.getMessage());
         } catch (OutOfSpaceException e) {
             // What the log gives up now may be the room that the next one needs.
             long latest = store.latestIndex();

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -59,6 +60,9 @@ final class Loads {
     private final List<Long> numbers = new ArrayList<>();
     private final List<byte[]> bodies = new ArrayList<>();
     private int bodyBytes;
+
+    /** Whether the last read that failed was only slow, which says nothing about its chunk. */
+    private boolean timedOut;
 
     Loads(Queue queue, ItemStore store, Chunks chunks) {
         this.queueId = queue.id();
@@ -221,7 +225,10 @@ final class Loads {
         return done.thenApply(count -> {
             endBodies();
             // At once, so that a request for many items gets those before it while they are in the heap.
-            if (count < steps.size() && fromHead && !steps.get(count).chunk().equals(knownMissing)) {
+            if (count < steps.size()
+                    && fromHead
+                    && !timedOut
+                    && !steps.get(count).chunk().equals(knownMissing)) {
                 add(new BacklogCommand.Stall(queueId, steps.get(count).chunk()));
             }
             last.forEach(this::add);
@@ -234,6 +241,8 @@ final class Loads {
         Step step = steps.get(index);
         return step.read().get().handle((read, unavailable) -> {
             if (unavailable != null) {
+                Throwable cause = unavailable instanceof CompletionException ? unavailable.getCause() : unavailable;
+                timedOut = cause instanceof InterruptedIOException;
                 return succeeded;
             }
             try {

@@ -2,6 +2,7 @@ package org.ftqueue.ordering.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -542,6 +543,19 @@ class PagerTest {
                 .containsExactly(0);
         assertThat(numbers(QueueReplies.decodeItems(((Outcome.Applied) second.join()).reply())))
                 .containsExactly(500);
+    }
+
+    @Test
+    void aReadThatTimesOutGivesBusyAndStallsNoQueue() {
+        fill(JOBS, 1_000, PushOptions.NONE);
+        chunks.hanging.add(firstChunk());
+        chunks.hang.completeExceptionally(new InterruptedIOException());
+
+        CompletableFuture<Outcome> waiting = session.send(new QueueCommand.Pop(JOBS, 1, false));
+        pass(1);
+
+        assertThat(waiting).isCompletedWithValue(Backlog.NOT_LOADED);
+        assertThat(replica.backlog().view().figures().stalledQueues()).isZero();
     }
 
     @Test

@@ -137,6 +137,24 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     }
 
     @Test
+    void noSnapshotReplacesTheLogOfADamagedChunkUnlessTheDiskIsLow() throws IOException {
+        apply(list(1, add(chunks, names(1, 1, 200))));
+        chunks.force();
+        disk.delete(1);
+
+        snapshot();
+        assertThat(snapshots.latestIndex()).isNegative();
+        assertThat(purged).isNegative();
+        assertThat(wrong).singleElement().asString().contains("waits for chunk 1-", "restart this node");
+
+        freeBytes = 60L << 20;
+        SnapshotWriter.Cut cut = freeze();
+        snapshots.write(cut.at(), cut.state());
+        assertThat(snapshots.latestIndex()).isEqualTo(applied);
+        wrong.clear();
+    }
+
+    @Test
     void anIdleLeaderFreesChunksAndLogWithinAMinuteAndKeepsTwoSnapshots() throws IOException {
         leads = true;
         long drained = fillAndDrain();

@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft.chunk;
 
 import java.io.EOFException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -52,6 +53,8 @@ final class ChunkDirectory implements ChunkDisk {
             in.seek(offset);
             in.readFully(bytes);
             return bytes;
+        } catch (FileNotFoundException e) {
+            throw Files.notExists(path(file)) ? e : new CannotOpenException(e);
         } catch (EOFException e) {
             throw new IOException("the file ends before byte " + (offset + length), e);
         }

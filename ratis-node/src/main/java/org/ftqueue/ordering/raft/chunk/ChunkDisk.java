@@ -16,6 +16,7 @@ public interface ChunkDisk {
     /**
      * Returns a part of a file.
      *
+     * @throws CannotOpenException for example without permission, or with too many open files
      * @throws IOException also if the file ends before the part does
      */
     byte[] read(long file, long offset, int length) throws IOException;
@@ -31,6 +32,15 @@ public interface ChunkDisk {
 
     /** Returns the name of a file for people. */
     String describe(long file);
+
+    /** Says that a file may exist and cannot be opened, so nothing is known about its bytes. */
+    final class CannotOpenException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        CannotOpenException(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
 
     /** A file that is open for writing. */
     interface Output extends Closeable {

@@ -2,10 +2,10 @@ package org.ftqueue.ordering.raft.chunk;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.ChunkName;
@@ -27,8 +27,8 @@ final class ChunkFiles {
     /** Their chunks count as missing, but they may be the last copies. */
     private final List<Long> unreadable = new ArrayList<>();
 
-    /** The chunks that could be read are in the index; the others may be the last copies. */
-    private final Set<Long> partlyReadable = new HashSet<>();
+    /** The chunks that could be read are in the index; the others may be the last copies. Read by any thread. */
+    private final Set<Long> partlyReadable = ConcurrentHashMap.newKeySet();
 
     private ChunkDisk.@Nullable Output open;
     private long lastFile;
@@ -44,7 +44,7 @@ final class ChunkFiles {
     }
 
     /**
-     * Fills the index from the tables of contents, and from the headers of files that have none.
+     * Fills the index from the tables of contents, and from the headers of files that have none. Reads the chunks that it finds twice.
      *
      * @param writable whether to make all that was found durable; otherwise nothing is changed
      * @param warnings told of each file that cannot be read
@@ -79,12 +79,36 @@ final class ChunkFiles {
             if (writable && table.isEmpty() && !found.isEmpty() && !partlyReadable.contains(file)) {
                 size = rewrite(file, found);
             }
-            found.forEach(entry -> index.add(file, entry));
+            found.forEach(entry -> addBetterCopy(file, entry));
             index.closed(file, size);
         }
         if (writable && lastFile > 0) {
             disk.forceDirectory();
         }
+    }
+
+    /** The copy that the index does not name will be deleted, so only an intact copy replaces another. */
+    private void addBetterCopy(long file, Entry entry) {
+        ChunkIndex.Place earlier = index.find(entry.name());
+        if (earlier == null || isIntact(file, entry)) {
+            index.add(file, entry);
+        } else if (!isIntact(earlier.file(), new Entry(entry.name(), earlier.offset()))) {
+            partlyReadable.add(file);
+        }
+    }
+
+    private boolean isIntact(long file, Entry entry) {
+        try {
+            return entry.name()
+                    .matches(disk.read(file, entry.offset(), entry.name().length()));
+        } catch (IOException unreadableNow) {
+            return false;
+        }
+    }
+
+    /** Returns whether the index may lack a chunk of this file, since the start could not read it. Any thread. */
+    boolean isPartlyIndexed(long file) {
+        return partlyReadable.contains(file);
     }
 
     /**
@@ -95,7 +119,8 @@ final class ChunkFiles {
         int end = found.get(found.size() - 1).end();
         try (ChunkDisk.Output out = disk.write(file)) {
             for (Entry entry : found) {
-                write(out, entry, disk.read(file, entry.offset(), entry.name().length()));
+                byte[] bytes = disk.read(file, entry.offset(), entry.name().length());
+                write(out, entry, LocalReads.checked(entry.name(), bytes));
             }
             out.truncate(end);
             return finish(out, found, end);
@@ -127,6 +152,10 @@ final class ChunkFiles {
         entries.add(entry);
         length = entry.end();
         hasCopies |= index.add(lastFile, entry);
+        ChunkIndex.Place place = index.find(name);
+        if (place != null) {
+            place.checked = true;
+        }
         if (length >= Math.min(fileBytes, ChunkFormat.FULL_BYTES)) {
             closeFile();
         } else if (length - forcedLength >= FORCE_EVERY_BYTES) {
@@ -151,11 +180,15 @@ final class ChunkFiles {
     }
 
     /**
-     * Deletes the files in which no chunk has its place.
+     * Deletes the files in which no chunk has its place. A file that the start could not read may have a copy of any chunk, so it
+     * stays until all chunks have been found intact elsewhere.
      *
-     * @param complete whether no chunk is missing
+     * @param noneMissing whether no chunk is known to be missing
      */
-    void deleteUnused(boolean complete) throws IOException {
+    void deleteUnused(boolean noneMissing) throws IOException {
+        boolean complete = noneMissing
+                && !(unreadable.isEmpty() && partlyReadable.isEmpty())
+                && index.places().stream().allMatch(place -> place.checked && !place.isDamaged());
         if (hasCopies || (complete && !unreadable.isEmpty())) {
             closeFile();
         }
@@ -163,6 +196,7 @@ final class ChunkFiles {
             if (file.closed() && file.usedBytes() == 0 && (complete || !partlyReadable.contains(file.number()))) {
                 disk.delete(file.number());
                 index.deleted(file.number());
+                partlyReadable.remove(file.number());
             }
         }
         while (complete && !unreadable.isEmpty()) {

@@ -30,6 +30,9 @@ final class ChunkIndex {
         /** No kept snapshot needs it, and no later state will. */
         volatile boolean dead;
 
+        /** This process has written its bytes, or has read and checked them. Otherwise only a table of contents vouches for them. */
+        volatile boolean checked;
+
         private Place(ChunkFormat.Entry entry, Account account) {
             this.number = entry.name().number();
             this.length = entry.name().length();

@@ -1,11 +1,13 @@
 package org.ftqueue.ordering.raft.chunk;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.ftqueue.ordering.ChunkName;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +69,10 @@ final class ChunkReads {
             CompletableFuture<byte[]> here, ChunkName name, Throwable elsewhere, CompletableFuture<byte[]> result) {
         CompletableFuture<?> unused = here.whenComplete((bytes, failure) -> {
             if (failure != null) {
-                result.completeExceptionally(new IOException("no valid copy of chunk " + name + " was found; here: "
-                        + ChunkThreads.reason(failure) + "; on other nodes: " + ChunkThreads.reason(elsewhere)));
+                String line = "no valid copy of chunk " + name + " was found; here: " + ChunkThreads.reason(failure)
+                        + "; on other nodes: " + ChunkThreads.reason(elsewhere);
+                boolean slow = ChunkThreads.isCausedBy(failure, TimeoutException.class);
+                result.completeExceptionally(slow ? new InterruptedIOException(line) : new IOException(line));
             }
         });
     }
@@ -78,11 +82,13 @@ final class ChunkReads {
         result.complete(bytes);
     }
 
-    private synchronized byte @Nullable [] cached(ChunkName name) {
+    /** Returns a chunk that was read lately, else null. */
+    synchronized byte @Nullable [] cached(ChunkName name) {
         return cache.get(name);
     }
 
-    private synchronized void remember(ChunkName name, byte[] bytes) {
+    /** Puts the checked bytes of a chunk into the cache. */
+    synchronized void remember(ChunkName name, byte[] bytes) {
         if (cache.put(name, bytes) == null) {
             cachedBytes += ENTRY_BYTES + bytes.length;
         }

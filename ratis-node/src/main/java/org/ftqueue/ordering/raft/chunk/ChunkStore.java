@@ -1,6 +1,7 @@
 package org.ftqueue.ordering.raft.chunk;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.ftqueue.observe.ChunkFigures;
 import org.ftqueue.observe.EventLog;
@@ -34,6 +36,8 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     private final ChunkReads reads;
     private final Sweeper sweeper;
     private final Scrubber scrubber;
+    private final LocalSearch search;
+    private final Runnable searchSoon;
     private final AtomicLong looks = new AtomicLong();
     private volatile ChunkRoom room = ChunkRoom.UNLIMITED;
     private volatile boolean writable;
@@ -70,6 +74,9 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         this.reads = new ChunkReads(local, repairs);
         this.sweeper = new Sweeper(index, writer, local, missing, () -> room);
         this.scrubber = new Scrubber(index, local);
+        UnindexedCopies unindexed = new UnindexedCopies(disk, index, files::isPartlyIndexed);
+        this.search = new LocalSearch(local, reads, unindexed, missing, repairs, sweeper);
+        this.searchSoon = ChunkThreads.trigger("chunk-search", search::repairFromUnindexed);
     }
 
     /** Returns the store of a tool that fills a directory; {@link #open} reads it. */
@@ -109,8 +116,8 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     }
 
     /**
-     * Reads the tables of contents, and the chunks only of files that have none; on return all that was found is durable. To be
-     * called once, before the first chunk is added. Blocks.
+     * Reads the tables of contents, the chunks of files that have none, and chunks that are there twice; on return all that was
+     * found is durable. To be called once, before the first chunk is added. Blocks.
      */
     public void open() throws IOException {
         files.load(true, listener::warning);
@@ -127,10 +134,8 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     @Override
     public void add(ChunkName name, byte[] bytes) {
         requireWritable();
-        sweeper.keepThrough(name.number());
-        if (!has(name)) {
-            writer.add(name, bytes);
-        }
+        sweeper.made(name);
+        writer.addUnless(() -> local.isStoredIntact(name), name, bytes);
     }
 
     /**
@@ -187,13 +192,50 @@ public final class ChunkStore implements Chunks, AutoCloseable {
 
     // ---- reading
 
-    /** Returns whether the chunk is here and not known to be damaged. After {@link #force} it is durable. */
+    /**
+     * Returns whether the index has the chunk, and no read has found it damaged. That is no proof of its bytes: ask {@link #search} or
+     * {@link #lackingBeforePurge} before another copy is given up. After {@link #force} the chunk is durable.
+     */
     public boolean has(ChunkName name) {
         if (writer.unwritten(name) != null) {
             return true;
         }
         ChunkIndex.Place place = index.find(name);
         return place != null && !place.isDamaged();
+    }
+
+    /**
+     * Looks for a chunk wherever this node may have it, also if it is known as damaged. Asks no other node. Blocks.
+     *
+     * @throws InterruptedIOException if the disk does not answer in time
+     */
+    public SearchResult search(ChunkName name) throws InterruptedIOException {
+        return search.search(name);
+    }
+
+    /**
+     * Reads a chunk that is newer than this node's snapshot and known only from a table of contents, so that {@link #has} knows of
+     * its damage. Does nothing for other chunks. Blocks.
+     */
+    public void checkIfUnread(ChunkName name) {
+        ChunkIndex.Place place = index.find(name);
+        if (place != null && !place.checked && !place.isDamaged() && sweeper.isAfterSnapshot(name)) {
+            boolean unusedSinceNoted = local.isStoredIntact(name);
+        }
+    }
+
+    /**
+     * Reads those chunks of a new snapshot that this node's log may be able to make again. Call it before the snapshot replaces that
+     * log, and {@link #force} after it. Blocks.
+     *
+     * @return the chunks that are not intact here, and that a restart would make again
+     */
+    public List<ChunkName> lackingBeforePurge(ChunkList snapshot) throws IOException {
+        writer.awaitWritten();
+        snapshot.names().forEach(this::checkIfUnread);
+        return snapshot.names().stream()
+                .filter(name -> sweeper.isInAppliedLog(name) && !(has(name) && local.isStoredIntact(name)))
+                .toList();
     }
 
     /**
@@ -294,6 +336,16 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         return sweeper.discardOwn(dead);
     }
 
+    /**
+     * Deletes the chunks above a number, for a new cluster that will use these numbers again. Blocks.
+     *
+     * @param freeBytes how much may be copied out of their files; a file stays if its other chunks do not fit
+     */
+    public void deleteAbove(long number, LongSupplier freeBytes) throws IOException {
+        requireWritable();
+        sweeper.deleteAbove(number, freeBytes);
+    }
+
     /** Keeps the chunks of a snapshot that is being installed from {@link #discardCopies} and {@link #discard}. */
     public void keepForInstallation(ChunkList snapshot) {
         sweeper.keepForInstallation(snapshot);
@@ -318,6 +370,9 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         scrubber.tick();
         if (looks.incrementAndGet() % SWEEP_EVERY_LOOKS == 0 && !isEmpty()) {
             sweeper.sweepSoon();
+            if (missing.count() > 0) {
+                searchSoon.run();
+            }
         }
     }
 

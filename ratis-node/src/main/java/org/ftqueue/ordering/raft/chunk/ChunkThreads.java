@@ -58,6 +58,12 @@ final class ChunkThreads {
         }
     }
 
+    /** Returns whether a failure or one of its causes is of this type. */
+    static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {
+        Throwable cause = failure.getCause();
+        return type.isInstance(failure) || (cause != null && isCausedBy(cause, type));
+    }
+
     /** Returns in one line why a future failed. */
     static String reason(Throwable failure) {
         Throwable cause = failure;

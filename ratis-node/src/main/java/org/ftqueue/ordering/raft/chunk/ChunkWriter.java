@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.ordering.ChunkName;
@@ -47,11 +48,22 @@ final class ChunkWriter {
     }
 
     /** Has a chunk written, unless it waits for that already. Never blocks. */
-    synchronized void add(ChunkName name, byte[] bytes) {
+    void add(ChunkName name, byte[] bytes) {
+        addUnless(() -> false, name, bytes);
+    }
+
+    /**
+     * As {@link #add}, but writes nothing if the disk has the chunk.
+     *
+     * @param stored asked on the writer's thread, and may block
+     */
+    synchronized void addUnless(BooleanSupplier stored, ChunkName name, byte[] bytes) {
         if (unwritten.putIfAbsent(name, bytes) == null) {
             unwrittenBytes += bytes.length;
             CompletableFuture<Boolean> unused = submit(() -> {
-                append(name, bytes);
+                if (!stored.getAsBoolean()) {
+                    append(name, bytes);
+                }
                 written(name);
             });
         }

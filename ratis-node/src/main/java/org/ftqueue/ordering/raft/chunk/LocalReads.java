@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.ftqueue.env.FileErrors;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkIndex.Place;
@@ -45,17 +46,19 @@ final class LocalReads {
 
     /** Reads a chunk on this thread. */
     byte[] now(ChunkName name) throws IOException {
+        byte[] unwritten = writer.unwritten(name);
+        return unwritten == null ? stored(name) : unwritten;
+    }
+
+    private byte[] stored(ChunkName name) throws IOException {
         while (true) {
-            byte[] unwritten = writer.unwritten(name);
-            if (unwritten != null) {
-                return unwritten;
-            }
             Place place = index.find(name);
             if (place == null) {
                 throw new IOException("chunk " + name + " is not on this node");
             }
             try {
                 byte[] bytes = checked(name, disk.read(place.file(), place.offset(), name.length()));
+                place.checked = true;
                 if (place.isDamaged() && index.setDamaged(place, false)) {
                     missing.found(name);
                 }
@@ -81,6 +84,13 @@ final class LocalReads {
                 : start(place);
     }
 
+    /** Reads a chunk from its file, and returns whether it is intact there. Blocks for up to {@link #PATIENCE_SECONDS}. */
+    boolean isStoredIntact(ChunkName name) {
+        Place place = index.find(name);
+        return place != null
+                && start(place).handle((bytes, failure) -> failure == null).join();
+    }
+
     /** Returns the bytes if they are those of the chunk. */
     static byte[] checked(ChunkName name, byte[] bytes) throws IOException {
         if (!name.matches(bytes)) {
@@ -104,7 +114,13 @@ final class LocalReads {
             return running;
         }
         CompletableFuture<byte[]> result = new CompletableFuture<>();
-        reading.put(place, result);
+        CompletableFuture<byte[]> limited = result.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((bytes, failure) -> {
+                    if (failure instanceof TimeoutException) {
+                        timedOut(place);
+                    }
+                });
+        reading.put(place, limited);
         FileReads file = byFile.computeIfAbsent(place.file(), number -> new FileReads());
         Runnable read = () -> read(place, file, result);
         if (file.running < THREADS_FOR_A_FILE) {
@@ -113,13 +129,23 @@ final class LocalReads {
         } else {
             file.waiting.add(read);
         }
-        return result.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return limited;
+    }
+
+    /** The chunk is reported and fetched like a damaged one, until a read of it succeeds. */
+    private void timedOut(Place place) {
+        if (index.setDamaged(place, true) && !place.dead) {
+            missing.add(
+                    place.name(),
+                    "chunk " + place.name() + " was not read from " + disk.describe(place.file()) + " within "
+                            + PATIENCE_SECONDS + " s");
+        }
     }
 
     private void read(Place place, FileReads file, CompletableFuture<byte[]> result) {
         byte[] bytes;
         try {
-            bytes = now(place.name());
+            bytes = stored(place.name());
         } catch (IOException | RuntimeException | Error e) {
             ended(place, file);
             result.completeExceptionally(e);

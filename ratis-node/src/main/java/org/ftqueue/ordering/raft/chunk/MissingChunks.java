@@ -78,6 +78,10 @@ final class MissingChunks {
         return names.stream().limit(most).toList();
     }
 
+    synchronized boolean contains(ChunkName name) {
+        return names.contains(name);
+    }
+
     synchronized int count() {
         return names.size();
     }

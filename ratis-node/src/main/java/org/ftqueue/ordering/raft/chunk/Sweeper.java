@@ -39,6 +39,9 @@ final class Sweeper {
     /** The last number of this node's newest durable snapshot; a restart makes later chunks again. Guarded by the holds. */
     private long lastOfSnapshot;
 
+    /** The number of the last chunk that applying the log has made since the start. Guarded by the holds. */
+    private long lastMade;
+
     /** The list of the leader's snapshot while that is being installed. Guarded by the holds. */
     private ChunkList incoming = ChunkList.EMPTY;
 
@@ -85,8 +88,30 @@ final class Sweeper {
         }
     }
 
+    /** Notes that applying the log has made this chunk. */
+    void made(ChunkName name) {
+        synchronized (holds) {
+            keepThrough(name.number());
+            lastMade = Math.max(lastMade, name.number());
+        }
+    }
+
+    /** Returns whether the entry that makes this chunk comes after this node's newest snapshot. */
+    boolean isAfterSnapshot(ChunkName name) {
+        synchronized (holds) {
+            return name.number() > lastOfSnapshot;
+        }
+    }
+
+    /** Returns whether this node has also applied that entry, so that a restart makes the chunk again. */
+    boolean isInAppliedLog(ChunkName name) {
+        synchronized (holds) {
+            return isAfterSnapshot(name) && name.number() <= lastMade;
+        }
+    }
+
     /** Leaves the chunks up to this number to the snapshots of this node: {@link #discardCopies} passes over them from now on. */
-    void keepThrough(long number) {
+    private void keepThrough(long number) {
         synchronized (holds) {
             lastOwn = Math.max(lastOwn, number);
         }
@@ -114,6 +139,19 @@ final class Sweeper {
         discard(place -> dead.test(place.name()) && forgetOwn(place));
         sweep(room.get().bytesInEmergency());
         return index.places().stream().map(Place::name).filter(dead).anyMatch(this::isMadeByReplay);
+    }
+
+    /** Deletes the chunks above a number. A start would find them again, so the other chunks of their files are copied out. Blocks. */
+    synchronized void deleteAbove(long number, LongSupplier freeBytes) throws IOException {
+        Set<Long> files = new HashSet<>();
+        for (Place place : index.places()) {
+            if (place.name().number() > number && forgetUnlessHeld(place)) {
+                files.add(place.file());
+            }
+        }
+        writer.force();
+        copyOut(files, freeBytes);
+        writer.deleteUnused(false);
     }
 
     private boolean forgetOwn(Place place) {

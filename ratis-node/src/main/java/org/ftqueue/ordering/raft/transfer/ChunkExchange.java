@@ -23,6 +23,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.chunk.SearchResult;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.rpc.SnapshotChunks;
 
@@ -82,6 +83,11 @@ public final class ChunkExchange implements SnapshotChunks, AutoCloseable {
     /** Fetches a chunk from another member. Does not block. The future always ends, if it fails with one line. */
     public CompletableFuture<byte[]> repair(ChunkName name) {
         return fetcher.repair(name);
+    }
+
+    /** Has every member look for a chunk now; see {@link ClusterSearch}. Does not block. The future fails if this node is closing. */
+    public CompletableFuture<SearchResult> search(ChunkName name) {
+        return CompletableFuture.completedFuture(name).thenApplyAsync(new ClusterSearch(peers, store)::search, threads);
     }
 
     /**

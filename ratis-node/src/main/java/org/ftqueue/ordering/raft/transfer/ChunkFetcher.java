@@ -187,7 +187,7 @@ final class ChunkFetcher implements AutoCloseable {
     }
 
     /** The sender has checked its copies, so bytes that do not match were damaged on the way: its disk still has the chunk. */
-    private static List<byte[]> decode(ByteString answer, List<ChunkName> names) throws IOException {
+    static List<byte[]> decode(ByteString answer, List<ChunkName> names) throws IOException {
         List<byte[]> copies = new ArrayList<>();
         InputStream in = answer.newInput();
         for (ChunkName name : names) {

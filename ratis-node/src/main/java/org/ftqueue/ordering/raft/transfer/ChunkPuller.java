@@ -52,7 +52,7 @@ final class ChunkPuller implements AutoCloseable {
         }
         Set<ChunkName> alive = new HashSet<>(pull.names());
         store.discardCopies(name -> pull.range().contains(name) && !alive.contains(name));
-        Slice slice = new Slice(pull);
+        Slice slice = new Slice(pull, checkFirst(pull.names()));
         Stream.generate(() -> CompletableFuture.runAsync(slice::work, streams))
                 .limit(STREAMS)
                 .toList()
@@ -66,6 +66,16 @@ final class ChunkPuller implements AutoCloseable {
         return result;
     }
 
+    /** Checks the stored copies for about a second, so that damaged ones are fetched. Returns how many names it has passed. */
+    private int checkFirst(List<ChunkName> names) {
+        Timestamp begun = Timestamp.currentTime();
+        int checked = 0;
+        while (checked < names.size() && (checked == 0 || begun.elapsedTimeMs() < SLICE_MILLIS)) {
+            store.checkIfUnread(names.get(checked++));
+        }
+        return checked;
+    }
+
     /**
      * Returns when all chunks of the list are durable here, except those that no node gave. Blocks.
      *
@@ -74,9 +84,10 @@ final class ChunkPuller implements AutoCloseable {
      */
     int requireDurable(ChunkList list) throws IOException {
         store.keepForInstallation(list);
+        Set<ChunkName> damaged = Set.copyOf(store.lackingBeforePurge(list));
         int without = 0;
         for (ChunkName name : list.names()) {
-            if (!store.has(name)) {
+            if (damaged.contains(name) || !store.has(name)) {
                 if (!lost.contains(name)) {
                     throw new IOException("it takes no snapshot before it has chunk " + name);
                 }
@@ -97,6 +108,7 @@ final class ChunkPuller implements AutoCloseable {
     /** The work on one message, which the streams share. */
     private final class Slice {
         private final Messages.Pull pull;
+        private final int checkedNames;
         private final Timestamp begun = Timestamp.currentTime();
         private int done;
         private long lackedBytes;
@@ -105,7 +117,8 @@ final class ChunkPuller implements AutoCloseable {
         private String waitsFor = "";
         private @Nullable IOException failure;
 
-        Slice(Messages.Pull pull) {
+        Slice(Messages.Pull pull, int checkedNames) {
+            this.checkedNames = checkedNames;
             this.pull = pull;
         }
 
@@ -127,7 +140,7 @@ final class ChunkPuller implements AutoCloseable {
             }
             int bytes = 0;
             int end = done;
-            for (; end < pull.names().size(); end++) {
+            for (; end < checkedNames; end++) {
                 ChunkName name = pull.names().get(end);
                 if (!store.has(name)) {
                     if (!batch.isEmpty() && bytes + name.length() > BATCH_BYTES) {

@@ -10,6 +10,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.chunk.SearchResult;
 
 /** Gives other nodes chunks from this node's own disk. It never asks a third node, so requests cannot go in circles. Thread-safe. */
 final class ChunkServer {
@@ -38,7 +39,7 @@ final class ChunkServer {
         try {
             List<ByteString> parts = new ArrayList<>();
             for (ChunkName name : fetch.names()) {
-                parts.add(read(name));
+                parts.add(encode(store.search(name), fetch.names().size() == 1));
             }
             return ByteString.copyFrom(parts);
         } finally {
@@ -57,11 +58,13 @@ final class ChunkServer {
         }
     }
 
-    private ByteString read(ChunkName name) {
-        try {
-            return store.has(name) ? COPY.concat(UnsafeByteOperations.unsafeWrap(store.readHere(name))) : NO_COPY;
-        } catch (IOException damaged) {
-            return NO_COPY;
+    /** The answer for a single chunk can end with the reason why a copy may still exist. Release 0.3.0 ignores these bytes. */
+    private static ByteString encode(SearchResult result, boolean single) {
+        if (result instanceof SearchResult.Found found) {
+            return COPY.concat(UnsafeByteOperations.unsafeWrap(found.bytes()));
         }
+        return single && result instanceof SearchResult.Undecided undecided
+                ? NO_COPY.concat(ByteString.copyFromUtf8(undecided.why()))
+                : NO_COPY;
     }
 }

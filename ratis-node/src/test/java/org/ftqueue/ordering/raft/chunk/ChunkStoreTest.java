@@ -39,10 +39,11 @@ class ChunkStoreTest {
         List<ChunkName> names = file(node.open(), names(1, 50, 10_000));
         long written = disk.writtenBytes();
 
-        file(node.open(), names);
-
-        assertThat(disk.writtenBytes()).isEqualTo(written);
+        ChunkStore store = node.open();
         assertThat(disk.readBytes()).isEqualTo(50 * ChunkFormat.ENTRY_BYTES + 2 * ChunkFormat.FOOTER_BYTES);
+
+        file(store, names);
+        assertThat(disk.writtenBytes()).isEqualTo(written);
     }
 
     @Test
