@@ -2,6 +2,8 @@ package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +37,7 @@ class LostChunkRecoveryIT {
             ClusterSpec.ofThree().withItemMemory(64).withSnapshotEvery(10);
 
     @Test
-    void onlyTheItemsOfThatChunkAreLost(@TempDir Path home) {
+    void onlyTheItemsOfThatChunkAreLost(@TempDir Path home) throws IOException {
         InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
         try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), SPEC);
                 FtqClient client =
@@ -47,8 +49,14 @@ class LostChunkRecoveryIT {
             String mark = NumberedItems.mark("jobs", DAMAGED_ITEM);
             Path file = awaitInSnapshot(cluster, client, survivor, mark);
             cluster.killAll();
+            Path copies = Files.createDirectory(home.resolve("copies"));
+            Files.copy(file, copies.resolve(file.getFileName()));
             assertThat(StoredChunks.flipAfter(file, List.of(mark))).isOne();
             String data = cluster.dataOf(survivor).toString();
+
+            assertThat(ftq.run("recover", data).err()).contains("No survivor has a valid copy", "--chunks-from");
+            assertThat(ftq.done("recover", data, "--chunks-from", copies.toString(), "-o", "json"))
+                    .doesNotContain("No survivor");
 
             FtqCommand.Ended refused = ftq.run("recover", data, "--apply", "--yes");
             assertThat(refused.code()).isOne();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -12,7 +11,6 @@ import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the chunks of a recovered cluster: those of the newest survivor, those that the replay of its log makes, and good copies
@@ -20,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * no file that it finds, except that it finishes the last one as the survivor itself would. Every method blocks. Used by one thread.
  */
 final class RecoveredChunks implements Chunks, AutoCloseable {
+    /** Left free beside the new cluster's snapshot by copies that only save space later. */
+    private static final long RESERVE_BYTES = 64 << 20;
+
     private final ChunkStore store;
+    private final Path directory;
 
     /**
      * @param survivor  the directory with the chunks of the newest survivor; need not exist
@@ -35,6 +37,7 @@ final class RecoveredChunks implements Chunks, AutoCloseable {
                 }
             }
         }
+        this.directory = directory;
         store = ChunkStore.at(directory);
         store.open();
     }
@@ -43,7 +46,7 @@ final class RecoveredChunks implements Chunks, AutoCloseable {
     @Override
     public void add(ChunkName name, byte[] bytes) {
         try {
-            if (goodCopy(store, name) == null) {
+            if (ChunkSources.goodCopy(store, name) == null) {
                 store.put(name, bytes);
             }
         } catch (IOException e) {
@@ -62,46 +65,22 @@ final class RecoveredChunks implements Chunks, AutoCloseable {
     }
 
     /**
-     * Checks each needed chunk, and replaces a bad one by a copy from another survivor. On return all are durable.
+     * Checks each needed chunk, and replaces a bad one by a copy from another directory. Drops the chunks that the survivor had
+     * fetched ahead of its state. On return all are durable.
      *
-     * @param others the directories with the chunks of the other survivors
-     * @return the chunks of which nobody has a good copy
+     * @param others the other directories of chunk files
+     * @param snapshotBytes about the length of the snapshot that must still fit the disk
+     * @return the chunks of which no directory has a good copy
      */
-    List<ChunkName> complete(ChunkList needed, List<Path> others) throws IOException {
+    List<ChunkName> complete(ChunkList needed, List<Path> others, long snapshotBytes) throws IOException {
         List<ChunkName> lacking = needed.names().stream()
-                .filter(name -> goodCopy(store, name) == null)
+                .filter(name -> ChunkSources.goodCopy(store, name) == null)
                 .toList();
-        for (Path other : others) {
-            if (!lacking.isEmpty()) {
-                lacking = copy(lacking, other);
-            }
-        }
+        List<ChunkName> lost = ChunkSources.copy(lacking, others, store::put);
+        store.deleteAbove(
+                needed.lastNumber(), () -> directory.toFile().getUsableSpace() - snapshotBytes - RESERVE_BYTES);
         store.force();
-        return lacking;
-    }
-
-    /** Returns the chunks that the other survivor lacks too. */
-    private List<ChunkName> copy(List<ChunkName> wanted, Path directory) throws IOException {
-        List<ChunkName> lacking = new ArrayList<>();
-        try (ChunkStore other = ChunkStore.readOnly(directory)) {
-            for (ChunkName name : wanted) {
-                byte[] bytes = goodCopy(other, name);
-                if (bytes == null) {
-                    lacking.add(name);
-                } else {
-                    store.put(name, bytes);
-                }
-            }
-        }
-        return lacking;
-    }
-
-    private static byte @Nullable [] goodCopy(ChunkStore from, ChunkName name) {
-        try {
-            return from.readHere(name);
-        } catch (IOException missingOrDamaged) {
-            return null;
-        }
+        return lost;
     }
 
     @Override

@@ -8,18 +8,24 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
+import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.FileTree;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.raft.StoppedLog;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.StorageVerifier;
 import org.ftqueue.statemachine.Replica;
+import org.ftqueue.text.ShellWord;
 
 /**
  * What can be done when a majority of a cluster is lost for good: one of the survivors becomes a new cluster. Holds the
@@ -32,10 +38,21 @@ public final class Recovery implements AutoCloseable {
 
     private final List<DirectoryLock> locks = new ArrayList<>();
     private final List<Survivor> survivors = new ArrayList<>();
+    private final List<Path> chunkSources = new ArrayList<>();
 
-    /** A directory that is there, and how far its node had come. */
+    /**
+     * A directory that is there, and how far its node had come.
+     *
+     * @param damage one line on why the node would refuse to start; empty if it would start
+     */
     public record Survivor(
-            Path directory, String cluster, NodeId id, int incarnation, UUID clusterId, StoppedLog log) {}
+            Path directory,
+            String cluster,
+            NodeId id,
+            int incarnation,
+            UUID clusterId,
+            StoppedLog log,
+            Optional<String> damage) {}
 
     /**
      * A cluster that was made out of a survivor.
@@ -54,8 +71,20 @@ public final class Recovery implements AutoCloseable {
      * @throws IOException if one is damaged, with the place
      */
     public static Recovery of(List<Path> directories) throws IOException {
+        return of(directories, List.of());
+    }
+
+    /**
+     * As {@link #of(List)}.
+     *
+     * @param chunksFrom data directories or directories of chunk files, of which only chunks are read
+     */
+    public static Recovery of(List<Path> directories, List<Path> chunksFrom) throws IOException {
         Recovery recovery = new Recovery();
         try {
+            for (Path directory : chunksFrom) {
+                recovery.chunkSources.addAll(ChunkSources.in(directory));
+            }
             for (Path directory : directories) {
                 recovery.add(directory);
             }
@@ -75,9 +104,20 @@ public final class Recovery implements AutoCloseable {
                 .orElseThrow(() -> new NodeStartException(
                         directory + " belongs to a cluster that was never founded; there is nothing to recover"));
         locks.add(DirectoryLock.take(directory));
-        StoppedLog log = StoppedLog.of(directory.resolve(RAFT), identity.group());
-        Survivor survivor =
-                new Survivor(directory, identity.cluster(), identity.id(), identity.incarnation(), clusterId, log);
+        StoppedLog log;
+        try {
+            log = StoppedLog.of(directory.resolve(RAFT), identity.group());
+        } catch (IOException e) {
+            throw unusable(directory, e);
+        }
+        Survivor survivor = new Survivor(
+                directory,
+                identity.cluster(),
+                identity.id(),
+                identity.incarnation(),
+                clusterId,
+                log,
+                damageOf(log, identity));
         for (Survivor other : survivors) {
             if (!other.clusterId().equals(clusterId)) {
                 throw new NodeStartException(directory + " belongs to cluster " + clusterId + ", and "
@@ -85,10 +125,26 @@ public final class Recovery implements AutoCloseable {
             }
             if (other.id().equals(identity.id())) {
                 throw new NodeStartException(directory + " and " + other.directory() + " both belong to "
-                        + identity.id() + "; give the one that was used last");
+                        + identity.id() + "; give the one that was used last, and the other with --chunks-from");
             }
         }
         survivors.add(survivor);
+    }
+
+    private static Optional<String> damageOf(StoppedLog log, NodeIdentity identity) {
+        try {
+            StorageVerifier.examine(log.directory(), identity.member());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(FileErrors.line(e));
+        }
+    }
+
+    private static IOException unusable(Path directory, IOException cause) {
+        return new IOException(
+                FileErrors.line(cause) + "; recover from another node and add '--chunks-from " + ShellWord.of(directory)
+                        + "', which loses the entries that only this log has",
+                cause);
     }
 
     /** In the order in which they were given. */
@@ -101,7 +157,8 @@ public final class Recovery implements AutoCloseable {
         return survivors.stream()
                 .max(Comparator.comparingLong(
                                 (Survivor survivor) -> survivor.log().term())
-                        .thenComparingLong(survivor -> survivor.log().index()))
+                        .thenComparingLong(survivor -> survivor.log().index())
+                        .thenComparing(survivor -> survivor.damage().isEmpty()))
                 .orElseThrow();
     }
 
@@ -110,16 +167,70 @@ public final class Recovery implements AutoCloseable {
         return newest().log().members().stream().map(Member::id).toList();
     }
 
+    /** Returns whether the newest survivor knows this one as a member; one that was removed or replaced is none. */
+    public boolean isMember(Survivor survivor) {
+        return newest().log().members().stream()
+                .anyMatch(
+                        member -> member.id().equals(survivor.id()) && member.incarnation() == survivor.incarnation());
+    }
+
+    /** Returns the members that can be started as they are. */
+    public List<NodeId> startable() {
+        return survivors.stream()
+                .filter(survivor -> isMember(survivor) && survivor.damage().isEmpty())
+                .map(Survivor::id)
+                .toList();
+    }
+
     /** Members of whom no directory was given. */
     public List<NodeId> lost() {
         TreeSet<NodeId> lost = new TreeSet<>(members());
-        survivors.forEach(survivor -> lost.remove(survivor.id()));
+        survivors.stream().filter(this::isMember).forEach(survivor -> lost.remove(survivor.id()));
         return List.copyOf(lost);
+    }
+
+    /** Returns the members that the new cluster will not have. */
+    public List<NodeId> abandoned() {
+        return members().stream().filter(id -> !id.equals(newest().id())).toList();
     }
 
     /** Whether the survivors can decide without those that are lost. Then they only have to be started. */
     public boolean majority() {
-        return survivors.size() > members().size() / 2;
+        return startable().size() > members().size() / 2;
+    }
+
+    /**
+     * Returns the chunks that {@link #apply} would lack. Replays the log and reads the whole backlog, but changes nothing.
+     *
+     * @throws IOException one line, if the state cannot be rebuilt
+     */
+    public List<ChunkName> findLostChunks() throws IOException {
+        ReplayedChunks replayed = new ReplayedChunks();
+        List<ChunkName> stored = replay(replayed).freeze().chunks().names().stream()
+                .filter(name -> !replayed.contains(name))
+                .toList();
+        List<Path> directories = new ArrayList<>(List.of(chunksOf(newest())));
+        directories.addAll(otherChunks());
+        return ChunkSources.copy(stored, directories, (name, bytes) -> {});
+    }
+
+    private Replica replay(Chunks chunks) throws IOException {
+        Replica state = new Replica(task -> {}, () -> 0, chunks);
+        try {
+            newest().log().replay(state, others().map(Survivor::log).toList());
+        } catch (IOException e) {
+            throw newest().damage().isPresent() ? unusable(newest().directory(), e) : e;
+        }
+        return state;
+    }
+
+    private Stream<Survivor> others() {
+        return survivors.stream().filter(other -> !other.equals(newest()));
+    }
+
+    private List<Path> otherChunks() {
+        return Stream.concat(others().map(Recovery::chunksOf), chunkSources.stream())
+                .toList();
     }
 
     /** Up to here every entry was committed. What stands behind was perhaps acknowledged and perhaps not. */
@@ -164,14 +275,8 @@ public final class Recovery implements AutoCloseable {
         ClusterSeed cluster;
         List<ChunkName> lostChunks;
         try (RecoveredChunks chunks = new RecoveredChunks(chunksOf(survivor), collected)) {
-            Replica state = new Replica(task -> {}, () -> 0, chunks);
-            survivor.log().replay(state);
-            lostChunks = chunks.complete(
-                    state.freeze().chunks(),
-                    survivors.stream()
-                            .filter(other -> !other.equals(survivor))
-                            .map(Recovery::chunksOf)
-                            .toList());
+            Replica state = replay(chunks);
+            lostChunks = chunks.complete(state.freeze().chunks(), otherChunks(), state.heldBytes());
             cluster = new ClusterSeed(
                     survivor.cluster(), origin, List.of(self), state, only -> move(collected, only.get(0)));
         } catch (UncheckedIOException e) {

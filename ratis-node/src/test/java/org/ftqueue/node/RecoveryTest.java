@@ -19,6 +19,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Member;
+import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
@@ -100,6 +101,31 @@ class RecoveryTest {
             assertThat(again.newest().log().members()).extracting(Member::id).containsExactly(N3);
             assertThat(again.majority()).isTrue();
         }
+    }
+
+    @Test
+    void aRemovedOrReplacedNodeMakesNoMajority() throws IOException {
+        Path one = seed(N1, List.of(member(N1, 1), member(N2, 2)));
+        for (NodeId former : List.of(N2, N3)) {
+            Path other = seed(former, List.of(member(N1, 1), member(N2, 1), member(N3, 1)));
+            try (Recovery recovery = Recovery.of(List.of(one, other))) {
+                assertThat(recovery.startable()).containsExactly(N1);
+                assertThat(recovery.majority()).isFalse();
+                assertThat(recovery.lost()).containsExactly(N2);
+            }
+        }
+    }
+
+    private static Member member(NodeId id, int incarnation) {
+        return new Member(id, incarnation, new NodeConfig(id, id.value(), 1, 2).endpoints());
+    }
+
+    private Path seed(NodeId id, List<Member> members) throws IOException {
+        Replica state = new Replica(task -> {});
+        state.restore(new ByteArrayInputStream(Golden.bytes("snapshot")));
+        Path directory = data.resolve(id.value());
+        new ClusterSeed("test", new UUID(3, 4), members, state, directories -> {}).writeTo(directory, id);
+        return directory;
     }
 
     private static void aDamagedTailIsLeftOut(Path directory) throws IOException {

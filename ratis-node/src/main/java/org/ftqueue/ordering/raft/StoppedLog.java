@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +148,15 @@ public record StoppedLog(
      * @throws IOException one line, with the place, if something is damaged or missing
      */
     public void replay(ReplicatedStateMachine state) throws IOException {
-        Optional<SnapshotFile> snapshot = directory.newestSnapshot();
+        replay(state, List.of());
+    }
+
+    /**
+     * As {@link #replay(ReplicatedStateMachine)}. If the newest snapshot is damaged, this begins with an older one or with one of
+     * these other nodes of the cluster, provided that the log continues it. A snapshot holds only what is committed.
+     */
+    public void replay(ReplicatedStateMachine state, List<StoppedLog> others) throws IOException {
+        Optional<SnapshotFile> snapshot = firstState(others);
         if (snapshot.isPresent()) {
             SnapshotFile.load(snapshot.get().path(), state::restore);
         }
@@ -165,6 +174,39 @@ public record StoppedLog(
                 }
             }
         }
+    }
+
+    /** Returns the snapshot to begin with; the damaged one if nothing can replace it, and empty to begin with the first entry. */
+    private Optional<SnapshotFile> firstState(List<StoppedLog> others) throws IOException {
+        Optional<SnapshotFile> newest = directory.newestSnapshot();
+        if (newest.isEmpty() || newest.get().isIntact()) {
+            return newest;
+        }
+        long first = firstEntryLeadingTo(newest.get());
+        List<SnapshotFile> all = new ArrayList<>(directory.allSnapshots());
+        for (StoppedLog other : others) {
+            all.addAll(other.directory.allSnapshots());
+        }
+        return all.stream()
+                .filter(snapshot -> snapshot.index() >= first - 1 && snapshot.index() <= index)
+                .sorted(Comparator.comparingLong(SnapshotFile::index).reversed())
+                .filter(SnapshotFile::isIntact)
+                .findFirst()
+                .or(() -> first == 0 ? Optional.empty() : newest);
+    }
+
+    /** Entries before a snapshot count only if the log has its last entry: a leader's snapshot may have superseded them. */
+    private long firstEntryLeadingTo(SnapshotFile snapshot) throws IOException {
+        long first = Long.MAX_VALUE;
+        try (LogReader log = new LogReader(directory.segments(), tail)) {
+            for (Optional<LogRecord> next = log.next(); next.isPresent(); next = log.next()) {
+                first = Math.min(first, next.get().index());
+                if (next.get().index() == snapshot.index() && next.get().term() == snapshot.term()) {
+                    return first;
+                }
+            }
+        }
+        return snapshot.index() + 1;
     }
 
     private static void deliver(LogRecord record, ReplicatedStateMachine state) {

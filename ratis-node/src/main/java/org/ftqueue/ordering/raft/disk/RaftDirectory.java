@@ -137,6 +137,11 @@ public record RaftDirectory(Path root) {
         return SnapshotFile.in(snapshots()).stream().findFirst();
     }
 
+    /** Returns the snapshots, damaged or not, the newest first. */
+    public List<SnapshotFile> allSnapshots() throws IOException {
+        return SnapshotFile.in(snapshots());
+    }
+
     Path seal() {
         return root.resolve("seal");
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.env.FileErrors;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.node.LostChunksException;
 import org.ftqueue.node.Recovery;
@@ -30,11 +31,15 @@ import picocli.CommandLine.Parameters;
             "Recover a cluster from one surviving node, after a majority is permanently lost.",
             "Stop all surviving nodes and pass their data directories. Without --apply this is a dry run: it",
             "shows which node has the newest log, which changes may be lost, and which unconfirmed changes may",
-            "take effect.",
+            "take effect. It also reads the backlog, and reports chunks that have no intact copy.",
             "Plain output has five columns, separated by tabs: id, term, index, committed, newest."
         },
         footer = {"", "Examples:", "  ftq recover /var/lib/ftq/data/n3", "  ftq recover /var/lib/ftq/data/n3 --apply"})
 public final class RecoverCommand extends ShellCommand {
+    private static final String LOST_CHUNKS_REMEDY =
+            "add --chunks-from with any other directory that has chunk files, or add"
+                    + " --allow-lost-chunks to continue without these items";
+
     private static final List<Column> COLUMNS = List.of(
             Column.everywhere("id"),
             Column.everywhere("term"),
@@ -57,36 +62,73 @@ public final class RecoverCommand extends ShellCommand {
             description = "With --apply: continue even if some backlog chunks have no intact copy in any directory.")
     private boolean allowLostChunks;
 
+    @Option(
+            names = "--chunks-from",
+            paramLabel = "DIR",
+            description =
+                    "Also take backlog chunks from this directory: a damaged or old data directory, or one with chunk files. Repeatable.")
+    private List<Path> chunksFrom = new ArrayList<>();
+
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
-        try (Recovery recovery = Recovery.of(directories)) {
+        try (Recovery recovery = Recovery.of(directories, chunksFrom)) {
             if (apply && recovery.majority()) {
                 throw new Failure(ExitCode.REJECTED, majority(recovery));
             }
             List<String> story = new ArrayList<>(story(recovery));
             recovery.survivors().forEach(survivor -> damagedTail(survivor).ifPresent(story::add));
+            recovery.survivors()
+                    .forEach(survivor -> uncounted(recovery, survivor).ifPresent(story::add));
             if (!apply) {
+                if (!recovery.majority()) {
+                    obstacle(recovery).ifPresent(line -> warn(line, story, shell));
+                }
                 print(recovery, story, shell);
                 return ExitCode.APPLIED;
             }
             Recovery.Survivor newest = recovery.newest();
-            shell.confirm("abandon " + names(recovery.lost()) + " and make " + newest.id()
-                    + " the only node of a new cluster");
+            String abandon = recovery.abandoned().isEmpty() ? "" : "abandon " + names(recovery.abandoned()) + " and ";
+            shell.confirm(abandon + "make " + newest.id() + " the only node of a new cluster");
             Recovery.Recovered recovered = apply(recovery);
             story.add(newest.id() + " is cluster " + recovered.clusterId()
                     + " now. Start it, and add nodes to it. The earlier content of its directory is in "
                     + recovered.kept()
                     + ".");
             if (!recovered.lostChunks().isEmpty()) {
-                String loss = loss(recovered.lostChunks());
-                story.add(loss);
-                if (!shell.output().forPeople()) {
-                    shell.output().remark(loss);
-                }
+                warn(loss(recovered.lostChunks()), story, shell);
             }
             print(recovery, story, shell);
             return ExitCode.APPLIED;
         }
+    }
+
+    private static void warn(String line, List<String> story, Invocation shell) {
+        story.add(line);
+        if (!shell.output().forPeople()) {
+            shell.output().remark(line);
+        }
+    }
+
+    /** Returns why --apply would fail. */
+    private static Optional<String> obstacle(Recovery recovery) {
+        try {
+            List<ChunkName> lost = recovery.findLostChunks();
+            return lost.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("No survivor has a valid copy of " + LostChunksException.describe(lost) + "; "
+                            + LOST_CHUNKS_REMEDY + ".");
+        } catch (IOException e) {
+            return Optional.of("--apply would fail: " + FileErrors.line(e) + ".");
+        }
+    }
+
+    private static Optional<String> uncounted(Recovery recovery, Recovery.Survivor survivor) {
+        return recovery.isMember(survivor)
+                ? survivor.damage()
+                        .map(damage ->
+                                survivor.id() + " cannot start, so it does not count for a majority: " + damage + ".")
+                : Optional.of(survivor.directory()
+                        + " is not the directory of a current member, so it does not count for a majority.");
     }
 
     private Recovery.Recovered apply(Recovery recovery) throws IOException {
@@ -94,10 +136,7 @@ public final class RecoverCommand extends ShellCommand {
         try {
             return allowLostChunks ? recovery.applyDespiteLostChunks(origin) : recovery.apply(origin);
         } catch (LostChunksException e) {
-            throw new Failure(
-                    ExitCode.REJECTED,
-                    e.getMessage() + ", so nothing was changed; also give the directory of any other node, or add"
-                            + " --allow-lost-chunks to continue without these items");
+            throw new Failure(ExitCode.REJECTED, e.getMessage() + ", so nothing was changed; " + LOST_CHUNKS_REMEDY);
         }
     }
 
@@ -137,18 +176,23 @@ public final class RecoverCommand extends ShellCommand {
         List<String> story = new ArrayList<>();
         story.add(newest.id() + " has the newest log, up to entry "
                 + newest.log().index() + ", so the new cluster starts from it.");
-        story.add("What may be lost: operations that " + names(recovery.lost()) + " acknowledged and " + newest.id()
-                + " did not receive. That is everything after entry "
-                + newest.log().index()
-                + ", usually the last moment, and all that happened while " + newest.id() + " was down or cut off.");
+        if (!recovery.lost().isEmpty()) {
+            story.add("What may be lost: operations that " + names(recovery.lost()) + " acknowledged and " + newest.id()
+                    + " did not receive. That is everything after entry "
+                    + newest.log().index()
+                    + ", usually the last moment, and all that happened while " + newest.id()
+                    + " was down or cut off.");
+        }
         long open = newest.log().index() - recovery.committedIndex();
         if (open > 0) {
             story.add("What may take effect: the last " + open + " entries, from " + (recovery.committedIndex() + 1)
                     + " on, are not known to be committed. Most were acknowledged; any that were not are"
                     + " applied now.");
         }
-        story.add("Never start " + names(recovery.lost())
-                + " with their old data again: they would form the old cluster, beside the new one.");
+        if (!recovery.abandoned().isEmpty()) {
+            story.add("Never start " + names(recovery.abandoned())
+                    + " with their old data again: they would form the old cluster, beside the new one.");
+        }
         return story;
     }
 
@@ -167,8 +211,9 @@ public final class RecoverCommand extends ShellCommand {
     }
 
     private static String majority(Recovery recovery) {
-        return names(recovery.survivors().stream().map(Recovery.Survivor::id).toList())
-                + " are a majority of their cluster; start them as they are, and nothing is lost";
+        return names(recovery.startable())
+                + " are a majority of their cluster; start them as they are, and nothing is lost, unless a directory is an older"
+                + " copy: never start that one, and give it with --chunks-from instead";
     }
 
     private static String names(List<NodeId> nodes) {
