@@ -83,6 +83,13 @@ public interface Backlog {
      */
     record Figures(long items, long bytes, List<String> stalled, int stalledQueues) {}
 
+    /**
+     * Names the chunk whose items {@code skip-lost} would delete.
+     *
+     * @param stalled whether its queue is stalled there now; otherwise time alone may stall it there before the command is applied
+     */
+    record Skip(ChunkName chunk, boolean stalled) {}
+
     /** Returns the figures of the heap, in constant time. */
     Memory memory();
 

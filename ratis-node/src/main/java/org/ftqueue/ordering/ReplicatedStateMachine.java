@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 
@@ -41,6 +42,12 @@ public interface ReplicatedStateMachine extends StateMemory {
 
     /** Returns the means to move items between the heap and the disk. */
     Backlog backlog();
+
+    /**
+     * Returns what this request could give up if it were applied next. Empty unless it is a new {@code skip-lost} of a caller who
+     * manages its queue. May pass over all queues.
+     */
+    Optional<Backlog.Skip> skippedBy(Envelope request);
 
     /** The state as it is now, in constant time. It can be written by another thread while entries go on. */
     Frozen freeze();

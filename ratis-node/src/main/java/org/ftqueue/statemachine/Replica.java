@@ -177,6 +177,11 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
+    public synchronized Optional<Backlog.Skip> skippedBy(Envelope request) {
+        return host.skippedBy(request);
+    }
+
+    @Override
     public synchronized Usage usage() {
         return host.usage();
     }

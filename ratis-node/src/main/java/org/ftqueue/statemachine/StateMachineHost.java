@@ -409,6 +409,16 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
+    public Optional<Backlog.Skip> skippedBy(Envelope request) {
+        boolean runs = request.kind() == Envelope.Kind.COMMAND
+                && request.machine() == Machine.QUEUE
+                && !lacksCaller(request)
+                && !wasExecuted(request)
+                && keyRefusal(new Position(index, 0), request.caller()) == null;
+        return runs ? queues.skippedBy(request.command(), access.permissions(request.caller())) : Optional.empty();
+    }
+
+    @Override
     public Usage usage() {
         return new Usage(
                 heldBytes(), sessions.heldBytes(), sessions.size(), queues.longestItemBytes(), evictsSessions());

@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
@@ -37,7 +38,10 @@ import org.ftqueue.node.backup.BackupFile;
 import org.ftqueue.node.backup.BackupHeader;
 import org.ftqueue.node.backup.OpenBackup;
 import org.ftqueue.node.backup.Restore;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.SnapshotFile;
+import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,6 +158,91 @@ class BacklogCopiesTest {
             }
             cluster.start(N3, StartMode.REFUSE);
             assertThat(drain(cluster.patientClient(), "jobs")).isEqualTo(items("jobs", ITEMS));
+        }
+    }
+
+    @Test
+    void aNodeThatCannotStartMakesNoMajorityButGivesItsChunksAndItsLog() throws Exception {
+        try (ThreeNodes cluster = cluster("old", 3).startAll()) {
+            FtqClient client = cluster.patientClient();
+            fill(cluster, client, "jobs", ITEMS);
+            // A restart closes the first segment of each log.
+            cluster.stopAll();
+            cluster.startAll();
+            fill(cluster, client, "other", BATCH);
+            cluster.stop(N1);
+            client.push(
+                            QueueRef.of(Label.of("jobs")),
+                            List.of(item("jobs", ITEMS).getBytes(ISO_8859_1)))
+                    .join();
+            cluster.stopAll();
+            Path one = cluster.config().dataOf(N1);
+            Path two = cluster.config().dataOf(N2);
+            Path three = cluster.config().dataOf(N3);
+            damage(cluster, N1, "jobs", 20);
+            damage(cluster, N2, "jobs", 40);
+            RaftDirectory second = RaftDirectory.in(two.resolve("raft")).get(0);
+            for (SnapshotFile snapshot : second.allSnapshots()) {
+                Files.write(snapshot.path(), new byte[100]);
+            }
+            if (second.segments().get(0).first() == 0) {
+                Files.delete(second.segments().get(0).path());
+            }
+            Files.writeString(chunksOf(cluster, N3).resolveSibling("current/raft-meta.conf"), "damaged");
+
+            List<Path> before = filesBelow(data);
+            assertThat(lostChunks(List.of(one), List.of())).hasSize(1);
+            assertThat(lostChunks(List.of(one), List.of(three))).isEmpty();
+            assertThat(lostChunks(List.of(one), List.of(chunksOf(cluster, N3)))).isEmpty();
+            assertThatThrownBy(() -> lostChunks(List.of(one, three), List.of()))
+                    .hasMessageContaining("--chunks-from " + three);
+            assertThatThrownBy(() -> lostChunks(List.of(two), List.of())).hasMessageContaining("--chunks-from " + two);
+            assertThatThrownBy(() -> lostChunks(List.of(one), List.of(data)))
+                    .hasMessageContaining("has no readable chunk file");
+            assertThat(filesBelow(data)).isEqualTo(before);
+
+            try (Recovery recovery = Recovery.of(List.of(one, two))) {
+                assertThat(recovery.majority()).isFalse();
+                assertThat(recovery.abandoned()).containsExactly(N1, N3);
+                recovery.apply(new UUID(1, 2));
+            }
+            cluster.start(N2, StartMode.REFUSE);
+            assertThat(drain(cluster.patientClient(), "jobs")).isEqualTo(items("jobs", ITEMS + 1));
+        }
+    }
+
+    private static List<ChunkName> lostChunks(List<Path> survivors, List<Path> chunksFrom) throws IOException {
+        try (Recovery recovery = Recovery.of(survivors, chunksFrom)) {
+            return recovery.findLostChunks();
+        }
+    }
+
+    @Test
+    void skipLostSparesAChunkThatAStoppedMemberHas() throws Exception {
+        try (ThreeNodes cluster = cluster("old", 3).startAll()) {
+            FtqClient client = cluster.patientClient();
+            QueueRef jobs = QueueRef.of(Label.of("jobs"));
+            fill(cluster, client, "jobs", ITEMS);
+            cluster.stop(N3);
+            damage(cluster, N1, "jobs", 0);
+            damage(cluster, N2, "jobs", 0);
+            assertThatThrownBy(client.pop(jobs, 1)::join).hasMessageContaining("is stalled");
+
+            assertThat(client.submit(new QueueCommand.SkipLost(jobs)).join().outcome())
+                    .asString()
+                    .contains("was not discarded", "may have it");
+
+            cluster.start(N3);
+            Outcome skipped = Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .until(
+                            () -> client.submit(new QueueCommand.SkipLost(jobs))
+                                    .join()
+                                    .outcome(),
+                            Outcome.Applied.class::isInstance);
+            assertThat(QueueReplies.decodeNumber(((Outcome.Applied) skipped).reply()))
+                    .isZero();
+            assertThat(drain(client, "jobs")).isEqualTo(items("jobs", ITEMS));
         }
     }
 

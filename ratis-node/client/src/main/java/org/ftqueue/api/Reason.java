@@ -46,7 +46,10 @@ public enum Reason {
     NO_SUCH_POSITION(45),
     /** The leader is short of disk or memory and orders nothing that adds to the state; what takes away is still done. */
     NO_SPACE(46),
-    /** The cluster cannot do this until its level is raised: not all of its nodes knew it when it last was. */
+    /**
+     * The cluster cannot do this until its level is raised: not all of its nodes knew it when it last was. For {@code skip-lost} also:
+     * a member may still have the chunk.
+     */
     NOT_YET(47),
 
     /** No account has this name or id, or it was deleted. */

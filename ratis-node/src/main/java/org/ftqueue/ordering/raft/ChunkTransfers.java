@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
@@ -19,7 +20,9 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.chunk.SearchResult;
 import org.ftqueue.ordering.raft.rpc.LogPins;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
@@ -142,6 +145,11 @@ final class ChunkTransfers implements AutoCloseable {
                 ? OptionalLong.of(Math.min(
                         storage.disk().spareBytes(), exchange.majoritySpace().spareBytes()))
                 : OptionalLong.empty();
+    }
+
+    /** See {@link ChunkExchange#search}. */
+    CompletableFuture<SearchResult> search(ChunkName name) {
+        return exchange.search(name);
     }
 
     /** Returns one line while this node cannot catch up for lack of free disk space. */

@@ -280,7 +280,9 @@ final class EntryBatcher {
                 builder.add(instead.envelope());
                 answers.add(ignored -> answer.accept(instead.outcome()));
             } else if (decision instanceof EntryAdmission.Refuse refuse) {
-                next.answer().accept(refuse.outcome());
+                if (!parked.keeps(next.envelope(), refuse.outcome(), next.answer())) {
+                    next.answer().accept(refuse.outcome());
+                }
             } else {
                 // Whoever finishes the entry that it waits for has the submitter look again.
                 if (first == null) {

@@ -153,6 +153,14 @@ final class Pager {
         });
     }
 
+    /** Has the stalled queues read their chunks again without the usual pause. Any thread. */
+    void retryStalled() {
+        run(() -> {
+            tidyAtNanos = clock.monotonicNanos();
+            look();
+        });
+    }
+
     /** Returns whether the heap will soon hold less, since items are on their way to disk. Any thread. */
     boolean makesRoom() {
         if (exhausted || !leading.getAsBoolean()) {

@@ -177,7 +177,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 scans,
                 new EntryTimes(stamps, stateMachine, clock),
                 this::accepting,
-                disk.room(),
+                guardedAdmission(clock),
                 reads,
                 parked,
                 submission);
@@ -228,6 +228,16 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.expiry = new SessionExpiry(self.id(), HeapBudget.ofProcess(), stateMachine, this, background);
         watch.onChange(batcher::sendSoon);
         watch.onChange(this::askFollowers);
+    }
+
+    private EntryBatcher.Admission guardedAdmission(Clock clock) {
+        // Lambdas, since the constructor makes the transfers and the pager later.
+        return new SkipLostGuard(
+                disk.room(),
+                stateMachine::skippedBy,
+                chunk -> transfers.search(chunk),
+                () -> pager.retryStalled(),
+                clock);
     }
 
     /** Opens the log, loads the newest snapshot and joins the group. */

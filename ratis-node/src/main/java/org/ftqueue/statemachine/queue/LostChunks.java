@@ -1,9 +1,11 @@
 package org.ftqueue.statemachine.queue;
 
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.QueueCommand.SkipLost;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -28,6 +30,31 @@ final class LostChunks {
     /** Returns whether the body of an item of the queue is in the chunk. Passes over its parts and its tracked items. */
     static boolean needs(Queue queue, ChunkName chunk) {
         return !partsIn(queue, chunk).isEmpty() || !trackedIn(queue, chunk).isEmpty();
+    }
+
+    /**
+     * Returns the chunk that the command could give up in the next entry. The time of that entry passes first: it can bring a chunk
+     * at which the queue was stalled earlier back to the front, or bring a dead letter from a stalled queue.
+     */
+    static Optional<Backlog.Skip> atRisk(QueueTable queues, QueueRef ref, QueueAccess access) {
+        if (access.needs(Right.MANAGE, ref) != null) {
+            return Optional.empty();
+        }
+        Queue queue = queues.read(ref);
+        ChunkName own = queue == null ? null : queue.missingChunk();
+        if (queue != null && own != null && needs(queue, own)) {
+            return Optional.of(new Backlog.Skip(own, ReadyOnDisk.isMissing(queue)));
+        }
+        Optional<QueueRef> byLabel = Optional.of(queue == null ? ref : QueueRef.of(queue.label()));
+        for (Queue source : queues.freeze().values()) {
+            ChunkName missing = source.missingChunk();
+            if (missing != null
+                    && source.deadLetters().map(QueueRef::of).equals(byLabel)
+                    && !trackedIn(source, missing).isEmpty()) {
+                return Optional.of(new Backlog.Skip(missing, false));
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<ColdPart> partsIn(Queue queue, ChunkName chunk) {

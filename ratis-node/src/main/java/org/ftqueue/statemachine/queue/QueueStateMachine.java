@@ -270,6 +270,17 @@ public final class QueueStateMachine implements StateMachine {
         return scheduled.all();
     }
 
+    /** Returns what this command could give up if it were applied next; empty unless it is {@code skip-lost}. Changes nothing. */
+    public Optional<Backlog.Skip> skippedBy(byte[] command, Permissions caller) {
+        try {
+            return QueueOps.decodeCommand(command, queues.level()) instanceof QueueCommand.SkipLost skip
+                    ? LostChunks.atRisk(queues, skip.queue(), new QueueAccess(queues, caller))
+                    : Optional.empty();
+        } catch (WireException malformed) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns the backlog for the thread that applies entries. */
     public Backlog backlog() {
         return backlog;

@@ -90,6 +90,15 @@ class SharedLostChunkTest {
         assertThat(queues.itemCount()).isEqualTo(6);
     }
 
+    @Test
+    void onlyAManagerMakesTheLeaderSearchForIt() {
+        byte[] skip = QueueOps.encode(new QueueCommand.SkipLost(DEAD));
+
+        assertThat(queues.skippedBy(skip, managerOf("jobs*")))
+                .contains(new Backlog.Skip(chunks.damaged.iterator().next(), true));
+        assertThat(queues.skippedBy(skip, managerOf("other"))).isEmpty();
+    }
+
     private static Permissions managerOf(String pattern) {
         return Permissions.of(
                 Identity.client("ann"), List.of(new AccessGrant("ann", Rights.of(Right.MANAGE), pattern)));

@@ -14,7 +14,8 @@ import picocli.CommandLine.Mixin;
         name = "skip-lost",
         description = {
             "Unblock a stalled queue by deleting the items of the chunk that no node has.",
-            "Start all nodes first: a node that is down may have an intact copy.",
+            "All members first look for the chunk again. The command is refused while one of them is down",
+            "or may still have a copy.",
             "Items of that chunk in other queues are deleted too.",
             "Prints how many items were deleted; 0 if the queue is not stalled.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
