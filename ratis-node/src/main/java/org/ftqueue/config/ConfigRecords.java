@@ -42,12 +42,6 @@ final class ConfigRecords {
         Optional<TlsConfig> tls = tls(directory);
         SqsConfig sqs = new SqsConfig(settings.read(ConfigKeys.SQS_REGION), settings.read(ConfigKeys.SQS_URL, ""));
         RaftConfig raft = raft();
-        if (raft.throughGrpc() && tls.isPresent()) {
-            settings.reject(
-                    ConfigKeys.THROUGH_GRPC.path(),
-                    "cannot be true where there is " + ConfigKeys.CERTIFICATE.path()
-                            + ": Ratis' gRPC would carry everything in plain text");
-        }
         QueueLimits limits = limits(settings, ConfigKeys.MAX_ITEMS, ConfigKeys.MAX_BYTES);
         settings.errors().throwIfAny();
 

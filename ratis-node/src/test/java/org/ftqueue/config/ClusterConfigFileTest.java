@@ -131,9 +131,6 @@ class ClusterConfigFileTest {
 
     @Test
     void whatCannotBeTogetherWithTlsIsSaid() {
-        assertThat(mistakes(SECURED + "raft: {throughGrpc: true}\n"))
-                .containsExactly("raft.yaml:4: 'raft.throughGrpc' cannot be true where there is tls.certificate: Ratis'"
-                        + " gRPC would carry everything in plain text");
         assertThat(mistakes(SECURED.replace("certificate: certs, ", "")))
                 .containsExactly("raft.yaml:3: 'tls.mode' has no effect without tls.certificate");
         assertThat(mistakes(SECURED.replace("optional", "perhaps")))

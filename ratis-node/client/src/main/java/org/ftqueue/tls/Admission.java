@@ -134,18 +134,23 @@ public final class Admission {
 
     /** Admits a caller at the Raft port; otherwise as {@link #atClientPort}. */
     public Ticket atRaftPort(SSLSession session, Runnable disconnect) throws CertificateException {
-        return node(session, node -> rules.refusalAtRaftPort(node), disconnect);
+        return node(Tls.chain(session), node -> rules.refusalAtRaftPort(node), disconnect);
     }
 
     /** Admits the node that this one has called, which need not be a member yet; otherwise as {@link #atClientPort}. */
     public Ticket toNode(SSLSession session, Runnable disconnect) throws CertificateException {
-        return node(session, node -> Optional.empty(), disconnect);
+        return toNodeWith(Tls.chain(session), disconnect);
     }
 
-    private Ticket node(SSLSession session, Function<String, Optional<String>> nodeRefusal, Runnable disconnect)
+    /** As {@link #toNode}, during a handshake in which the node has shown this chain. */
+    public Ticket toNodeWith(List<X509Certificate> chain, Runnable disconnect) throws CertificateException {
+        return node(chain, node -> Optional.empty(), disconnect);
+    }
+
+    private Ticket node(List<X509Certificate> chain, Function<String, Optional<String>> nodeRefusal, Runnable disconnect)
             throws CertificateException {
         List<X509Certificate> anchors = tls.identity().authorities();
-        Caller caller = tls.caller(session);
+        Caller caller = tls.caller(chain);
         if (!caller.isNode()) {
             throw new CertificateException(caller + " is not a node, and this port is for nodes only");
         }
@@ -153,7 +158,7 @@ public final class Admission {
         if (refusal.isPresent()) {
             throw new CertificateException(refusal.get());
         }
-        return watched(new Ticket(caller, Tls.chain(session), anchors, nodeRefusal, disconnect));
+        return watched(new Ticket(caller, chain, anchors, nodeRefusal, disconnect));
     }
 
     private Ticket watched(Ticket ticket) {

@@ -70,14 +70,20 @@ final class CurrentIdentity {
     private Loaded load() throws IOException {
         IdentityFile identity = reader.read();
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] own = identity.chain().isEmpty() ? new KeyManager[0] : new KeyManager[] {new OwnKey(identity)};
-            context.init(own, new TrustManager[] {peers}, null);
+            SSLContext context = context(identity, peers);
             Trust trust = new Trust(identity.authorities(), files.authority().isPresent(), new RareLines(warnings));
             return new Loaded(identity, trust, context, new ConcurrentHashMap<>());
         } catch (GeneralSecurityException e) {
             throw new IOException(files + " cannot be used for TLS: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns a new context that shows this identity. */
+    static SSLContext context(IdentityFile identity, TrustManager peers) throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        KeyManager[] own = identity.chain().isEmpty() ? new KeyManager[0] : new KeyManager[] {new OwnKey(identity)};
+        context.init(own, new TrustManager[] {peers}, null);
+        return context;
     }
 
     /** Returns the identity to use now. Looks at the files, and reads them if they changed. */

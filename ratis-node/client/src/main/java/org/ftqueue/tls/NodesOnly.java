@@ -3,15 +3,18 @@ package org.ftqueue.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Has a client talk to nodes of its cluster only, and a server to everyone until it has judged who that is. */
 final class NodesOnly extends X509ExtendedTrustManager {
     private final Tls tls;
+    private final NodeCheck check;
 
-    NodesOnly(Tls tls) {
+    NodesOnly(Tls tls, NodeCheck check) {
         this.tls = tls;
+        this.check = check;
     }
 
     @Override
@@ -21,6 +24,7 @@ final class NodesOnly extends X509ExtendedTrustManager {
             throw new CertificateException("the certificate there is that of " + server
                     + ", not of a node; the subject of a node's certificate is O=CLUSTER, OU=nodes, CN=ID");
         }
+        check.require(server, List.of(chain));
     }
 
     @Override

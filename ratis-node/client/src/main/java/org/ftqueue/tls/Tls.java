@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -46,7 +48,7 @@ public final class Tls {
     private final Optional<String> cluster;
 
     private final boolean optional;
-    private final X509TrustManager trust = new NodesOnly(this);
+    private final X509TrustManager trust = new NodesOnly(this, (other, chain) -> {});
     private final Admission admission = new Admission(this);
     private final Consumer<String> reports;
     private final CurrentIdentity current;
@@ -291,6 +293,15 @@ public final class Tls {
         return engine;
     }
 
+    /** Returns a context for one connection to a node, whose handshake also fails if the check does. Any thread. */
+    public SSLContext clientContext(NodeCheck check) {
+        try {
+            return CurrentIdentity.context(identity(), new NodesOnly(this, check));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(files + " can no longer be used for TLS", e);
+        }
+    }
+
     /** @param asks whether the other side is asked for a certificate; it may have none all the same */
     public SSLEngine serverEngine(boolean asks) {
         SSLEngine engine = current().context().createSSLEngine();
@@ -321,7 +332,10 @@ public final class Tls {
      * @throws CertificateException if its certificate is not to be believed; the message tells people why
      */
     public Caller caller(SSLSession session) throws CertificateException {
-        List<X509Certificate> chain = chain(session);
+        return caller(chain(session));
+    }
+
+    Caller caller(List<X509Certificate> chain) throws CertificateException {
         return chain.isEmpty() ? Caller.ANONYMOUS : judge(chain);
     }
 

@@ -146,9 +146,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
             RaftMetrics metrics,
             EventLog events)
             throws IOException {
-        if (tls.isPresent() && config.throughGrpc()) {
-            throw new IOException("raft.throughGrpc does not support TLS: remove it on every node");
-        }
         RatisVersion.require(RaftServer.class.getClassLoader());
         this.raftMember = raftMember;
         this.stateMachine = stateMachine;

@@ -78,6 +78,12 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
             int firstElectionMillis,
             PeerServices services)
             throws IOException {
+        Parameters parameters = parameters(self.id());
+        services.addTo(parameters);
+        return start(config, self, nodes, directory, machine, firstElectionMillis, parameters);
+    }
+
+    static TestServer start(RaftConfig config, NodeConfig self, List<NodeConfig> nodes, Path directory, StateMachine machine, int firstElectionMillis, Parameters parameters) throws IOException {
         RaftProperties properties = RatisSettings.properties(config, self, directory, DiskSpace.of(directory, 64));
         TimeDuration first = TimeDuration.valueOf(firstElectionMillis, TimeUnit.MILLISECONDS);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, first);
@@ -86,8 +92,6 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
         List<Member> members = nodes.stream()
                 .map(node -> new Member(node.id(), 1, node.endpoints()))
                 .toList();
-        Parameters parameters = parameters(id);
-        services.addTo(parameters);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeers.id(id, 1))
                 .setGroup(RatisSettings.group(new RaftMember(id, 1, GROUP.getUuid(), members)))

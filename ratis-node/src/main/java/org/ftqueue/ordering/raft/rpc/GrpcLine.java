@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.BytesValue;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -20,24 +21,25 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 final class GrpcLine implements PeerMessages.Line {
     private static final String SERVICE = "ftqueue.Peers";
 
-    private static final MethodDescriptor<RaftRpcRequestProto, BytesValue> METHOD = MethodDescriptor.newBuilder(
+    static final MethodDescriptor<RaftRpcRequestProto, BytesValue> METHOD = MethodDescriptor.newBuilder(
                     ProtoLiteUtils.marshaller(RaftRpcRequestProto.getDefaultInstance()),
                     ProtoLiteUtils.marshaller(BytesValue.getDefaultInstance()))
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Message"))
             .build();
 
-    private final String address;
+    private final RaftPeer peer;
+    private final PeerSecurity security;
     private final ManagedChannel channel;
 
-    /** Connects with the first call. */
-    GrpcLine(String address) {
-        this.address = address;
-        this.channel = NettyChannelBuilder.forTarget(address)
-                .usePlaintext()
+    /** Connects with the first call. Blocks and fails as {@link PeerSecurity#speaksTls} does. */
+    GrpcLine(RaftPeer peer, PeerSecurity security) throws IOException {
+        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(peer.getAddress())
                 .proxyDetector(target -> null)
-                .directExecutor()
-                .build();
+                .directExecutor();
+        this.peer = peer;
+        this.security = security;
+        this.channel = (security.speaksTls(peer) ? builder.sslContext(new GrpcClientTls(security, peer)) : builder.usePlaintext()).build();
     }
 
     /** Returns the other end. */
@@ -65,10 +67,12 @@ final class GrpcLine implements PeerMessages.Line {
                     CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS),
                     request);
         } catch (StatusRuntimeException e) {
+            GrpcClientTls.report(security, peer, e);
+ String address = peer.getAddress();
             throw switch (e.getStatus().getCode()) {
                 case DEADLINE_EXCEEDED ->
                     new SocketTimeoutException(address + " gave no answer within " + timeoutMillis + " ms");
-                case FAILED_PRECONDITION, NOT_FOUND ->
+                case FAILED_PRECONDITION, NOT_FOUND, UNAUTHENTICATED ->
                     new IOException(address + " refuses: " + e.getStatus().getDescription(), e);
                 default -> new IOException(address + ": " + e.getMessage(), e);
             };

@@ -3,8 +3,11 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -15,7 +18,10 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -25,7 +31,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 
 /**
  * Ratis' own gRPC, with the rules of this package for what is sent and what is answered. Ratis finds this class by name, hence
@@ -50,43 +57,73 @@ public final class GrpcRpc implements RpcType {
     private static final class Factory extends GrpcFactory {
         private final RecipientCheck self;
         private final PeerServices added;
+        private final PeerSecurity security;
         private final GrpcRedial redial = new GrpcRedial();
-        private volatile GrpcServicesImpl services;
+        private volatile GrpcClients clients;
         private volatile RatisBorder border;
 
         Factory(Parameters parameters) {
             super(parameters);
             self = RecipientCheck.of(parameters);
             added = PeerServices.of(parameters);
+            security = PeerSecurity.of(parameters);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
             border = new RatisBorder(server, added, self.events());
-            services = (GrpcServicesImpl) super.newRaftServerRpc(border.incoming());
-            return signing();
+            GrpcServicesImpl services = GrpcServicesImpl.newBuilder()
+                    .setServer(border.incoming())
+                    .setCustomizer((port, types) -> customize(port))
+                    .build();
+            clients = new GrpcClients(server, security, services);
+            return (GrpcServices) Proxy.newProxyInstance(
+                    Factory.class.getClassLoader(),
+                    new Class<?>[] {GrpcServices.class},
+                    (proxy, method, arguments) -> invoke(services, method, arguments));
         }
 
-        /** Votes and elections are sent through it, and nothing else. */
-        private GrpcServices signing() {
-            return (GrpcServices) Proxy.newProxyInstance(
-                    Factory.class.getClassLoader(), new Class<?>[] {GrpcServices.class}, (proxy, method, arguments) -> {
-                        if (arguments != null && arguments[0] instanceof RequestVoteRequestProto request) {
-                            return border.askForVote(
-                                    request,
-                                    () -> redial.call(
-                                            services,
-                                            recipient(request.getServerRequest()),
-                                            () -> services.requestVote(self.signed(request))));
-                        }
-                        try {
-                            return arguments != null && arguments[0] instanceof Message request
-                                    ? method.invoke(services, self.signed(request))
-                                    : method.invoke(services, arguments);
-                        } catch (InvocationTargetException e) {
-                            throw e.getCause();
-                        }
-                    });
+        private NettyServerBuilder customize(NettyServerBuilder port) {
+            if (security.isStrict()) {
+                port.protocolNegotiator(new GrpcServerTls(security));
+            }
+            return port.addService(GrpcLine.service(added)).intercept(new GrpcCallCheck(self));
+        }
+
+        /** Ratis sends only the calls of elections through this interface; appenders have their own way. */
+        private Object invoke(GrpcServices services, Method method, Object[] arguments) throws Throwable {
+            Object argument = arguments == null ? null : arguments[0];
+            if (argument instanceof RequestVoteRequestProto request) {
+                return border.askForVote(request, () -> requestVote(request));
+            }
+            if (argument instanceof StartLeaderElectionRequestProto request) {
+                return clients.to(recipient(request.getServerRequest())).startLeaderElection(self.signed(request));
+            }
+            if (method.getName().equals("addRaftPeers")) {
+                Collection<?> peers = argument instanceof RaftPeer[] array ? List.of(array) : (Collection<?>) argument;
+                peers.forEach(peer -> clients.add((RaftPeer) peer));
+                return null;
+            }
+            try {
+                return method.invoke(services, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            } finally {
+                if (method.getName().equals("close")) {
+                    clients.close();
+                }
+            }
+        }
+
+        private RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+            RaftPeerId voter = recipient(request.getServerRequest());
+            GrpcServicesImpl rpc = clients.to(voter);
+            try {
+                return redial.call(rpc, voter, () -> rpc.requestVote(self.signed(request)));
+            } catch (StatusRuntimeException e) {
+                GrpcClientTls.report(security, clients.peer(voter), e);
+                throw e;
+            }
         }
 
         private static RaftPeerId recipient(RaftRpcRequestProto header) {
@@ -96,6 +133,7 @@ public final class GrpcRpc implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
             border.beforeAppender(leader);
+            clients.add(follower.getPeer());
             redial.inUse(follower.getId());
             return new SigningAppender(leader, state, follower);
         }
@@ -120,7 +158,7 @@ public final class GrpcRpc implements RpcType {
             /** Ratis needs its own class here. */
             @Override
             public GrpcServicesImpl getServerRpc() {
-                return services;
+                return clients.to(getFollowerId());
             }
 
             /** Ratis sends the snapshot that this returns, and asks again when that has ended. */

@@ -113,7 +113,7 @@ public final class PeerMessages implements Closeable {
 
     private Line connect(RaftPeer peer) throws IOException {
         Line line = throughGrpc
-                ? new GrpcLine(peer.getAddress())
+                ? new GrpcLine(peer, security)
                 : new TcpLine(new PeerClient(peer, security, CONNECT_MILLIS));
         open.add(line);
         if (closed) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.SequenceInputStream;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
@@ -13,7 +14,9 @@ import java.security.cert.CertificateException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.ftqueue.env.TlsStreams;
@@ -29,12 +32,14 @@ public final class PeerSecurity {
     /** Between its messages. The first handshakes of a process take the longest. */
     private static final int HANDSHAKE_MILLIS = 3_000;
 
+    static final String NO_TLS = "the nodes of this cluster speak TLS, and this one does not: give it a certificate";
+
     private static final String KEY = "ftq.security";
 
     private final Optional<Tls> tls;
 
     /** Of the connections over TLS. Sockets do not tell when they close, so those are removed when the next one comes. */
-    private final Map<Socket, Admission.Ticket> tickets = new ConcurrentHashMap<>();
+    private final Map<Admission.Ticket, BooleanSupplier> tickets = new ConcurrentHashMap<>();
 
     /** What a caller may say. */
     static final class Admitted {
@@ -57,16 +62,14 @@ public final class PeerSecurity {
          */
         <M extends Message> M requireOwn(M request) throws IOException {
             if (node.isPresent()) {
-                RaftPeerId sender = RaftPeerId.valueOf(
-                        RequestHeader.of(request).orElseThrow().getRequestorId());
-                requireNode(node.get(), sender);
+                requireSender(node.get(), request);
             }
             return request;
         }
     }
 
     /** An open connection to another node. */
-    record Link(SocketChannel channel, Frames frames) {}
+    record Link(SocketChannel channel, Frames frames, boolean secured) {}
 
     public PeerSecurity(Optional<Tls> tls) {
         this.tls = tls;
@@ -85,6 +88,10 @@ public final class PeerSecurity {
     /** Whether a caller has to prove who it is. */
     boolean isStrict() {
         return tls.isPresent();
+    }
+
+    Optional<Tls> tls() {
+        return tls;
     }
 
     // ---- called
@@ -110,7 +117,7 @@ public final class PeerSecurity {
                 new Frames(caller, new SequenceInputStream(read, caller.getInputStream()), caller.getOutputStream());
         if (!tls.get().isOptional()) {
             throw refusal(
-                    caller, plain, "the nodes of this cluster speak TLS, and this one does not: give it a certificate");
+                    caller, plain, NO_TLS);
         }
         return new Admitted(plain, Optional.empty());
     }
@@ -121,33 +128,35 @@ public final class PeerSecurity {
         try {
             secured.handshake();
         } catch (IOException e) {
-            // Callers that wait for too long, or stop, hang up.
-            if (!isGivenUp(e) && !isHungUp(e)) {
-                tls.get()
-                        .report(
-                                caller.getRemoteSocketAddress(),
-                                "the TLS handshake of a node failed: " + e.getMessage());
-            }
+            handshakeFailed(caller.getRemoteSocketAddress(), e);
             throw e;
         }
         Frames frames = new Frames(caller, secured.input(), secured.output());
         try {
-            Caller node = watch(caller, tls.get().admission().atRaftPort(secured.session(), () -> close(caller)));
+            Caller node = watch(caller::isClosed, tls.get().admission().atRaftPort(secured.session(), () -> close(caller)));
             return new Admitted(frames, Optional.of(node.name()));
         } catch (CertificateException e) {
             throw refusal(caller, frames, e.getMessage());
         }
     }
 
-    private Caller watch(Socket socket, Admission.Ticket ticket) {
-        tickets.forEach((earlier, itsTicket) -> {
-            if (earlier.isClosed()) {
+    /** Keeps the ticket of a connection until that is closed, and returns who is at its other end. */
+    Caller watch(BooleanSupplier isClosed, Admission.Ticket ticket) {
+        tickets.forEach((earlier, closed) -> {
+            if (closed.getAsBoolean()) {
                 tickets.remove(earlier);
-                itsTicket.close();
+                earlier.close();
             }
         });
-        tickets.put(socket, ticket);
+        tickets.put(ticket, isClosed);
         return ticket.caller();
+    }
+
+    /** Reports a caller's failed handshake, unless either side only hung up. */
+    void handshakeFailed(SocketAddress caller, Throwable failure) {
+        if (!isGivenUp(failure) && !isHungUp(failure)) {
+            tls.orElseThrow().report(caller, "the TLS handshake of a node failed: " + failure.getMessage());
+        }
     }
 
     private static void close(Socket socket) {
@@ -177,16 +186,16 @@ public final class PeerSecurity {
         SocketChannel channel = PeerAddress.connect(address, withinMillis);
         try {
             if (tls.isEmpty()) {
-                return new Link(channel, new Frames(channel.socket()));
+                return new Link(channel, new Frames(channel.socket()), false);
             }
             Socket socket = channel.socket();
             TlsStreams secured = TlsStreams.toNode(tls.get(), socket.getInputStream(), socket.getOutputStream());
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             secured.handshake();
             socket.setSoTimeout(0);
-            Caller node = watch(socket, tls.get().admission().toNode(secured.session(), () -> close(socket)));
-            requireNode(node.name(), peer);
-            return new Link(channel, new Frames(socket, secured.input(), secured.output()));
+            Caller node = watch(socket::isClosed, tls.get().admission().toNode(secured.session(), () -> close(socket)));
+            requireCalled(node, peer);
+            return new Link(channel, new Frames(socket, secured.input(), secured.output()), true);
         } catch (IOException | CertificateException | RuntimeException e) {
             channel.close();
             if (tls.isEmpty() || isGivenUp(e)) {
@@ -195,7 +204,7 @@ public final class PeerSecurity {
             Optional<CertificateException> distrust = find(e, CertificateException.class);
             if (distrust.isEmpty() && tls.get().isOptional()) {
                 SocketChannel plain = PeerAddress.connect(address, withinMillis);
-                return new Link(plain, new Frames(plain.socket()));
+                return new Link(plain, new Frames(plain.socket()), false);
             }
             String why = distrust.map(Throwable::getMessage)
                     .orElse("there is no TLS handshake with it, " + e.getMessage()
@@ -203,6 +212,16 @@ public final class PeerSecurity {
             tls.get().report("node " + peer + " at " + address + ": " + why);
             throw new IOException(address + ": " + why, e);
         }
+    }
+
+    /** Returns whether calls to this node use TLS. In the mode {@code optional} it connects to find out, and so it can block and fail. */
+    boolean speaksTls(RaftPeer peer) throws IOException {
+        if (tls.filter(Tls::isOptional).isEmpty()) {
+            return tls.isPresent();
+        }
+        Link link = connect(peer.getAddress(), peer.getId(), HANDSHAKE_MILLIS);
+        link.channel().close();
+        return link.secured();
     }
 
     /** The node at the other end does not admit this one. */
@@ -222,13 +241,27 @@ public final class PeerSecurity {
                 || find(failure, SocketException.class).isPresent();
     }
 
-    private static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
+    static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> type) {
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (type.isInstance(each)) {
                 return Optional.of(type.cast(each));
             }
         }
         return Optional.empty();
+    }
+
+    /** Fails unless the node that answers is the one that was called. The mode {@code optional} does not then call it without TLS. */
+    static void requireCalled(Caller node, RaftPeerId called) throws CertificateException {
+        try {
+            requireNode(node.name(), called);
+        } catch (IOException e) {
+            throw new CertificateException(e.getMessage(), e);
+        }
+    }
+
+    /** Fails unless the request names the node with this certificate as its sender. */
+    static void requireSender(String certified, Object request) throws IOException {
+        requireNode(certified, RaftPeerId.valueOf(RequestHeader.of(request).orElseThrow().getRequestorId()));
     }
 
     /** Machines that had the id one after the other have one certificate. */

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,11 +33,6 @@ import org.ftqueue.env.IoTimeout;
 final class PeerServer {
     private static final int MAX_CONNECTIONS = 256;
 
-    /** More than there are nodes in any cluster of a sensible size that start at once. */
-    private static final int MAX_NEWCOMERS = 32;
-
-    private static final int PROOF_MILLIS = 5_000;
-
     /** A leader says something several times a second. */
     private static final int SILENCE_MILLIS = 60_000;
 
@@ -59,8 +53,7 @@ final class PeerServer {
     /** The open connections on which a leader has sent entries or heartbeats. */
     private final Map<Socket, RaftPeerId> leaders = new ConcurrentHashMap<>();
 
-    /** Callers who have to prove yet who they are, in the order of their calls. Guarded by itself. */
-    private final Set<Socket> newcomers = new LinkedHashSet<>();
+    private final Newcomers newcomers = new Newcomers();
 
     private volatile ServerSocket listening;
     private volatile Thread acceptor;
@@ -120,7 +113,9 @@ final class PeerServer {
         while (!listening.isClosed()) {
             try {
                 Socket connection = listening.accept();
-                makeRoomForProof(connection);
+                if (security.isStrict()) {
+newcomers.add(connection);
+}
                 if (connections.size() >= MAX_CONNECTIONS || !served(connection)) {
                     connection.close();
                 }
@@ -130,29 +125,12 @@ final class PeerServer {
         }
     }
 
-    /** A node proves who it is in no time, so whoever has tried for longest is not one. */
-    private void makeRoomForProof(Socket connection) throws IOException {
-        if (!security.isStrict()) {
-            return;
-        }
-        synchronized (newcomers) {
-            newcomers.add(connection);
-            if (newcomers.size() > MAX_NEWCOMERS) {
-                Socket oldest = newcomers.iterator().next();
-                newcomers.remove(oldest);
-                oldest.close();
-            }
-        }
-    }
-
     private PeerSecurity.Admitted admit(Socket connection, IoTimeout timeout) throws IOException {
         try {
-            timeout.begin(PROOF_MILLIS);
+            timeout.begin(Newcomers.PROOF_MILLIS);
             return security.admit(connection);
         } finally {
-            synchronized (newcomers) {
-                newcomers.remove(connection);
-            }
+newcomers.remove(connection);
         }
     }
 

@@ -3,8 +3,6 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -49,9 +47,6 @@ public record PeerServices(Answering messages, SnapshotChunks chunks, LogPins pi
     /** Adds them to the parameters of a Raft server, which {@link RecipientCheck#parameters} has made. */
     public void addTo(Parameters parameters) {
         parameters.put(KEY, this, PeerServices.class);
-        GrpcServices.Customizer checking = GrpcConfigKeys.Server.servicesCustomizer(parameters);
-        GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, (server, types) -> checking.customize(server, types).addService(GrpcLine.service(this)));
     }
 
     static PeerServices of(Parameters parameters) {

@@ -6,16 +6,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.ftqueue.observe.EventLog;
 
 /**
@@ -26,7 +19,7 @@ import org.ftqueue.observe.EventLog;
  * Ratis looks at neither. Nodes of earlier versions do not say of which cluster they are, and a node that has never been in
  * one does not know yet; both are served. Thread-safe.
  */
-public final class RecipientCheck implements ServerInterceptor {
+public final class RecipientCheck {
     private static final String KEY = "ftq.addressee";
 
     private final RaftPeerId self;
@@ -53,7 +46,6 @@ public final class RecipientCheck implements ServerInterceptor {
     public Parameters parameters() {
         Parameters parameters = new Parameters();
         parameters.put(KEY, this, RecipientCheck.class);
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.intercept(this));
         return parameters;
     }
 
@@ -102,35 +94,5 @@ public final class RecipientCheck implements ServerInterceptor {
             }
             throw new IOException(why);
         }
-    }
-
-    @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-            private boolean refused;
-
-            @Override
-            public void onMessage(Q message) {
-                if (refused) {
-                    return;
-                }
-                try {
-                    requireMeant(message);
-                } catch (IOException refusal) {
-                    refused = true;
-                    call.close(Status.NOT_FOUND.withDescription(refusal.getMessage()), new Metadata());
-                    return;
-                }
-                super.onMessage(message);
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-        };
     }
 }
