@@ -22,9 +22,9 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.observe.EventLog;
 
 /**
- * Checks a node's messages against the rules of Raft while tests run: {@link VoteRule}, {@link TermRule}, {@link MemberRule} and
- * {@link CandidateRule}. It sits between the transport and the guards, changes no message, and shares no logic with the guards.
- * Thread-safe.
+ * Checks a node's messages against the rules of Raft while tests run: {@link VoteRule}, {@link TermRule}, {@link MemberRule},
+ * {@link CandidateRule} and {@link ConfigurationRule}. It sits between the transport and the guards, changes no message, and shares no
+ * logic with the guards. Thread-safe.
  */
 public final class RaftRuleCheck implements PeerCalls {
     /** The system property that switches the check on if it is {@code true}. A violation then halts the JVM with exit code 70. */
@@ -37,6 +37,7 @@ public final class RaftRuleCheck implements PeerCalls {
     private final TermRule terms;
     private final MemberRule members;
     private final CandidateRule candidates;
+    private final ConfigurationRule configurations;
 
     /** @param violations gets a description of each violation before the message leaves, on the thread of that message */
     RaftRuleCheck(RaftServer server, Consumer<String> violations) {
@@ -45,6 +46,7 @@ public final class RaftRuleCheck implements PeerCalls {
         this.terms = new TermRule(violations);
         this.members = new MemberRule(violations);
         this.candidates = new CandidateRule(violations);
+        this.configurations = new ConfigurationRule(violations);
     }
 
     /** Returns a check of the server if {@link #PROPERTY} is set. */
@@ -72,6 +74,7 @@ public final class RaftRuleCheck implements PeerCalls {
         if (Thread.holdsLock(division)) {
             long term = division.getInfo().getCurrentTerm();
             RaftConfiguration now = division.getRaftConf();
+            configurations.leads(term, now.getLogEntryIndex(), ids(now.getCurrentPeers()));
             candidates.leads(
                     term, division.getId().toString(), ids(now.getCurrentPeers()), ids(now.getPreviousPeers()));
         }
@@ -79,6 +82,7 @@ public final class RaftRuleCheck implements PeerCalls {
 
     /** Checks entries or a heartbeat of this node. */
     void sends(AppendEntriesRequestProto request) {
+        configurations.sends(request.getEntriesList());
         candidates.sends(request.getLeaderTerm(), request.getEntriesList());
     }
 
