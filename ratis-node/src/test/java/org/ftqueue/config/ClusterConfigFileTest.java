@@ -131,6 +131,7 @@ class ClusterConfigFileTest {
 
     @Test
     void whatCannotBeTogetherWithTlsIsSaid() {
+        assertThat(parse(SECURED + "raft: {throughGrpc: true}\n").tls()).isPresent();
         assertThat(mistakes(SECURED.replace("certificate: certs, ", "")))
                 .containsExactly("raft.yaml:3: 'tls.mode' has no effect without tls.certificate");
         assertThat(mistakes(SECURED.replace("optional", "perhaps")))

@@ -44,6 +44,8 @@ import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backlog on disk reaches a node that was away or is new. Then the others lose their chunks, and every item still comes. */
 @Timeout(240)
@@ -153,10 +155,11 @@ class BacklogBetweenNodesTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @SuppressWarnings("try") // The socket only has to be there.
-    void overTlsANewNodeGetsTheBacklogBeforeItReplacesASilentMember() throws Exception {
-        try (SecuredNodes cluster = new SecuredNodes(data, 3)) {
+    void overTlsANewNodeGetsTheBacklogBeforeItReplacesASilentMember(boolean throughGrpc) throws Exception {
+        try (SecuredNodes cluster = new SecuredNodes(data, 3, throughGrpc)) {
             cluster.spillBeyond(ITEM_MEMORY_KIBIBYTES);
             for (NodeId id : cluster.ids()) {
                 cluster.certify(id);
@@ -180,11 +183,13 @@ class BacklogBetweenNodesTest {
 
             try (ServerSocket silent =
                     new ServerSocket(cluster.node(N3).raftPort(), 50, InetAddress.getLoopbackAddress())) {
-                admin.change(before, before.member(N3), Optional.of(newcomer), false, reported -> {
+                // A replacement would remove n3 first, and the copy would be too quick to report progress.
+                Membership four = admin.change(before, Optional.empty(), Optional.of(newcomer), true, reported -> {
                     assertThat(cluster.status(N1, ann).peers())
                             .noneMatch(peer -> peer.id().equals(n4));
                     progress.add(reported);
                 });
+                admin.change(four, before.member(N3), Optional.empty(), true);
             }
 
             assertThat(progress).anyMatch(reported -> reported.totalBytes() > 0);

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members and revocations, in clusters with access control under a company's intermediate CA. */
 @Timeout(180)
@@ -60,7 +62,11 @@ class CertificateGuardTest {
     private FtqClient admin;
 
     private void start(int nodes) throws IOException {
-        cluster = new SecuredNodes(directory, nodes);
+        start(nodes, false);
+    }
+
+    private void start(int nodes, boolean throughGrpc) throws IOException {
+        cluster = new SecuredNodes(directory, nodes, throughGrpc);
         for (NodeId id : cluster.ids()) {
             certificates.put(id, cluster.certify(id));
         }
@@ -127,9 +133,10 @@ class CertificateGuardTest {
         }
     }
 
-    @Test
-    void aRevokedNodeGetsNoEntriesUntilItHasANewCertificate() throws Exception {
-        start(3);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRevokedNodeGetsNoEntriesUntilItHasANewCertificate(boolean throughGrpc) throws Exception {
+        start(3, throughGrpc);
         NodeId leader = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE).handOver(Optional.empty());
         NodeId stolen = cluster.ids().stream()
                 .filter(id -> !id.equals(leader))
@@ -139,7 +146,10 @@ class CertificateGuardTest {
         SecuredNodes.revoke(admin, certificates.get(stolen));
 
         await().until(() -> cluster.status(stolen, ann).leader().isEmpty());
-        assertThat(raftRefusal(leader, cluster.as(certificates.get(stolen)))).contains("was revoked");
+        if (!throughGrpc) {
+            assertThat(raftRefusal(leader, cluster.as(certificates.get(stolen))))
+                    .contains("was revoked");
+        }
         long index = SecuredNodes.change(admin, new AccessCommand.Enable());
         assertThat(cluster.status(stolen, ann).appliedIndex()).isLessThan(index);
 

@@ -39,8 +39,6 @@ final class SecuredNodes implements AutoCloseable {
     static final Duration DEADLINE = Duration.ofSeconds(60);
 
     private static final int SNAPSHOT_EVERY_ENTRIES = 200;
-    private static final RaftConfig RAFT =
-            new RaftConfig(1_000, 2_000, 1, SNAPSHOT_EVERY_ENTRIES, 64, 3_600, 64, false);
 
     private final Path directory;
     private final List<NodeConfig> nodes = new ArrayList<>();
@@ -48,10 +46,15 @@ final class SecuredNodes implements AutoCloseable {
     private final List<FtqClient> clients = new ArrayList<>();
     private TlsFiles files;
     private int clientFiles;
-    private RaftConfig raft = RAFT;
+    private RaftConfig raft;
 
     /** Configures nodes n1 to n{@code count}, and starts none. */
     SecuredNodes(Path directory, int count) {
+        this(directory, count, false);
+    }
+
+    SecuredNodes(Path directory, int count, boolean throughGrpc) {
+        this.raft = new RaftConfig(1_000, 2_000, 1, SNAPSHOT_EVERY_ENTRIES, 64, 3_600, 64, throughGrpc);
         this.directory = directory;
         this.files = TlsFiles.of(certificates());
         for (int i = 0; i < count; i++) {
@@ -82,7 +85,7 @@ final class SecuredNodes implements AutoCloseable {
 
     /** Sets the memory for items of the nodes that start from now on. */
     void spillBeyond(int kibibytes) {
-        raft = RAFT.withItemMemory(kibibytes);
+        raft = raft.withItemMemory(kibibytes);
     }
 
     /** Gives a node a new certificate of the company, and the company's CA for clusters as the only trusted one. */

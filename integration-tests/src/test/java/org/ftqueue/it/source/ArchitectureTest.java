@@ -204,14 +204,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheEnvironmentTheGrpcPortAndTheHttpCodecKnowNetty() {
+    void onlyTheEnvironmentTheGrpcPortsAndTheHttpCodecKnowNetty() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("org.ftqueue.env..")
                 .and()
                 .doNotHaveSimpleName("GrpcServer")
                 .and()
-                .haveNameNotMatching(".*\\.(GrpcPort|HttpCodec)(\\$.*)?")
+                .haveNameNotMatching(".*\\.(GrpcPort|GrpcServerTls|GrpcClientTls|HttpCodec)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.netty..", "org.apache.ratis.thirdparty.io.netty.."));

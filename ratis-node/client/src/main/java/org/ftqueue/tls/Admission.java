@@ -147,7 +147,8 @@ public final class Admission {
         return node(chain, node -> Optional.empty(), disconnect);
     }
 
-    private Ticket node(List<X509Certificate> chain, Function<String, Optional<String>> nodeRefusal, Runnable disconnect)
+    private Ticket node(
+            List<X509Certificate> chain, Function<String, Optional<String>> nodeRefusal, Runnable disconnect)
             throws CertificateException {
         List<X509Certificate> anchors = tls.identity().authorities();
         Caller caller = tls.caller(chain);

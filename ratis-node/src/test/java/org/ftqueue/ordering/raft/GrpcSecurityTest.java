@@ -103,7 +103,8 @@ class GrpcSecurityTest {
             OTHER_NODE   | other | n1 | false | is for cluster 'other'
             EXPIRED_NODE | jobs  | n1 | false | expired on 2021-01-01
             """)
-    void onlyTheExpectedNodeIsCalled(TestIdentities there, String cluster, String id, boolean optional, String why) throws IOException {
+    void onlyTheExpectedNodeIsCalled(TestIdentities there, String cluster, String id, boolean optional, String why)
+            throws IOException {
         start(0, Tls.ofNode(there.in(directory), cluster, id, optional, line -> {}));
         Tls own = node("n2", optional);
         TestServer caller = start(1, own);
@@ -116,18 +117,23 @@ class GrpcSecurityTest {
     @Test
     void onlyMembersAreServed() throws IOException {
         Tls called = node("n1");
-        called.admission().enforce(new CallerRules() {
-            @Override
-            public Optional<String> refusalAtRaftPort(String node) {
-                return Optional.of(Admission.noMember(node));
-            }
-        }, 1);
+        called.admission()
+                .enforce(
+                        new CallerRules() {
+                            @Override
+                            public Optional<String> refusalAtRaftPort(String node) {
+                                return Optional.of(Admission.noMember(node));
+                            }
+                        },
+                        1);
         start(0, called);
         Path billing = TestIdentities.BILLING.in(directory);
 
         assertRefused(null, "the nodes of this cluster speak TLS, and this one does not");
         assertRefused(Tls.ofClient(billing), "client billing is not a node");
-        assertRefused(Tls.ofClient(billing, AccessKey.of(new byte[AccessKey.RANDOM_BYTES])), "without a certificate is not a node");
+        assertRefused(
+                Tls.ofClient(billing, AccessKey.of(new byte[AccessKey.RANDOM_BYTES])),
+                "without a certificate is not a node");
         assertRefused(node("n2"), "node n2 is not a member");
         assertThat(messagesReceived).hasValue(0);
     }
@@ -164,19 +170,23 @@ class GrpcSecurityTest {
         PeerMessages messages = messages("n2", sides.get(1));
         assertThat(send(messages)).isEqualTo(HELLO);
         long before = received.getNextIndex();
-        BigInteger revoked = sides.get(ofCaller ? 1 : 0).identity().certificate().getSerialNumber();
+        BigInteger revoked =
+                sides.get(ofCaller ? 1 : 0).identity().certificate().getSerialNumber();
         Admission admission = sides.get(ofCaller ? 0 : 1).admission();
 
-        admission.enforce(new CallerRules() {
-            @Override
-            public boolean isRevoked(BigInteger serialNumber) {
-                return serialNumber.equals(revoked);
-            }
-        }, 1);
+        admission.enforce(
+                new CallerRules() {
+                    @Override
+                    public boolean isRevoked(BigInteger serialNumber) {
+                        return serialNumber.equals(revoked);
+                    }
+                },
+                1);
         admission.review();
 
         await().untilAsserted(() -> assertThatThrownBy(() -> send(messages)).hasStackTraceContaining("was revoked"));
-        await().untilAsserted(() -> assertThatThrownBy(() -> leader.askForPreVote("n2", "n1")).hasStackTraceContaining("was revoked"));
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> leader.askForPreVote("n2", "n1")).hasStackTraceContaining("was revoked"));
         CompletableFuture<Boolean> written = leader.write("private");
         assertThatThrownBy(() -> send(messages)).hasStackTraceContaining("was revoked");
         assertThat(received.getNextIndex()).isEqualTo(before);
@@ -196,7 +206,9 @@ class GrpcSecurityTest {
             TestServer follower = start(0, step);
             if (step == null) {
                 elect(leader);
-                assertThat(follower.askForPreVote("n1", "n2")).as("answered, by a leader").isFalse();
+                assertThat(follower.askForPreVote("n1", "n2"))
+                        .as("answered, by a leader")
+                        .isFalse();
             }
             assertCommits(leader);
             assertThat(send(messages)).isEqualTo(HELLO);
@@ -207,21 +219,25 @@ class GrpcSecurityTest {
     @Test
     void noAdminOrClientCallOfRatisIsServed() throws IOException {
         start(0, null);
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", nodes.get(0).raftPort())
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        "127.0.0.1", nodes.get(0).raftPort())
                 .proxyDetector(target -> null)
                 .usePlaintext()
                 .build();
         open.push(channel::shutdownNow);
-        List<MethodDescriptor<?, ?>> methods = new ArrayList<>(AdminProtocolServiceGrpc.getServiceDescriptor().getMethods());
+        List<MethodDescriptor<?, ?>> methods =
+                new ArrayList<>(AdminProtocolServiceGrpc.getServiceDescriptor().getMethods());
         methods.addAll(RaftClientProtocolServiceGrpc.getServiceDescriptor().getMethods());
         methods.add(RaftServerProtocolServiceGrpc.getReadIndexMethod());
 
-        assertThat(methods).allSatisfy(method -> assertThatThrownBy(() -> callEmpty(channel, method))
-                .hasMessageStartingWith("PERMISSION_DENIED: this port serves only replication"));
+        assertThat(methods)
+                .allSatisfy(method -> assertThatThrownBy(() -> callEmpty(channel, method))
+                        .hasMessageStartingWith("PERMISSION_DENIED: this port serves only replication"));
     }
 
     private static <Q> void callEmpty(ManagedChannel channel, MethodDescriptor<Q, ?> method) {
-        ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, method.parseRequest(InputStream.nullInputStream()));
+        ClientCalls.blockingUnaryCall(
+                channel, method, CallOptions.DEFAULT, method.parseRequest(InputStream.nullInputStream()));
     }
 
     @Test
@@ -277,7 +293,14 @@ class GrpcSecurityTest {
             return message;
         };
         new PeerServices(echo, SnapshotChunks.NONE, new LogPins(), LogSpace.UNLIMITED).addTo(parameters);
-        TestServer server = TestServer.start(TestServer.patient(1, true), nodes.get(node), nodes, directory.resolve("data" + node), new BaseStateMachine(), TestServer.NEVER_MILLIS, parameters);
+        TestServer server = TestServer.start(
+                TestServer.patient(1, true),
+                nodes.get(node),
+                nodes,
+                directory.resolve("data" + node),
+                new BaseStateMachine(),
+                TestServer.NEVER_MILLIS,
+                parameters);
         open.push(server);
         return server;
     }
@@ -289,7 +312,8 @@ class GrpcSecurityTest {
     }
 
     private PeerMessages messages(String sender, Tls tls) {
-        PeerMessages messages = new PeerMessages(RaftPeerId.valueOf(sender), TestServer.GROUP, parameters(1, tls), true);
+        PeerMessages messages =
+                new PeerMessages(RaftPeerId.valueOf(sender), TestServer.GROUP, parameters(1, tls), true);
         open.push(messages);
         return messages;
     }

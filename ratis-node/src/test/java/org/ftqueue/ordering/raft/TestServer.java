@@ -83,7 +83,15 @@ record TestServer(RaftServer ratis) implements AutoCloseable {
         return start(config, self, nodes, directory, machine, firstElectionMillis, parameters);
     }
 
-    static TestServer start(RaftConfig config, NodeConfig self, List<NodeConfig> nodes, Path directory, StateMachine machine, int firstElectionMillis, Parameters parameters) throws IOException {
+    static TestServer start(
+            RaftConfig config,
+            NodeConfig self,
+            List<NodeConfig> nodes,
+            Path directory,
+            StateMachine machine,
+            int firstElectionMillis,
+            Parameters parameters)
+            throws IOException {
         RaftProperties properties = RatisSettings.properties(config, self, directory, DiskSpace.of(directory, 64));
         TimeDuration first = TimeDuration.valueOf(firstElectionMillis, TimeUnit.MILLISECONDS);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, first);

@@ -45,7 +45,8 @@ final class GrpcCallCheck implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Refusal refusal = call.getAttributes().get(REFUSAL);
         if (refusal != null) {
             call.close(Status.UNAUTHENTICATED.withDescription(refusal.why()), new Metadata());
@@ -53,7 +54,10 @@ final class GrpcCallCheck implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         if (!SERVED.contains(call.getMethodDescriptor().getFullMethodName())) {
-            call.close(Status.PERMISSION_DENIED.withDescription("this port serves only replication between nodes; use 'ftq' and the binary port"), new Metadata());
+            call.close(
+                    Status.PERMISSION_DENIED.withDescription(
+                            "this port serves only replication between nodes; use 'ftq' and the binary port"),
+                    new Metadata());
             return new ServerCall.Listener<>() {};
         }
         return checkingEachRequest(call, next.startCall(call, headers));

@@ -49,20 +49,24 @@ final class GrpcClientTls extends SslContext {
     /** Tells the operator if a call to that node has failed because of TLS. */
     static void report(PeerSecurity security, RaftPeer peer, StatusRuntimeException failure) {
         if (failure.getStatus().getCode() == Status.Code.UNAUTHENTICATED) {
-            security.notAdmitted(peer.getAddress(), String.valueOf(failure.getStatus().getDescription()));
+            security.notAdmitted(
+                    peer.getAddress(), String.valueOf(failure.getStatus().getDescription()));
         }
-        security.tls().ifPresent(tls -> PeerSecurity.find(failure, CertificateException.class)
-                .map(Throwable::getMessage)
-                .or(() -> PeerSecurity.find(failure, NotSslRecordException.class)
-                        .filter(plain -> !tls.isOptional())
-                        .map(plain -> "there is no TLS handshake with it; check that it has a certificate"))
-                .ifPresent(why -> tls.report("node " + peer.getId() + " at " + peer.getAddress() + ": " + why)));
+        security.tls()
+                .ifPresent(tls -> PeerSecurity.find(failure, CertificateException.class)
+                        .map(Throwable::getMessage)
+                        .or(() -> PeerSecurity.find(failure, NotSslRecordException.class)
+                                .filter(plain -> !tls.isOptional())
+                                .map(plain -> "there is no TLS handshake with it; check that it has a certificate"))
+                        .ifPresent(
+                                why -> tls.report("node " + peer.getId() + " at " + peer.getAddress() + ": " + why)));
     }
 
     @Override
     public SSLEngine newEngine(ByteBufAllocator memory) {
         CompletableFuture<SSLEngine> engine = new CompletableFuture<>();
-        engine.complete(context((node, chain) -> admit(node, chain, engine.join())).newEngine(memory));
+        engine.complete(
+                context((node, chain) -> admit(node, chain, engine.join())).newEngine(memory));
         return engine.join();
     }
 
@@ -88,7 +92,15 @@ final class GrpcClientTls extends SslContext {
     }
 
     private SslContext context(NodeCheck check) {
-        return new JdkSslContext(tls.clientContext(check), true, null, IdentityCipherSuiteFilter.INSTANCE, HTTP_2, ClientAuth.NONE, PROTOCOLS, false);
+        return new JdkSslContext(
+                tls.clientContext(check),
+                true,
+                null,
+                IdentityCipherSuiteFilter.INSTANCE,
+                HTTP_2,
+                ClientAuth.NONE,
+                PROTOCOLS,
+                false);
     }
 
     @Override

@@ -39,7 +39,10 @@ final class GrpcLine implements PeerMessages.Line {
                 .directExecutor();
         this.peer = peer;
         this.security = security;
-        this.channel = (security.speaksTls(peer) ? builder.sslContext(new GrpcClientTls(security, peer)) : builder.usePlaintext()).build();
+        this.channel = (security.speaksTls(peer)
+                        ? builder.sslContext(new GrpcClientTls(security, peer))
+                        : builder.usePlaintext())
+                .build();
     }
 
     /** Returns the other end. */
@@ -68,7 +71,7 @@ final class GrpcLine implements PeerMessages.Line {
                     request);
         } catch (StatusRuntimeException e) {
             GrpcClientTls.report(security, peer, e);
- String address = peer.getAddress();
+            String address = peer.getAddress();
             throw switch (e.getStatus().getCode()) {
                 case DEADLINE_EXCEEDED ->
                     new SocketTimeoutException(address + " gave no answer within " + timeoutMillis + " ms");

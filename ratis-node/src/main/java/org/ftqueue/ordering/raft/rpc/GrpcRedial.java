@@ -3,28 +3,41 @@ package org.ftqueue.ordering.raft.rpc;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.util.Timestamp;
+import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedSupplier;
+import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
 
 /**
- * Sends vote requests, on a new connection if the old one does not work. gRPC waits up to two minutes between attempts to
- * connect, and TCP as long between retransmissions. Ratis shortens that only for a leader's entries. Thread-safe.
+ * Replaces gRPC's connections to a node where Ratis would keep them for too long. Thread-safe.
  */
 final class GrpcRedial {
     /** Longer than a TLS handshake, which a new connection would interrupt. */
-    private static final long SILENCE_MILLIS = 3_000;
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final int STREAM_CHANGES_PER_CONNECTION = 1_024;
 
     /** For each peer, when the oldest call since its last answer began. */
-    private final Map<RaftPeerId, Timestamp> unanswered = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, Long> unanswered = new ConcurrentHashMap<>();
 
-    /** Blocks until the peer answers or the call fails. The call may be made twice. */
-    <A> A call(GrpcServicesImpl rpc, RaftPeerId peer, CheckedSupplier<A, IOException> call) throws IOException {
-        Timestamp since = unanswered.get(peer);
-        if (since == null || since.elapsedTimeMs() < SILENCE_MILLIS) {
+    private final Map<RaftPeerId, Long> streamChanges = new ConcurrentHashMap<>();
+    private final Clock clock;
+
+    GrpcRedial(Clock clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Sends a vote request, on a new connection if the old one does not work, so perhaps twice. Blocks. gRPC waits up to two minutes
+     * between attempts to connect, and TCP as long between retransmissions. Ratis shortens that only for a leader's entries.
+     */
+    <A> A call(PeerProxyMap<?> connections, RaftPeerId peer, CheckedSupplier<A, IOException> call) throws IOException {
+        Long since = unanswered.get(peer);
+        if (since == null || clock.monotonicNanos() - since < SILENCE_NANOS) {
             try {
                 return attempt(peer, call);
             } catch (StatusRuntimeException e) {
@@ -34,7 +47,7 @@ final class GrpcRedial {
             }
         }
         unanswered.remove(peer);
-        rpc.getProxies().resetProxy(peer);
+        connections.resetProxy(peer);
         return attempt(peer, call);
     }
 
@@ -43,8 +56,18 @@ final class GrpcRedial {
         unanswered.remove(peer);
     }
 
+    /**
+     * Counts a stream that an appender opens or gives up. Each time a follower refuses entries, Ratis leaves the stream for heartbeats
+     * open, and only the end of the connection frees its memory. Does not block.
+     */
+    void streamChanges(PeerProxyMap<?> connections, RaftPeerId peer) {
+        if (streamChanges.merge(peer, 1L, Long::sum) % STREAM_CHANGES_PER_CONNECTION == 0) {
+            DaemonThreads.start("raft-redial", () -> connections.resetProxy(peer));
+        }
+    }
+
     private <A> A attempt(RaftPeerId peer, CheckedSupplier<A, IOException> call) throws IOException {
-        unanswered.putIfAbsent(peer, Timestamp.currentTime());
+        unanswered.putIfAbsent(peer, clock.monotonicNanos());
         A answer = call.get();
         unanswered.remove(peer);
         return answer;

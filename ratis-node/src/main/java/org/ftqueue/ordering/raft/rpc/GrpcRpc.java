@@ -33,6 +33,7 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.ftqueue.env.Clock;
 
 /**
  * Ratis' own gRPC, with the rules of this package for what is sent and what is answered. Ratis finds this class by name, hence
@@ -58,7 +59,8 @@ public final class GrpcRpc implements RpcType {
         private final RecipientCheck self;
         private final PeerServices added;
         private final PeerSecurity security;
-        private final GrpcRedial redial = new GrpcRedial();
+        private final Clock clock = Clock.system();
+        private final GrpcRedial redial = new GrpcRedial(clock);
         private volatile GrpcClients clients;
         private volatile RatisBorder border;
 
@@ -119,7 +121,7 @@ public final class GrpcRpc implements RpcType {
             RaftPeerId voter = recipient(request.getServerRequest());
             GrpcServicesImpl rpc = clients.to(voter);
             try {
-                return redial.call(rpc, voter, () -> rpc.requestVote(self.signed(request)));
+                return redial.call(rpc.getProxies(), voter, () -> rpc.requestVote(self.signed(request)));
             } catch (StatusRuntimeException e) {
                 GrpcClientTls.report(security, clients.peer(voter), e);
                 throw e;
@@ -155,10 +157,12 @@ public final class GrpcRpc implements RpcType {
                 catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), added, self.events());
             }
 
-            /** Ratis needs its own class here. */
+            /** Ratis needs its own class here. It asks when it opens a stream, and when one has failed. */
             @Override
             public GrpcServicesImpl getServerRpc() {
-                return clients.to(getFollowerId());
+                GrpcServicesImpl rpc = clients.to(getFollowerId());
+                redial.streamChanges(rpc.getProxies(), getFollowerId());
+                return rpc;
             }
 
             /** Ratis sends the snapshot that this returns, and asks again when that has ended. */
@@ -176,7 +180,7 @@ public final class GrpcRpc implements RpcType {
             }
 
             private boolean sendsOnlyHeartbeats() {
-                return preparing || !throttle.allows(getFollower().getMatchIndex(), System.nanoTime());
+                return preparing || !throttle.allows(getFollower().getMatchIndex(), clock.monotonicNanos());
             }
 
             @Override
@@ -197,7 +201,7 @@ public final class GrpcRpc implements RpcType {
                 }
                 border.beforeSending(request);
                 if (request.getEntriesCount() > 0) {
-                    throttle.sent(request.getSerializedSize(), System.nanoTime());
+                    throttle.sent(request.getSerializedSize(), clock.monotonicNanos());
                 }
                 return self.signed(request);
             }

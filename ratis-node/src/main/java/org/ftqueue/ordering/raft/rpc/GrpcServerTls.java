@@ -58,7 +58,7 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
                 Negotiation negotiation = new Negotiation(channel, grpc);
                 channel.pipeline().addFirst(negotiation);
                 newcomers.add(negotiation);
-                channel.closeFuture().addListener(closed -> negotiation.endProof());
+                Future<?> unused = channel.closeFuture().addListener(closed -> negotiation.endProof());
             }
         };
     }
@@ -117,9 +117,10 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
         private void admit(SSLSession session) {
             try {
                 Admission.Ticket ticket = tls.admission().atRaftPort(session, this::close);
-                channel.closeFuture().addListener(closed -> ticket.close());
+                Future<?> unused = channel.closeFuture().addListener(closed -> ticket.close());
                 endProof();
-                beginGrpc(Attributes.newBuilder().set(GrpcCallCheck.NODE, ticket.caller().name()));
+                beginGrpc(Attributes.newBuilder()
+                        .set(GrpcCallCheck.NODE, ticket.caller().name()));
             } catch (CertificateException e) {
                 refuse(String.valueOf(e.getMessage()));
             }
@@ -136,7 +137,9 @@ final class GrpcServerTls implements InternalProtocolNegotiator.ProtocolNegotiat
 
         private void beginGrpc(Attributes.Builder caller) {
             channel.pipeline().replace(this, null, InternalProtocolNegotiators.grpcNegotiationHandler(grpc));
-            channel.pipeline().fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(InternalProtocolNegotiationEvent.getDefault(), caller.build()));
+            channel.pipeline()
+                    .fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(
+                            InternalProtocolNegotiationEvent.getDefault(), caller.build()));
         }
 
         private void endProof() {

@@ -116,8 +116,7 @@ public final class PeerSecurity {
         Frames plain =
                 new Frames(caller, new SequenceInputStream(read, caller.getInputStream()), caller.getOutputStream());
         if (!tls.get().isOptional()) {
-            throw refusal(
-                    caller, plain, NO_TLS);
+            throw refusal(caller, plain, NO_TLS);
         }
         return new Admitted(plain, Optional.empty());
     }
@@ -133,7 +132,8 @@ public final class PeerSecurity {
         }
         Frames frames = new Frames(caller, secured.input(), secured.output());
         try {
-            Caller node = watch(caller::isClosed, tls.get().admission().atRaftPort(secured.session(), () -> close(caller)));
+            Caller node =
+                    watch(caller::isClosed, tls.get().admission().atRaftPort(secured.session(), () -> close(caller)));
             return new Admitted(frames, Optional.of(node.name()));
         } catch (CertificateException e) {
             throw refusal(caller, frames, e.getMessage());
@@ -261,7 +261,9 @@ public final class PeerSecurity {
 
     /** Fails unless the request names the node with this certificate as its sender. */
     static void requireSender(String certified, Object request) throws IOException {
-        requireNode(certified, RaftPeerId.valueOf(RequestHeader.of(request).orElseThrow().getRequestorId()));
+        requireNode(
+                certified,
+                RaftPeerId.valueOf(RequestHeader.of(request).orElseThrow().getRequestorId()));
     }
 
     /** Machines that had the id one after the other have one certificate. */

@@ -114,8 +114,8 @@ final class PeerServer {
             try {
                 Socket connection = listening.accept();
                 if (security.isStrict()) {
-newcomers.add(connection);
-}
+                    newcomers.add(connection);
+                }
                 if (connections.size() >= MAX_CONNECTIONS || !served(connection)) {
                     connection.close();
                 }
@@ -130,7 +130,7 @@ newcomers.add(connection);
             timeout.begin(Newcomers.PROOF_MILLIS);
             return security.admit(connection);
         } finally {
-newcomers.remove(connection);
+            newcomers.remove(connection);
         }
     }
 

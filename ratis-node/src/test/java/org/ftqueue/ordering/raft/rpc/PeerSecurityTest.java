@@ -158,6 +158,13 @@ class PeerSecurityTest {
     }
 
     @Test
+    void inModeOptionalAnotherNodeIsNotCalledWithoutTls() throws IOException {
+        PeerSecurity n3 = node(TestIdentities.N3, "n3", true, logOfCalled);
+        assertThatThrownBy(() -> call(node(TestIdentities.N2, "n2", true, logOfCaller), "n2", n3))
+                .hasMessageContaining("this is node n3, not n1");
+    }
+
+    @Test
     void nodesOfAnotherAuthorityTakeNoPart() throws IOException {
         PeerSecurity other = new PeerSecurity(Optional.of(
                 Tls.ofNode(TestIdentities.OTHER_NODE.in(directory), "other", "n1", false, logOfCalled::add)));
