@@ -85,7 +85,12 @@ record MetadataChecksum(int vote, long promises, int members, long index) {
 
     /** Whether a node that knew this may have left such a vote: terms and votes only become more. */
     boolean allowsVote(MetadataChecksum found) {
-        return found.vote == vote || found.promises > promises;
+        return found.vote == vote || found.promises > promises || isRestoredTerm(found);
+    }
+
+    /** A vote that could not be written has emptied the file, and the node has put the term back, without Ratis' comments. */
+    private boolean isRestoredTerm(MetadataChecksum found) {
+        return found.promises == promises && found.vote == crc(new TermAndVote(promises / 2, "").bytes());
     }
 
     /**

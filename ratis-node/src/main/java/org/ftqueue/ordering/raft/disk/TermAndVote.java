@@ -46,11 +46,12 @@ public record TermAndVote(long term, String votedFor) {
 
     /** Writes them as Ratis does. */
     public void write(Path file) throws IOException {
-        String text = "term=" + term + "\nvotedFor=" + votedFor + "\n";
-        DurableFiles.replace(
-                file.resolveSibling(file.getFileName() + ".tmp"),
-                file,
-                out -> out.write(text.getBytes(StandardCharsets.US_ASCII)));
+        DurableFiles.replace(file.resolveSibling(file.getFileName() + ".tmp"), file, out -> out.write(bytes()));
+    }
+
+    /** Returns what {@link #write} writes. */
+    byte[] bytes() {
+        return ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Grows with each term and each vote: in one term a node votes once. */

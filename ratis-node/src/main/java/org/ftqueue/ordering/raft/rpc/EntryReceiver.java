@@ -53,9 +53,6 @@ final class EntryReceiver {
         Optional<String> refusal = mayBeAppended(division, missing)
                 ? space.refuseEntries(missing.getEntriesList(), committedByLeader(missing))
                 : Optional.empty();
-        if (refusal.isEmpty()) {
-            RaftMetadata.storeTerm(division);
-        }
         return refusal.isPresent() ? refuse(missing, refusal.get(), arrived) : appendMissing(log, missing);
     }
 

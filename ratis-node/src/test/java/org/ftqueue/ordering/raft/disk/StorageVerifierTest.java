@@ -502,6 +502,21 @@ class StorageVerifierTest {
         }
     }
 
+    @Test
+    void aTermThatWasWrittenAgainAgreesWithTheSealUnlessItDropsAVote() throws IOException {
+        written.open(1);
+        Path meta = written.directory.metadata();
+        MetadataChecksum.of(written.directory).write(written.directory);
+        new TermAndVote(3, "").write(meta);
+        assertThat(refusal()).hasMessageContaining("not this node's latest");
+
+        Files.writeString(meta, "#\nvotedFor=\nterm=4\n");
+        MetadataChecksum.of(written.directory).write(written.directory);
+        new TermAndVote(4, "").write(meta);
+
+        assertThat(examine().vote()).contains(new TermAndVote(4, ""));
+    }
+
     /** A node that voted before it stored anything has a seal. */
     @Test
     void aLostVoteIsRefusedEvenWithoutALog() throws IOException {
