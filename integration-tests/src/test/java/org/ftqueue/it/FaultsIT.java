@@ -3,9 +3,15 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.Tier.sized;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
+import org.ftqueue.it.fault.Victim;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * One fault after the other under clients of queues and chat: each kind once, briefly, or three times with {@code -Pfull}. With
@@ -25,7 +31,12 @@ class FaultsIT {
             // These claims are made only if the load did such things; a run of one fault may be too short for that.
             assertThat(ended.output())
                     .contains(
-                            "No deleted item", "Each retried dead letter", "No paused queue", "No id was given twice");
+                            "No deleted item",
+                            "Each retried dead letter",
+                            "No paused queue",
+                            "No id was given twice",
+                            "While a majority was healthy",
+                            "Each /readyz");
         }
         if (System.getProperty("user.name").equals("root")) {
             assertThat(ended.output()).doesNotContain("left out");
@@ -39,6 +50,29 @@ class FaultsIT {
         String kinds = "kill-leader,kill-all,lose-disk,isolate-leader,reset-connections,long-absence";
         FaultsLauncher.Ended ended = new FaultsLauncher("intermediate-ca-" + System.nanoTime())
                 .with(20, "run", "--users", "6", "--brief", "--intermediate-ca", "--kinds", kinds);
+        System.out.println(ended.output());
+        assertThat(ended.code()).as(ended.output()).isZero();
+    }
+
+    @Test
+    void everyGuaranteeHoldsThroughGrpcOverTls() throws Exception {
+        List<String> arguments =
+                new ArrayList<>(List.of("run", "--users", "6", "--brief", "--transport", "grpc", "--tls"));
+        arguments.addAll(
+                sized(List.of("--kinds", "kill-leader,one-way,reset-connections,fail-disk:joining"), List.of()));
+        FaultsLauncher.Ended ended =
+                new FaultsLauncher("grpc-" + System.nanoTime()).with(20, arguments.toArray(String[]::new));
+        System.out.println(ended.output());
+        assertThat(ended.code()).as(ended.output()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @NeedsRoot
+    @Tag("full")
+    void everyGuaranteeHoldsThroughEachDiskFaultOf(Victim victim) throws Exception {
+        FaultsLauncher.Ended ended =
+                new FaultsLauncher(victim + "-" + System.nanoTime()).with(20, "run", "--victims", victim.toString());
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }

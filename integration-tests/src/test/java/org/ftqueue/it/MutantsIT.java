@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
@@ -24,6 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MutantsIT {
     /** One fault is enough to catch each of these. */
     private static final List<Mutant> QUICK = List.of(Mutant.COUNTS_ONE_DELIVERY, Mutant.OWN_TIME);
+
+    /** How the claim that must be broken begins, for mutants that give no wrong answer. */
+    private static final Map<Mutant, String> CLAIMS = Map.of(
+            Mutant.LEADS_ON_HUNG_DISK, "While a majority was healthy",
+            Mutant.STAYS_CANDIDATE, "While a majority was healthy",
+            Mutant.REFUSES_EMPTY_VOTE, "No node exited");
 
     static Stream<Mutant> withoutDisks() {
         return sized(QUICK.stream(), Arrays.stream(Mutant.values()).filter(mutant -> !needsDisks(mutant)));
@@ -60,6 +67,6 @@ class MutantsIT {
         FaultsLauncher.Ended ended = new FaultsLauncher("mutant-" + mutant + "-" + System.nanoTime())
                 .with(5, "run", "--mutant", mutant.toString());
         assertThat(ended.code()).as(ended.output()).isEqualTo(1);
-        assertThat(ended.output()).contains("BROKEN");
+        assertThat(ended.output()).contains("BROKEN    " + CLAIMS.getOrDefault(mutant, ""));
     }
 }

@@ -82,8 +82,8 @@ final class SqsLoad implements AutoCloseable {
         return connection
                 .call(action, "{" + fields + "}", new UUID(random.nextLong(), random.nextLong()))
                 .thenApply(response -> {
-                    if (response.json().contains("SenderFault")) {
-                        throw new IllegalStateException("an entry of a batch failed: " + response.json());
+                    if (response.body().contains("SenderFault")) {
+                        throw new IllegalStateException("an entry of a batch failed: " + response.body());
                     }
                     return response.orThrow();
                 });

@@ -5,8 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -18,8 +21,10 @@ import org.ftqueue.it.check.Operation;
 import org.ftqueue.it.check.OrderCheck;
 import org.ftqueue.it.check.ScheduleCheck;
 import org.ftqueue.it.check.Verdict;
+import org.ftqueue.it.check.progress.Observation;
 import org.ftqueue.it.check.work.Outage;
 import org.ftqueue.it.fault.Fault;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.fault.ViolationException;
 import org.ftqueue.it.load.Drain;
@@ -60,6 +65,9 @@ public final class Campaign implements AutoCloseable {
     /** Between the nodes in the second half of a run: enough for the leader to keep several entries in flight. */
     private static final Duration DISTANCE = Duration.ofMillis(3);
 
+    /** Progress must be seen after this long before the planned end of a fault, so a cluster that serves does not prolong it. */
+    private static final int PROGRESS_MILLIS = 750;
+
     private static final int OUTSTANDING = 2;
     private static final int PAUSE_MILLIS = 10;
     private static final int QUEUES = 4;
@@ -72,6 +80,7 @@ public final class Campaign implements AutoCloseable {
     private final long electionTimeoutNanos;
     private final List<FaultInterval> strikes = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+    private final Queue<Observation> observations = new ConcurrentLinkedQueue<>();
     private final TestCluster cluster;
     private final StandingBacklog backlog;
     private final SqsTraffic sqs;
@@ -87,12 +96,12 @@ public final class Campaign implements AutoCloseable {
         this.progress = progress;
         ClusterSpec defaults = plan.nodes() < 5 ? ClusterSpec.ofThree() : ClusterSpec.ofFive();
         RaftConfig raft = (plan.transport() == Transport.GRPC ? defaults.throughGrpc() : defaults).raft();
-        boolean disks = plan.kinds().stream().anyMatch(FaultKind::needsDisks);
+        boolean disks = plan.kinds().stream().map(FaultChoice::kind).anyMatch(FaultKind::needsDisks);
         Set<Own> own = EnumSet.of(Own.LINKS, Own.SQS_PORT);
         if (disks) {
             own.add(Own.DISK);
         }
-        if (plan.kinds().stream().anyMatch(FaultKind::needsDebugger)) {
+        if (plan.kinds().stream().map(FaultChoice::kind).anyMatch(FaultKind::needsDebugger)) {
             own.add(Own.DEBUG_PORT);
         }
         if (plan.tls()) {
@@ -142,7 +151,8 @@ public final class Campaign implements AutoCloseable {
                 ChatCrowd crowd =
                         ChatCrowd.of(plan.users(), cluster.addresses(), options, chatRecorder, random.split());
                 WorkLoad work = WorkLoad.start(
-                        plan.workers(), Opcodes.ALL, options, workRecorder, recorder, random.nextLong())) {
+                        plan.workers(), Opcodes.ALL, options, workRecorder, recorder, random.nextLong());
+                ProgressObserver observer = new ProgressObserver(cluster, load, recorder::now, observations::add)) {
             List<Consumer<Boolean>> idlers =
                     List.of(load::setIdle, crowd::setIdle, work::setIdle, backlog::setIdle, sqs::setIdle);
             awaitSnapshots();
@@ -159,9 +169,9 @@ public final class Campaign implements AutoCloseable {
                 // A second cluster gets the CPU time of the clients.
                 idlers.forEach(each -> each.accept(step.kind().usesSecondCluster()));
                 try {
-                    strike(step);
+                    strike(step, observer);
                 } catch (ViolationException e) {
-                    violations.add(step.kind() + ": " + e.getMessage());
+                    violations.add(step.choice() + ": " + e.getMessage());
                     break;
                 } finally {
                     idlers.forEach(each -> each.accept(false));
@@ -213,21 +223,23 @@ public final class Campaign implements AutoCloseable {
                 + atLast.names().size() + " left");
     }
 
-    private void strike(Plan.Step step) throws InterruptedException {
-        Fault fault = step.kind().on(cluster, recorder, step.random());
+    private void strike(Plan.Step step, ProgressObserver observer) throws InterruptedException {
+        Fault fault = step.choice().on(cluster, recorder, step.random());
         progress.accept(strikes.size() + 1 + " of " + plan.faults() + ": " + fault);
         long begun = recorder.now();
         fault.inject();
         long there = recorder.now();
-        TimeUnit.MILLISECONDS.sleep(step.millis());
+        TimeUnit.MILLISECONDS.sleep(step.millis() - PROGRESS_MILLIS);
+        observer.awaitProgress();
+        TimeUnit.NANOSECONDS.sleep(there + TimeUnit.MILLISECONDS.toNanos(step.millis()) - recorder.now());
         long healing = recorder.now();
-        if (step.kind().stopsEveryNode() && healing > there + electionTimeoutNanos) {
+        if (step.choice().stopsEveryNode() && healing > there + electionTimeoutNanos) {
             // Until then a leader that only stood still may still be one.
             workRecorder.record(new Outage(there + electionTimeoutNanos, healing));
         }
         fault.heal();
         cluster.nodes().forEach(cluster::awaitCaughtUp);
-        strikes.add(new FaultInterval(step.kind(), fault.toString(), begun, there, healing, recorder.now()));
+        strikes.add(new FaultInterval(step.choice(), fault.toString(), begun, there, healing, recorder.now()));
     }
 
     private Recorded conclude(ClientOptions options, LeaderWatch leaders) throws InterruptedException {
@@ -270,7 +282,8 @@ public final class Campaign implements AutoCloseable {
                 chatRecorder.history(),
                 workRecorder.history(),
                 replicas,
-                incidents);
+                incidents,
+                Optional.of(List.copyOf(observations)));
     }
 
     private void drain(ClientOptions options) throws InterruptedException {

@@ -1,6 +1,7 @@
 package org.ftqueue.it.campaign;
 
 import java.util.Objects;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 
 /**
@@ -12,12 +13,17 @@ import org.ftqueue.it.fault.FaultKind;
  * @param healing when it began to be healed
  * @param healed  when the cluster was as before
  */
-public record FaultInterval(FaultKind kind, String what, long begun, long there, long healing, long healed) {
+public record FaultInterval(FaultChoice choice, String what, long begun, long there, long healing, long healed) {
     private static final String BETWEEN = "\t";
 
     public FaultInterval {
-        Objects.requireNonNull(kind, "kind");
+        Objects.requireNonNull(choice, "choice");
         Objects.requireNonNull(what, "what");
+    }
+
+    /** Returns the kind of the fault. */
+    public FaultKind kind() {
+        return choice.kind();
     }
 
     /** {@link #parse} reads it. */
@@ -25,7 +31,7 @@ public record FaultInterval(FaultKind kind, String what, long begun, long there,
     public String toString() {
         return String.join(
                 BETWEEN,
-                kind.toString(),
+                choice.toString(),
                 Long.toString(begun),
                 Long.toString(there),
                 Long.toString(healing),
@@ -36,8 +42,7 @@ public record FaultInterval(FaultKind kind, String what, long begun, long there,
     static FaultInterval parse(String line) {
         String[] parts = line.split(BETWEEN, 6);
         return new FaultInterval(
-                FaultKind.named(parts[0])
-                        .orElseThrow(() -> new IllegalArgumentException("'" + parts[0] + "' is no kind of fault")),
+                FaultChoice.parse(parts[0]),
                 parts[5],
                 Long.parseLong(parts[1]),
                 Long.parseLong(parts[2]),

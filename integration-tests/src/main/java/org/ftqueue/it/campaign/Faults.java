@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.ftqueue.it.check.Verdict;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
+import org.ftqueue.it.fault.Victim;
 import org.ftqueue.it.mutant.Mutant;
 import org.ftqueue.it.mutant.MutantClasses;
 import org.ftqueue.it.process.Distribution;
@@ -48,11 +50,8 @@ public final class Faults {
 
     public static void main(String... arguments) {
         CommandLine commands = new CommandLine(new Faults());
-        commands.registerConverter(
-                FaultKind.class,
-                name -> FaultKind.named(name)
-                        .orElseThrow(() -> new CommandLine.TypeConversionException(
-                                "'" + name + "' is no kind of fault; 'integration-tests/faults list' shows them")));
+        commands.registerConverter(FaultChoice.class, converter(FaultChoice::parse));
+        commands.registerConverter(Victim.class, converter(Victim::parse));
         commands.registerConverter(Transport.class, converter(Transport::parse));
         commands.setExecutionExceptionHandler((e, line, result) -> {
             boolean wrong = e instanceof IllegalArgumentException || e instanceof IOException;
@@ -94,7 +93,9 @@ public final class Faults {
         public Integer call() {
             for (FaultKind kind : FaultKind.values()) {
                 String here = kind.isPossible() ? "" : " (not here: only the superuser can)";
-                System.out.printf("%-20s %s%s%n", kind, kind.what(), here);
+                List<Victim> victims = FaultChoice.victimsOf(kind);
+                System.out.printf(
+                        "%-20s %s%s%s%n", kind, kind.what(), victims.isEmpty() ? "" : "; victims: " + victims, here);
             }
             return 0;
         }
@@ -109,6 +110,7 @@ public final class Faults {
                 "Examples:",
                 "  integration-tests/faults run",
                 "  integration-tests/faults run --kinds kill-leader,one-way --faults 10",
+                "  integration-tests/faults run --kinds hang-disk:joining,full-disk:leader --transport grpc",
                 "  integration-tests/faults run --nodes 5 --faults 240 --users 32"
             })
     static final class Run implements Callable<Integer> {
@@ -121,8 +123,15 @@ public final class Faults {
         @Option(names = "--faults", description = "How many; one of each kind without it.")
         private Integer faults;
 
-        @Option(names = "--kinds", split = ",", description = "Of which; all without it.")
-        private List<FaultKind> kinds;
+        @Option(names = "--kinds", split = ",", description = "Each as KIND or KIND:VICTIM (default: all kinds).")
+        private List<FaultChoice> kinds;
+
+        @Option(
+                names = "--victims",
+                split = ",",
+                description =
+                        "Run each disk fault against each of these: follower, leader, candidate, candidates, joining.")
+        private List<Victim> victims;
 
         @Option(names = "--clients", description = "Of the queues; 8.", defaultValue = "8")
         private int clients;
@@ -174,7 +183,10 @@ public final class Faults {
                 throw new IllegalArgumentException("--backlog-for-heap " + heap + ": a small heap has " + SMALLEST_HEAP
                         + " to " + LARGEST_HEAP + " MiB");
             }
-            if (itemsInHeap && (heap != 0 || (kinds != null && kinds.stream().anyMatch(FaultKind::needsChunks)))) {
+            if (itemsInHeap
+                    && (heap != 0
+                            || (kinds != null
+                                    && kinds.stream().map(FaultChoice::kind).anyMatch(FaultKind::needsChunks)))) {
                 throw new IllegalArgumentException(
                         "--items-in-heap makes no chunks; leave out --backlog-for-heap and the faults of chunks");
             }
@@ -182,13 +194,9 @@ public final class Faults {
             if (mutant != null) {
                 return callMutant(chosen);
             }
-            List<FaultKind> wanted = kinds != null
-                    ? kinds
-                    : Arrays.stream(FaultKind.values())
-                            .filter(kind -> !(itemsInHeap && kind.needsChunks()))
-                            .toList();
-            List<FaultKind> possible =
-                    wanted.stream().filter(FaultKind::isPossible).toList();
+            List<FaultChoice> wanted = wanted();
+            List<FaultChoice> possible =
+                    wanted.stream().filter(choice -> choice.kind().isPossible()).toList();
             wanted.stream()
                     .filter(kind -> !possible.contains(kind))
                     .forEach(kind -> System.err.println("left out, since only the superuser can do it: " + kind));
@@ -212,6 +220,26 @@ public final class Faults {
             return execute(plan, Distribution.ofSystemProperty(), files);
         }
 
+        private List<FaultChoice> wanted() {
+            List<FaultChoice> named = kinds != null
+                    ? kinds
+                    : FaultChoice.of(Arrays.stream(FaultKind.values())
+                            .filter(kind -> !(itemsInHeap && kind.needsChunks()))
+                            .toList());
+            if (victims == null) {
+                return named;
+            }
+            for (FaultChoice choice : named) {
+                if (kinds != null && choice.against(victims).isEmpty()) {
+                    throw new IllegalArgumentException(choice + " can hit none of " + victims
+                            + "; leave out --victims, and write the disk faults as KIND:VICTIM");
+                }
+            }
+            return named.stream()
+                    .flatMap(choice -> choice.against(victims).stream())
+                    .toList();
+        }
+
         private int callMutant(long chosen) throws IOException, InterruptedException {
             if (mutant.equals("list")) {
                 for (Mutant each : Mutant.values()) {
@@ -219,9 +247,9 @@ public final class Faults {
                 }
                 return 0;
             }
-            if (kinds != null || faults != null || brief) {
+            if (kinds != null || victims != null || faults != null || brief) {
                 throw new IllegalArgumentException(
-                        "a mutant has faults of its own that show it; leave out --kinds, --faults and --brief");
+                        "a mutant has faults of its own that show it; leave out --kinds, --victims, --faults and --brief");
             }
             Mutant bug = Mutant.named(mutant)
                     .orElseThrow(() ->
@@ -230,7 +258,7 @@ public final class Faults {
                     chosen,
                     nodes,
                     bug.kinds().size(),
-                    bug.kinds(),
+                    FaultChoice.of(bug.kinds()),
                     clients,
                     users,
                     workers,
@@ -294,9 +322,9 @@ public final class Faults {
 
     private static int execute(Plan plan, Distribution distribution, RunFiles files)
             throws IOException, InterruptedException {
-        for (FaultKind kind : plan.kinds()) {
-            if (!kind.isPossible()) {
-                throw new IllegalArgumentException("only the superuser can do this: " + kind);
+        for (FaultChoice choice : plan.kinds()) {
+            if (!choice.kind().isPossible()) {
+                throw new IllegalArgumentException("only the superuser can do this: " + choice);
             }
         }
         System.err.println("seed " + plan.seed() + ", " + plan.faults() + " faults, into " + files.directory());

@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 
 /**
- * What a run does. The same plan injects the same faults in the same order for as long each; which node leads then, and how
+ * What a run does. The same plan injects the same faults in the same order for at least as long each; which node leads then, and how
  * threads meet, is another matter.
  *
  * @param nodes   of the cluster
@@ -28,7 +29,7 @@ public record Plan(
         long seed,
         int nodes,
         int faults,
-        List<FaultKind> kinds,
+        List<FaultChoice> kinds,
         int clients,
         int users,
         int workers,
@@ -39,7 +40,12 @@ public record Plan(
         boolean itemsInHeap,
         Transport transport) {
     /** One fault of a plan: it stays for so long, and the next one comes so long after it was healed. */
-    public record Step(FaultKind kind, int millis, int restMillis, SplittableRandom random) {}
+    public record Step(FaultChoice choice, int millis, int restMillis, SplittableRandom random) {
+        /** Returns the kind of its fault. */
+        public FaultKind kind() {
+            return choice.kind();
+        }
+    }
 
     private static final int SHORTEST_REST_MILLIS = 500;
     private static final int LONGEST_REST_MILLIS = 2_500;
@@ -54,23 +60,24 @@ public record Plan(
 
     public List<Step> steps() {
         SplittableRandom random = new SplittableRandom(seed);
-        Deque<FaultKind> bag = new ArrayDeque<>();
+        Deque<FaultChoice> bag = new ArrayDeque<>();
         List<Step> steps = new ArrayList<>();
         while (steps.size() < faults) {
             if (bag.isEmpty()) {
                 bag.addAll(shuffled(kinds, random));
             }
-            FaultKind kind = bag.remove();
+            FaultChoice choice = bag.remove();
+            FaultKind kind = choice.kind();
             int millis = kind.millis(random);
             int restMillis = random.nextInt(SHORTEST_REST_MILLIS, LONGEST_REST_MILLIS);
-            steps.add(new Step(kind, brief ? kind.shortestMillis() : millis, brief ? 0 : restMillis, random.split()));
+            steps.add(new Step(choice, brief ? kind.shortestMillis() : millis, brief ? 0 : restMillis, random.split()));
         }
         return steps;
     }
 
-    private static List<FaultKind> shuffled(List<FaultKind> kinds, SplittableRandom random) {
-        List<FaultKind> left = new ArrayList<>(kinds);
-        List<FaultKind> shuffled = new ArrayList<>();
+    private static List<FaultChoice> shuffled(List<FaultChoice> kinds, SplittableRandom random) {
+        List<FaultChoice> left = new ArrayList<>(kinds);
+        List<FaultChoice> shuffled = new ArrayList<>();
         while (!left.isEmpty()) {
             shuffled.add(left.remove(random.nextInt(left.size())));
         }

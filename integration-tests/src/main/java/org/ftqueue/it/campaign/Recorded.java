@@ -2,11 +2,16 @@ package org.ftqueue.it.campaign;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.it.check.Checks;
 import org.ftqueue.it.check.History;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatChecks;
 import org.ftqueue.it.check.chat.ChatHistory;
+import org.ftqueue.it.check.progress.AnswerCheck;
+import org.ftqueue.it.check.progress.Delay;
+import org.ftqueue.it.check.progress.Observation;
+import org.ftqueue.it.check.progress.ReadinessCheck;
 import org.ftqueue.it.check.work.WorkChecks;
 import org.ftqueue.it.check.work.WorkHistory;
 
@@ -16,6 +21,7 @@ import org.ftqueue.it.check.work.WorkHistory;
  * @param replicas  whether the nodes had the same state at the end
  * @param incidents unexpected exits of nodes, full heaps, and violations that a fault, the standing backlog, the schedule or the SQS
  *                  clients found
+ * @param observations in order of time; empty for a run of a release before 0.4.0, which gets no verdict on progress
  */
 public record Recorded(
         Plan plan,
@@ -25,11 +31,13 @@ public record Recorded(
         ChatHistory chat,
         WorkHistory work,
         Verdict replicas,
-        List<String> incidents) {
+        List<String> incidents,
+        Optional<List<Observation>> observations) {
     public Recorded {
         strikes = List.copyOf(strikes);
         reigns = List.copyOf(reigns);
         incidents = List.copyOf(incidents);
+        observations = observations.map(List::copyOf);
     }
 
     /** What is claimed of a cluster, and whether it held. */
@@ -49,10 +57,24 @@ public record Recorded(
         if (plan.workers() > 0) {
             WorkChecks.verdicts(work).forEach((claim, verdict) -> judgements.add(new Judgement(claim, verdict)));
         }
+        observations.ifPresent(observed -> judgements.addAll(judgeProgress(observed)));
         judgements.add(new Judgement("All nodes came back, with the same state at the same position", replicas));
         judgements.add(new Judgement(
                 "No node exited unexpectedly or ran out of heap, the standing backlog was whole, the schedule fired once for each due time, each SQS message was stored once, and the checks of each fault passed",
                 Verdict.of(incidents)));
         return judgements;
+    }
+
+    private List<Judgement> judgeProgress(List<Observation> observed) {
+        List<Delay> waits = AnswerCheck.delays(observed, queues);
+        Verdict unobserved = new Verdict.Undecided("no healthy majority was observed under load");
+        String bound = "within " + Delay.BOUND.toSeconds() + " s";
+        return List.of(
+                new Judgement(
+                        "While a majority was healthy, requests were answered " + bound,
+                        waits.isEmpty() ? unobserved : Delay.verdict(waits)),
+                new Judgement(
+                        "Each /readyz said " + bound + " whether its node made progress",
+                        waits.isEmpty() ? unobserved : Delay.verdict(ReadinessCheck.delays(observed))));
     }
 }

@@ -21,9 +21,10 @@ import org.ftqueue.it.check.HistoryText;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatHistory;
 import org.ftqueue.it.check.chat.ChatHistoryText;
+import org.ftqueue.it.check.progress.Observation;
 import org.ftqueue.it.check.work.WorkHistory;
 import org.ftqueue.it.check.work.WorkHistoryText;
-import org.ftqueue.it.fault.FaultKind;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.lab.page.HtmlPage;
 import org.ftqueue.lab.page.MarkdownPage;
 import org.ftqueue.lab.page.Report;
@@ -41,6 +42,7 @@ public record RunFiles(Path directory) {
     private static final String QUEUES = "queues.txt.gz";
     private static final String CHAT = "chat.txt.gz";
     private static final String WORK = "work.txt.gz";
+    private static final String PROGRESS = "progress.txt.gz";
     private static final String EQUAL = "equal";
     private static final String UNDECIDED = "undecided: ";
 
@@ -78,6 +80,11 @@ public record RunFiles(Path directory) {
         pack(QUEUES, HistoryText.write(run.queues()));
         pack(CHAT, ChatHistoryText.write(run.chat()));
         pack(WORK, WorkHistoryText.write(run.work()));
+        if (run.observations().isPresent()) {
+            pack(
+                    PROGRESS,
+                    run.observations().get().stream().map(Observation::toString).collect(Collectors.joining("\n")));
+        }
     }
 
     /** Judges the run and writes the report, over an older one. */
@@ -117,8 +124,12 @@ public record RunFiles(Path directory) {
                         : replicas.startsWith(UNDECIDED)
                                 ? new Verdict.Undecided(replicas.substring(UNDECIDED.length()))
                                 : new Verdict.Violated(List.of(replicas)),
-                // Runs of earlier versions have no such file.
-                Files.exists(incidents) ? Files.readAllLines(incidents) : List.of());
+                // Runs of earlier versions have no such files.
+                Files.exists(incidents) ? Files.readAllLines(incidents) : List.of(),
+                Files.exists(directory.resolve(PROGRESS))
+                        ? Optional.of(
+                                unpack(PROGRESS).lines().map(Observation::parse).toList())
+                        : Optional.empty());
     }
 
     public Plan plan() throws IOException {
@@ -130,10 +141,13 @@ public record RunFiles(Path directory) {
         try (BufferedReader in = Files.newBufferedReader(file)) {
             properties.load(in);
         }
-        List<FaultKind> kinds = new ArrayList<>();
+        List<FaultChoice> kinds = new ArrayList<>();
         for (String name : properties.getProperty("kinds", "").split(",")) {
-            kinds.add(FaultKind.named(name)
-                    .orElseThrow(() -> new IllegalArgumentException(file + " names no kind of fault: '" + name + "'")));
+            try {
+                kinds.add(FaultChoice.parse(name));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(file + " names no kind of fault: '" + name + "'", e);
+            }
         }
         return new Plan(
                 Long.parseLong(properties.getProperty("seed")),
@@ -157,7 +171,7 @@ public record RunFiles(Path directory) {
                 "seed=" + plan.seed(),
                 "nodes=" + plan.nodes(),
                 "faults=" + plan.faults(),
-                "kinds=" + plan.kinds().stream().map(FaultKind::toString).collect(Collectors.joining(",")),
+                "kinds=" + plan.kinds().stream().map(FaultChoice::toString).collect(Collectors.joining(",")),
                 "clients=" + plan.clients(),
                 "users=" + plan.users(),
                 "workers=" + plan.workers(),

@@ -1,13 +1,18 @@
 package org.ftqueue.it.campaign;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.ftqueue.it.check.Verdict;
+import org.ftqueue.it.check.progress.AnswerCheck;
+import org.ftqueue.it.check.progress.Delay;
+import org.ftqueue.it.check.progress.ReadinessCheck;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.lab.page.Block;
 import org.ftqueue.lab.page.Figure;
@@ -88,7 +93,15 @@ final class RunReport {
                                 run.queues().unknownCommands().size()
                                         + run.chat().unknown()
                                         + run.work().unknown())));
+        blocks.add(new Block.Paragraph(run.observations()
+                .map(observed -> "Longest wait: " + longest(AnswerCheck.delays(observed, run.queues()))
+                        + ". Longest wrong /readyz: " + longest(ReadinessCheck.delays(observed)) + ".")
+                .orElse("Progress is not judged: the release that recorded this run did not observe it.")));
         return blocks;
+    }
+
+    private static String longest(List<Delay> delays) {
+        return Delay.longestFirst(delays).findFirst().map(Delay::toString).orElse("none");
     }
 
     private static String word(Verdict verdict) {
@@ -109,7 +122,8 @@ final class RunReport {
     private Block byKind() {
         List<List<String>> rows = run.strikes().stream()
                 .filter(interval -> !interval.kind().usesSecondCluster())
-                .collect(Collectors.groupingBy(FaultInterval::kind, TreeMap::new, Collectors.toList()))
+                .sorted(Comparator.comparing(FaultInterval::kind))
+                .collect(Collectors.groupingBy(FaultInterval::choice, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(entry -> row(entry.getKey(), entry.getValue()))
@@ -121,7 +135,7 @@ final class RunReport {
                 rows);
     }
 
-    private List<String> row(FaultKind kind, List<FaultInterval> strikes) {
+    private List<String> row(FaultChoice kind, List<FaultInterval> strikes) {
         double[] silences = strikes.stream()
                 .mapToDouble(interval -> availability.longestSilence(interval.begun(), interval.healed()) / 1e6)
                 .sorted()
@@ -147,7 +161,7 @@ final class RunReport {
             rows.add(List.of(
                     Integer.toString(rows.size() + 1),
                     String.format(Locale.ROOT, "%.1f", interval.begun() / 1e9),
-                    interval.kind().toString(),
+                    interval.choice().toString(),
                     interval.what(),
                     whole((interval.healing() - interval.begun()) / 1e6),
                     whole((interval.healed() - interval.healing()) / 1e6),
@@ -158,10 +172,10 @@ final class RunReport {
     }
 
     private List<Block> again() {
-        String kinds = run.plan().kinds().size() == FaultKind.values().length
+        String kinds = run.plan().kinds().equals(FaultChoice.of(List.of(FaultKind.values())))
                 ? ""
                 : " --kinds "
-                        + run.plan().kinds().stream().map(FaultKind::toString).collect(Collectors.joining(","));
+                        + run.plan().kinds().stream().map(FaultChoice::toString).collect(Collectors.joining(","));
         Plan plan = run.plan();
         return List.of(new Block.Paragraph(
                 "integration-tests/faults run --seed %d --nodes %d --faults %d --clients %d --users %d --workers %d%s%s"

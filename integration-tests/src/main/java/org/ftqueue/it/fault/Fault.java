@@ -109,14 +109,15 @@ public interface Fault {
 
         @Override
         public void inject() {
-            int code = cluster.failDisk(node);
-            if (code != HALTED) {
-                throw new IllegalStateException(node + " ended with " + code + " when its disk failed");
-            }
+            cluster.failDisk(node);
         }
 
         @Override
         public void heal() {
+            int code = cluster.awaitEnded(node);
+            if (code != HALTED) {
+                throw new IllegalStateException(node + " ended with " + code + " when its disk failed");
+            }
             cluster.mendDisk(node);
             cluster.restart(node);
             cluster.awaitCaughtUp(node);
@@ -146,8 +147,7 @@ public interface Fault {
             // It may still be starting, and the leader does not wait long for the answer of who is to join.
             Awaitility.await(node + " to take its place")
                     .atMost(PATIENCE)
-                    .ignoreExceptionsMatching(e -> e instanceof RejectedException || e instanceof UnavailableException)
-                    .until(() -> new Operator(cluster).replace(node, node) != null);
+                    .until(() -> new Operator(cluster).tryReadmit(node));
             cluster.awaitCaughtUp(node);
         }
 

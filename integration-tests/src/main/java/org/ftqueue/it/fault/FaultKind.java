@@ -62,6 +62,24 @@ public enum FaultKind {
             return new Fault.FailDisk(cluster, any(cluster.followers(), random));
         }
     },
+    HANG_DISK("each write to the disk of the leader waits", 1_000, 12_000) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return Victim.LEADER.hit(cluster, random, nodes -> new HangDisk(cluster, nodes));
+        }
+    },
+    FULL_DISK("another program fills the disks of all candidates in an election, for some seconds", 2_000, 8_000) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return Victim.CANDIDATES.hit(cluster, random, nodes -> new FullDisk(cluster, nodes, false));
+        }
+    },
+    KILL_ON_FULL_DISK("as full-disk, and kill -9 of those nodes before the space is back", 1_000, 4_000) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return Victim.CANDIDATES.hit(cluster, random, nodes -> new FullDisk(cluster, nodes, true));
+        }
+    },
     STALL_DISK(
             "the disk of a follower stands still while its connections break and others are cut off;"
                     + " the leader dies after one more answer",
@@ -297,6 +315,9 @@ public enum FaultKind {
         return this == CUT_POWER
                 || this == TORN_WRITE
                 || this == FAIL_DISK
+                || this == HANG_DISK
+                || this == FULL_DISK
+                || this == KILL_ON_FULL_DISK
                 || this == STALL_DISK
                 || this == STOP_ON_STALLED_DISK;
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Stands between the nodes of a cluster, and between them and their clients: every connection goes through here, over a link
@@ -124,6 +125,14 @@ public final class Links implements AutoCloseable {
 
     public Condition condition(Link link) {
         return conditions.getOrDefault(link, Condition.GOOD);
+    }
+
+    /** Returns the links that are cut or narrow now. A delay alone does not impair a link. */
+    public Set<Link> impaired() {
+        return conditions.entrySet().stream()
+                .filter(link -> link.getValue().cut() || link.getValue().bytesPerSecond() > 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Returns when it holds for every connection, open or to come. */

@@ -3,8 +3,11 @@ package org.ftqueue.it.load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +26,18 @@ public final class Load implements AutoCloseable {
     private final List<CompletableFuture<Void>> loops = new ArrayList<>();
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "load"));
+    private final Map<RecordingClient, Pushed> latestPushes = new ConcurrentHashMap<>();
+    private final Recorder recorder;
     private final long pauseMillis;
     private final OperationMix mix;
     private volatile boolean finishing;
     private volatile boolean idle;
 
+    /** An acknowledged push: when it was invoked, and its log index. */
+    private record Pushed(long invoked, long index) {}
+
     private Load(Workload workload, ClientOptions options, Recorder recorder) {
+        this.recorder = recorder;
         this.pauseMillis = workload.pauseMillis();
         for (int i = 0; i < workload.clients(); i++) {
             clients.add(new RecordingClient(options, recorder));
@@ -52,6 +61,24 @@ public final class Load implements AutoCloseable {
     /** Sets whether the clients begin no further operation for now. Returns at once; any thread may call it. */
     public void setIdle(boolean idle) {
         this.idle = idle;
+    }
+
+    /** Returns whether the clients keep sending requests. Any thread may call it. */
+    public boolean isActive() {
+        return !idle && !finishing;
+    }
+
+    /**
+     * Returns the log index of a push that was invoked after this time of the recorder; empty until each client has had such a push
+     * acknowledged. Any thread may call it.
+     */
+    public OptionalLong pushedSince(long nanos) {
+        List<Pushed> recent = latestPushes.values().stream()
+                .filter(push -> push.invoked() > nanos)
+                .toList();
+        return recent.size() < clients.size()
+                ? OptionalLong.empty()
+                : recent.stream().mapToLong(Pushed::index).min();
     }
 
     /** Lets the clients finish what they have begun; returns when every operation is in the history. */
@@ -90,9 +117,16 @@ public final class Load implements AutoCloseable {
             return;
         }
         Operation operation = mix.next(random, client::nextValue);
+        long invoked = recorder.now();
         client.perform(operation)
                 .thenAccept(ending -> {
                     learn(operation, ending);
+                    if (operation instanceof Operation.Push
+                            && ending instanceof Ending.Answered answer
+                            && !(answer.result() instanceof Result.Rejected)) {
+                        latestPushes.put(
+                                client, new Pushed(invoked, answer.position().index()));
+                    }
                     executor.schedule(() -> stepOrFail(client, random, finished), pauseMillis, TimeUnit.MILLISECONDS);
                 })
                 .exceptionally(failure -> {

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 
@@ -27,6 +29,8 @@ public final class NumberedItems {
     private static final int BATCH_BYTES = 512 << 10;
     private static final int MOST_AT_ONCE = QueueCommand.Transaction.MAX_OPERATIONS;
     private static final Duration LEASE = Duration.ofHours(1);
+    private static final Duration SPACE_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     private final FtqClient client;
     private final String label;
@@ -34,6 +38,7 @@ public final class NumberedItems {
     private final int meanBytes;
     private long first;
     private long end;
+    private boolean waitsForSpace;
 
     /**
      * Uses an empty queue.
@@ -131,8 +136,28 @@ public final class NumberedItems {
                 check(taken.item());
                 acknowledgements.add(new QueueCommand.Acknowledge(taken.lease()));
             }
-            client.transaction(acknowledgements).join();
+            acknowledge(acknowledgements);
         });
+    }
+
+    private void acknowledge(List<QueueCommand> acknowledgements) {
+        long deadline = System.nanoTime() + SPACE_TIMEOUT.toNanos();
+        while (true) {
+            Optional<Outcome.Rejected> refusal = refusal(client.transaction(acknowledgements), replies -> {});
+            if (refusal.isEmpty()
+                    || !waitsForSpace
+                    || refusal.get().reason() != Reason.NO_SPACE
+                    || System.nanoTime() - deadline > 0) {
+                require(refusal);
+                return;
+            }
+            LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+        }
+    }
+
+    /** From now on repeats an acknowledgement that gets {@code NO_SPACE}, for a cluster whose disks another program fills. */
+    void waitForSpace() {
+        waitsForSpace = true;
     }
 
     /** Consumes the items before this number, by pops and takes in turn; returns the refusal that ended it early, if one did. */

@@ -57,6 +57,7 @@ public final class StandingBacklog implements AutoCloseable {
         this.client = FtqClient.connect(options.withDeadline(DEADLINE));
         this.size = size;
         this.items = new NumberedItems(client, LABEL, size.itemBytes());
+        items.waitForSpace();
         thread.setDaemon(true);
     }
 

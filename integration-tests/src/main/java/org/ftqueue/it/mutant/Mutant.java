@@ -271,6 +271,24 @@ public enum Mutant {
             List.of(FaultKind.FLIP_CHUNKS, FaultKind.FLIP_CHUNKS),
             new Patch("ordering/raft/chunk/LocalReads.java", "if (!name.matches(bytes)) {", "if (bytes == null) {")),
 
+    LEADS_ON_HUNG_DISK(
+            "a leader whose disk hangs does not hand over",
+            List.of(FaultKind.HANG_DISK),
+            new Patch("ordering/raft/ProgressWatch.java", "handOverIfStalled(division, leader);", "")),
+
+    STAYS_CANDIDATE(
+            "a candidate that could not store its vote never holds an election again",
+            Collections.nCopies(4, FaultKind.FULL_DISK),
+            new Patch("ordering/raft/FailedWrites.java", "if (hasLostElectionThread()) {", "if (false) {")),
+
+    REFUSES_EMPTY_VOTE(
+            "a node does not start after its vote did not fit on the disk",
+            Collections.nCopies(4, FaultKind.KILL_ON_FULL_DISK),
+            new Patch(
+                    "ordering/raft/disk/StorageVerifier.java",
+                    "boolean empty = Files.size(file) == 0;",
+                    "boolean empty = false;")),
+
     SKIPS_THE_DISK(
             "entries count as written before they are forced to the disk",
             List.of(FaultKind.CUT_POWER, FaultKind.CUT_POWER),

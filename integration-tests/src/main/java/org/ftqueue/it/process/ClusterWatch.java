@@ -46,7 +46,12 @@ final class ClusterWatch {
     /** However long the log is: what has to come in time is the next entry. */
     void awaitCaughtUp(NodeId id) {
         long goal = patiently("the leader to say what is committed")
-                .until(() -> leader().flatMap(cluster::status).map(NodeStatus::committedIndex), Optional::isPresent)
+                .until(
+                        () -> {
+                            cluster.assertNoneDied();
+                            return leader().flatMap(cluster::status).map(NodeStatus::committedIndex);
+                        },
+                        Optional::isPresent)
                 .orElseThrow();
         long applied = -1;
         while (applied < goal) {

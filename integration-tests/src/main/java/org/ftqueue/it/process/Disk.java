@@ -26,7 +26,9 @@ final class Disk implements AutoCloseable {
 
     private final Path image;
     private final Path place;
-    private Optional<Process> frozen = Optional.empty();
+    private volatile Optional<Process> frozen = Optional.empty();
+    private volatile Optional<Ballast> ballast = Optional.empty();
+    private volatile boolean failed;
 
     /** Whether this machine lets us make one; tries it. */
     static boolean isPossible() {
@@ -94,10 +96,22 @@ final class Disk implements AutoCloseable {
         }
     }
 
-    /** Does nothing if it does not stand still. To be called before it is unmounted, or it would stay frozen for good. */
+    /** Leaves no free space, until {@link #release}. */
+    void fill() {
+        ballast = Optional.of(new Ballast(place));
+    }
+
+    /** Returns whether it is not stalled, full or failed. Any thread may call it. */
+    boolean works() {
+        return frozen.isEmpty() && ballast.isEmpty() && !failed;
+    }
+
+    /** Does nothing unless it is stalled or full. To be called before it is unmounted, or it would stay frozen for good. */
     void release() {
         frozen.ifPresent(this::thaw);
         frozen = Optional.empty();
+        ballast.ifPresent(Ballast::close);
+        ballast = Optional.empty();
     }
 
     private void thaw(Process freeze) {
@@ -116,6 +130,7 @@ final class Disk implements AutoCloseable {
 
     /** From now on nothing can be written to it, as if the device had failed; what runs on it finds out. */
     void fail() {
+        failed = true;
         // Older kernels do it and say that the file system is read-only now, which was the purpose.
         Program.run(
                 "sh", "-c", "mount -o remount,abort \"$0\" || grep -q \" $0 ext4 ro\" /proc/mounts", place.toString());
@@ -156,5 +171,6 @@ final class Disk implements AutoCloseable {
     private void mount() {
         // Otherwise the journal of this one takes along what was never forced, and others do not.
         Program.run("mount", "-o", "loop,data=writeback", image.toString(), place.toString());
+        failed = false;
     }
 }

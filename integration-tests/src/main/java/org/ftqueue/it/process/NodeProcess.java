@@ -20,7 +20,10 @@ final class NodeProcess {
     private final Path log;
     private final List<String> unexpectedExits = new ArrayList<>();
     private Process process;
-    private State state = State.DOWN;
+    private volatile State state = State.DOWN;
+
+    /** Empty after SIGTERM. */
+    private volatile Optional<NodeStart> start = Optional.empty();
 
     /** What the harness did to it last. */
     enum State {
@@ -49,7 +52,9 @@ final class NodeProcess {
                 .removeIf(name ->
                         name.startsWith("FTQ_") || name.startsWith("JAVA_TOOL") || name.endsWith("JAVA_OPTIONS"));
         try {
+            long logged = log.toFile().length();
             process = builder.start();
+            start = Optional.of(new NodeStart(process, log, logged));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,6 +75,7 @@ final class NodeProcess {
     synchronized void beginTermination() {
         expect(State.RUNNING);
         exitByItself().ifPresent(unexpectedExits::add);
+        start = Optional.empty();
         process.destroy();
     }
 
@@ -124,6 +130,16 @@ final class NodeProcess {
 
     synchronized State state() {
         return state;
+    }
+
+    /** Returns whether it has finished starting, and is not paused, stopping or gone. Does not wait for the other methods. */
+    boolean isUp() {
+        return state == State.RUNNING && start.filter(NodeStart::isUp).isPresent();
+    }
+
+    /** See {@link NodeStart#finish}. */
+    void finishStart() {
+        start.ifPresent(NodeStart::finish);
     }
 
     synchronized boolean hasExited() {

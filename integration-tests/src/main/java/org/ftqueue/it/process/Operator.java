@@ -5,12 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.OutcomeUnknownException;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.ClusterAdmin;
+import org.ftqueue.client.NodeProbe;
 
 /** Somebody who changes the members of a cluster, or repairs a node; each verb returns when the change is in force. */
 public final class Operator {
@@ -55,6 +60,27 @@ public final class Operator {
     }
 
     /**
+     * Tries once to make a node that has lost its disk a member again, from whatever state an earlier attempt has left.
+     *
+     * @return whether it is a member now
+     */
+    public boolean tryReadmit(NodeId id) throws InterruptedException {
+        try {
+            Optional<Member> itself =
+                    NodeProbe.membership(cluster.home(id), PATIENCE).join().member(id);
+            if (itself.isEmpty() || !itself.equals(members().member(id))) {
+                replace(id, id);
+                return true;
+            }
+            return cluster.status(id)
+                    .filter(status -> status.state().equals("running"))
+                    .isPresent();
+        } catch (CompletionException | RejectedException | UnavailableException | OutcomeUnknownException notYet) {
+            return false;
+        }
+    }
+
+    /**
      * Starts nodes that are down. If a start is refused and names {@code ftq log repair}, runs that and starts the node again.
      *
      * @return the nodes that were repaired
@@ -69,7 +95,7 @@ public final class Operator {
             Awaitility.await(id + " to open its log or to exit")
                     .atMost(PATIENCE)
                     .until(() -> cluster.hasExited(id)
-                            || cluster.log(id).substring(logged.get(id)).contains(" started: "));
+                            || cluster.log(id).substring(logged.get(id)).contains(NodeStart.STARTED));
             if (cluster.hasExited(id)
                     && cluster.log(id).substring(logged.get(id)).contains("ftq log repair")) {
                 cluster.awaitEnded(id);

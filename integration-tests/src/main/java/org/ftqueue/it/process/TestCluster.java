@@ -205,6 +205,7 @@ public final class TestCluster implements AutoCloseable {
     /** Waits until the node has applied what the leader has committed by now. */
     public void awaitCaughtUp(NodeId id) {
         watch.awaitCaughtUp(id);
+        process(id).finishStart();
     }
 
     /** What the node says of itself; empty if it is not running or does not answer in time. */
@@ -214,6 +215,11 @@ public final class TestCluster implements AutoCloseable {
 
     public boolean isRunning(NodeId id) {
         return process(id).state() == NodeProcess.State.RUNNING;
+    }
+
+    /** Returns whether the node has finished starting and runs, and its disk works. Any thread may call it; it asks no node. */
+    public boolean isHealthy(NodeId id) {
+        return process(id).isUp() && (!disks.containsKey(id) || disks.get(id).works());
     }
 
     /** Returns the id of the node's last process. */
@@ -257,10 +263,9 @@ public final class TestCluster implements AutoCloseable {
         ids.forEach(id -> disks.get(id).cutPower());
     }
 
-    /** Nothing can be written any more to the disk of this node; returns the exit code with which it ends. */
-    public int failDisk(NodeId id) {
+    /** Nothing can be written any more to the disk of this node. The node finds out at its next write. */
+    public void failDisk(NodeId id) {
         disks.get(id).fail();
-        return awaitEnded(id);
     }
 
     /** The disk that failed holds again what it held. */
@@ -273,7 +278,12 @@ public final class TestCluster implements AutoCloseable {
         disks.get(id).stall();
     }
 
-    /** The inverse of {@link #stallDisk}. */
+    /** Another program takes all free space on the disk of this node, until {@link #releaseDisk}. */
+    public void fillDisk(NodeId id) {
+        disks.get(id).fill();
+    }
+
+    /** The inverse of {@link #stallDisk} and of {@link #fillDisk}. */
     public void releaseDisk(NodeId id) {
         disks.get(id).release();
     }
@@ -368,6 +378,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Resumes what is paused, starts what is down, and waits until all have caught up with their leader. */
     public void heal() {
+        disks.values().forEach(Disk::release);
         for (NodeProcess process : processes.values()) {
             switch (process.state()) {
                 case DOWN -> process.start();

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.ftqueue.it.check.HistoryText;
 import org.ftqueue.it.check.Verdict;
 import org.ftqueue.it.check.chat.ChatHistory;
+import org.ftqueue.it.check.progress.Observation;
 import org.ftqueue.it.check.work.WorkHistoryText;
+import org.ftqueue.it.fault.FaultChoice;
 import org.ftqueue.it.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,10 +26,22 @@ class RunFilesTest {
     Path directory;
 
     private static Recorded run(String answer, String... incidents) {
-        Plan plan =
-                new Plan(7, 3, 1, List.of(FaultKind.KILL_LEADER), 1, 0, 1, true, true, true, 128, true, Transport.GRPC);
-        FaultInterval interval =
-                new FaultInterval(FaultKind.KILL_LEADER, "kill n1", 2 * SECOND, 2 * SECOND + 5, 3 * SECOND, 5 * SECOND);
+        Plan plan = new Plan(
+                7,
+                3,
+                1,
+                List.of(FaultChoice.parse("kill-leader")),
+                1,
+                0,
+                1,
+                true,
+                true,
+                true,
+                128,
+                true,
+                Transport.GRPC);
+        FaultInterval interval = new FaultInterval(
+                FaultChoice.parse("kill-leader"), "kill n1", 2 * SECOND, 2 * SECOND + 5, 3 * SECOND, 5 * SECOND);
         return new Recorded(
                 plan,
                 List.of(interval),
@@ -42,7 +58,8 @@ class RunFilesTest {
                 new ChatHistory(List.of(), List.of()),
                 WorkHistoryText.read("c1#1 5..6 push 2 7 = 1 @7-0\nc1#2 8..9 purge 2 = 1 @8-0\noutage 7..8"),
                 new Verdict.Passed(),
-                List.of(incidents));
+                List.of(incidents),
+                Optional.of(List.of(Observation.parse("5 faulty,silent,0,0 healthy,ok,4,3 healthy,fails,4,4 1>2"))));
     }
 
     @Test
@@ -88,6 +105,52 @@ class RunFilesTest {
                 .contains("> **replay: c1\\#3 pop 1 1 = \\[6\\] @9-0 must answer \\[5\\]**"
                         .replace("\\[", "[")
                         .replace("\\]", "]"));
+    }
+
+    private RunFiles written(Optional<List<Observation>> observations) throws Exception {
+        Recorded run = run("[5]");
+        RunFiles files = new RunFiles(directory);
+        files.begin(run.plan());
+        files.write(new Recorded(
+                run.plan(),
+                run.strikes(),
+                run.reigns(),
+                run.queues(),
+                run.chat(),
+                run.work(),
+                run.replicas(),
+                List.of(),
+                observations));
+        return files;
+    }
+
+    @Test
+    void aStopBreaksTheRunAlsoWhenItIsJudgedAgain() throws Exception {
+        RunFiles files = written(Optional.of(IntStream.range(0, 20)
+                .mapToObj(second -> Observation.parse(second * SECOND + " faulty,ok,2,2 healthy,ok,2,2 healthy,ok,2,2"))
+                .toList()));
+        files.report(files.read());
+        assertThat(Files.readString(files.html()))
+                .contains("A guarantee was broken", "for 17.1 s from second 1.9, no push", "/readyz of n1 said ok");
+    }
+
+    @Test
+    void aRunThatObservedNothingIsUndecided() throws Exception {
+        assertThat(written(Optional.of(List.of())).read().judge())
+                .filteredOn(judgement -> judgement.verdict() instanceof Verdict.Undecided)
+                .hasSize(2);
+    }
+
+    @Test
+    void aRunOfAnEarlierReleaseKeepsItsPlanAndItsVerdict() throws Exception {
+        RunFiles files = written(Optional.empty());
+        Files.write(
+                directory.resolve("plan.properties"),
+                List.of("seed=7", "nodes=3", "faults=1", "kinds=fail-disk", "clients=1", "users=0"));
+        assertThat(files.plan().transport()).isEqualTo(Transport.FRAMES);
+        assertThat(files.plan().kinds()).containsExactly(new FaultChoice(FaultKind.FAIL_DISK, Optional.empty()));
+        files.report(files.read());
+        assertThat(Files.readString(files.html())).contains("Every guarantee held", "Progress is not judged");
     }
 
     @Test

@@ -9,6 +9,7 @@ import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.client.NodeAddress;
@@ -102,6 +103,7 @@ final class ChatSession implements AutoCloseable {
     private static boolean isAnswer(Outcome outcome, boolean mayHaveHappened) {
         if (outcome instanceof Outcome.Rejected rejected) {
             return !rejected.reason().passing()
+                    && rejected.reason() != Reason.NO_SPACE
                     && !(mayHaveHappened && KnownOutcomes.NO_ANSWER_TO_A_REPEATED_REQUEST.contains(rejected.reason()))
                     && (rejected.position().isPresent() || !mayHaveHappened);
         }

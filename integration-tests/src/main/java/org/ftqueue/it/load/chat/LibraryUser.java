@@ -13,6 +13,7 @@ import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.ChatClient;
 import org.ftqueue.client.ChatLogin;
@@ -100,7 +101,8 @@ final class LibraryUser implements UserThreads.User {
             login.listen(new Listener(named()), listening).join();
             return true;
         } catch (CompletionException e) {
-            if (!(e.getCause() instanceof UnavailableException)) {
+            boolean full = e.getCause() instanceof RejectedException refused && refused.reason() == Reason.NO_SPACE;
+            if (!full && !(e.getCause() instanceof UnavailableException)) {
                 throw e;
             }
             login = null;

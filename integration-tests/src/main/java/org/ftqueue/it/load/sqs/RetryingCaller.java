@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.ftqueue.client.NodeAddress;
+import org.ftqueue.it.protocol.HttpConnection;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.protocol.SqsConnection;
 
@@ -30,16 +31,16 @@ final class RetryingCaller implements AutoCloseable {
         this.nodes = nodes;
     }
 
-    /** Blocks until the answer is there. Throws {@link IllegalStateException} for any error but status 503. */
+    /** Blocks until the answer is there. Throws {@link IllegalStateException} for any error but status 503 or a full disk. */
     Map<?, ?> call(String action, String json, UUID invocationId) throws InterruptedException {
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < TIMEOUT.toNanos()) {
             node = (node + 1) % nodes.size();
             SqsConnection connection = connections.computeIfAbsent(node, index -> new SqsConnection(nodes.get(index)));
             try {
-                SqsConnection.Response response =
+                HttpConnection.Response response =
                         connection.call(action, json, invocationId).get(ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
-                if (response.status() != 503) {
+                if (response.status() != 503 && !isOutOfDiskSpace(response)) {
                     return Json.object(response.orThrow());
                 }
             } catch (ExecutionException | TimeoutException unanswered) {
@@ -49,6 +50,10 @@ final class RetryingCaller implements AutoCloseable {
             Thread.sleep(BACKOFF_MILLIS);
         }
         throw new IllegalStateException("no node answered " + action + " " + json);
+    }
+
+    private static boolean isOutOfDiskSpace(HttpConnection.Response response) {
+        return response.body().contains("#OverLimit") && response.body().contains("disk");
     }
 
     @Override

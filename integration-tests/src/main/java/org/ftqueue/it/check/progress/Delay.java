@@ -1,0 +1,41 @@
+package org.ftqueue.it.check.progress;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.ftqueue.it.check.Verdict;
+
+/**
+ * A time for which the cluster owed something: an answer, or a true {@code /readyz}.
+ *
+ * @param from  nanoseconds on the clock of the history
+ * @param nanos how long it lasted
+ * @param what  a clause that says what was the case
+ */
+public record Delay(long from, long nanos, String what) {
+    /** The longest delay that the guarantee allows. */
+    public static final Duration BOUND = Duration.ofSeconds(10);
+
+    private static final int MOST_REASONS = 5;
+
+    /** Returns a violation that names the longest delays beyond {@link #BOUND}, if there are any. */
+    public static Verdict verdict(List<Delay> delays) {
+        return Verdict.of(longestFirst(delays)
+                .filter(delay -> delay.nanos > BOUND.toNanos())
+                .limit(MOST_REASONS)
+                .map(Delay::toString)
+                .toList());
+    }
+
+    /** Returns the delays in descending order of length. */
+    public static Stream<Delay> longestFirst(List<Delay> delays) {
+        return delays.stream().sorted(Comparator.comparingLong(Delay::nanos).reversed());
+    }
+
+    @Override
+    public String toString() {
+        return String.format(Locale.ROOT, "for %.1f s from second %.1f, %s", nanos / 1e9, from / 1e9, what);
+    }
+}
