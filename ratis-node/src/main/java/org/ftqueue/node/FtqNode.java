@@ -24,6 +24,7 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.LeaderSilence;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.StateCopies;
 import org.ftqueue.edge.binary.BinaryServer;
@@ -229,13 +230,14 @@ public final class FtqNode implements AutoCloseable {
                 .map(tls -> CertificateGuard.install(
                         tls, engine, replica, identity, known, reinstatements, timer, background, this::halt));
         this.copies = new StateCopies(directory, replica::freeze, () -> new StoreHold(chunks));
-        this.view = new NodeView(config, self, engine, replica, copies, identity, clock);
+        LeaderSilence silence = new LeaderSilence(clock, events::warning);
+        this.view = new NodeView(config, self, engine, replica, copies, identity, silence, clock);
         LeaderLinks links = new LeaderLinks(sockets, view::binaryAddress, view);
         Duration patience = Duration.ofMillis(3L * config.raft().electionTimeoutMaxMillis());
         RequestRouter router = new RequestRouter(
                 engine,
                 self.id(),
-                links,
+                silence.watch(links),
                 clock,
                 timer,
                 patience,

@@ -21,11 +21,13 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
+import org.ftqueue.edge.LeaderSilence;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.StateCopies;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.BacklogFigures;
 import org.ftqueue.observe.NodeState;
+import org.ftqueue.observe.Progress;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.RaftStatus;
@@ -39,6 +41,7 @@ final class NodeView implements NodeDirectory {
     private final RaftEngine engine;
     private final Replica replica;
     private final Supplier<NodeIdentity> identity;
+    private final LeaderSilence silence;
     private final Clock clock;
     private final StateCopies copies;
     private final long startedNanos;
@@ -52,6 +55,7 @@ final class NodeView implements NodeDirectory {
             Replica replica,
             StateCopies copies,
             Supplier<NodeIdentity> identity,
+            LeaderSilence silence,
             Clock clock) {
         this.config = config;
         this.self = self;
@@ -59,6 +63,7 @@ final class NodeView implements NodeDirectory {
         this.replica = replica;
         this.copies = copies;
         this.identity = identity;
+        this.silence = silence;
         this.clock = clock;
         this.startedNanos = clock.monotonicNanos();
     }
@@ -229,7 +234,15 @@ final class NodeView implements NodeDirectory {
                 replica.memoryFigures(),
                 engine.chunks().figures(),
                 backlogFigures(),
-                engine.progress());
+                progress());
+    }
+
+    private Progress progress() {
+        Progress raft = engine.progress();
+        return new Progress(
+                raft.diskWaitMillis(),
+                raft.stalled(),
+                raft.failure().or(() -> engine.leadership().leader().flatMap(silence::failure)));
     }
 
     private BacklogFigures backlogFigures() {
