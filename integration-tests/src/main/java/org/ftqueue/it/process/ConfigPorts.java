@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** The ports in the configuration file of a cluster, a group or a run of data centres. */
 public final class ConfigPorts {
-    private static final Pattern PORT = Pattern.compile("\\b(raft|binary|grpc|line|http|port): \\d+");
+    private static final Pattern PORT = Pattern.compile("\\b(raft|binary|grpc|line|http|sqs|port): \\d+");
 
     private ConfigPorts() {}
 

@@ -3,6 +3,10 @@ package org.ftqueue.it.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -26,6 +30,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.CausalConfig;
 import org.ftqueue.config.CausalConfigFile;
+import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
@@ -50,6 +55,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EarlierReleasesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Pattern NUMBER = Pattern.compile("\\d[\\d.,]*");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -66,9 +73,13 @@ class EarlierReleasesIT {
         return Releases.files("secured.txt").stream().map(Path::getParent);
     }
 
+    static Stream<Path> releasesWithRecords() {
+        return Releases.files("records.txt").stream().map(Path::getParent);
+    }
+
     /** Each release with the directory of each cluster that it left; a transcript has the same name. */
     static Stream<Arguments> clusters() {
-        return Stream.of("stopped", "killed", "secured")
+        return Stream.of("stopped", "killed", "secured", "records")
                 .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
     }
@@ -120,7 +131,27 @@ class EarlierReleasesIT {
         if (transcript.equals("secured")) {
             assertSameTransactions(release, directory);
         }
-        Transcript.read(release.resolve(transcript + ".txt"), files).repeat(line -> run(directory, line));
+        Transcript recorded = Transcript.read(release.resolve(transcript + ".txt"), files);
+        Transcript expected = directory.equals("restored") ? recorded.afterRestore() : recorded;
+        expected.repeat(line -> line.startsWith("AmazonSQS.") ? askSqs(directory, line) : run(directory, line));
+    }
+
+    private FtqCommand.Ended askSqs(String directory, String line) {
+        int port = ClusterConfigFile.read(files.resolve(directory).resolve("cluster.yaml"))
+                .nodes()
+                .get(0)
+                .sqsPort()
+                .orElseThrow();
+        String[] targetAndBody = line.split(" ", 2);
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
+                .header("Content-Type", "application/x-amz-json-1.0")
+                .header("X-Amz-Target", targetAndBody[0])
+                .timeout(PATIENCE)
+                .POST(HttpRequest.BodyPublishers.ofString(targetAndBody[1]))
+                .build();
+        HttpResponse<String> response =
+                HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+        return new FtqCommand.Ended(response.statusCode() == 200 ? 0 : 1, response.body(), response.body());
     }
 
     private NodeAddress node(String directory) {
@@ -259,6 +290,15 @@ class EarlierReleasesIT {
         FileTree.copy(files.resolve("secured/certs"), Files.createDirectories(files.resolve("restored/certs")));
         start("restored", "local", "--nodes 1 --tls --from " + quoted("secured.ftqb"));
         repeat(release, "secured", "restored");
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithRecords")
+    void aBackupWithChunksGroupsSchedulesAndSqsQueuesIsRestored(Path release) throws IOException {
+        unpack(release);
+        start("restored", "local", "--nodes 1 --from " + quoted("records.ftqb"));
+
+        repeat(release, "records", "restored");
     }
 
     /** The backup was made when the first cluster was stopped. */

@@ -14,14 +14,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.ftqueue.it.protocol.Json;
 
 /**
  * What {@code ftq} answered to commands, in a file that {@code integration-tests/fixtures} writes: {@code ftq> COMMAND}, and below it
  * the answer in JSON or its checksum, and the exit code if that is not 0. {@code {files}} is the directory of the files that it is about.
+ * A command {@code AmazonSQS.ACTION JSON} is a request to the SQS port.
  */
 record Transcript(List<Exchange> exchanges) {
     private static final String PROMPT = "ftq> ";
+    private static final Pattern NEW_AFTER_RESTORE =
+            Pattern.compile(",\"ids\":\\[[^]]+]|,\"ReceiptHandle\":\"[^\"]*\"");
 
     record Exchange(String command, List<String> answer) {}
 
@@ -36,6 +40,21 @@ record Transcript(List<Exchange> exchanges) {
             }
         }
         return new Transcript(exchanges);
+    }
+
+    /** Returns this without what a restore changes on purpose: the ids of new items, and the receipt handles of SQS. */
+    Transcript afterRestore() {
+        return new Transcript(exchanges.stream()
+                .filter(exchange -> !exchange.command().contains("\"ReceiptHandle\""))
+                .map(exchange -> exchange.command().contains("--request-id")
+                        ? exchange
+                        : new Exchange(
+                                exchange.command(),
+                                exchange.answer().stream()
+                                        .map(line ->
+                                                NEW_AFTER_RESTORE.matcher(line).replaceAll(""))
+                                        .toList()))
+                .toList());
     }
 
     /** Gives all commands again, and wants the same answers. Objects may have more fields now, as users were told. */
