@@ -59,7 +59,7 @@ class PythonClientIT {
     }
 
     @Test
-    void aWorkerGoesOnFromThePreviousReleaseToTheNewestLevel() throws Exception {
+    void aWorkerGoesOnFromLevelTwoToTheNewestLevel() throws Exception {
         FtqCommand released =
                 new FtqCommand(Release.V0_2_0.distribution(System.out::println), UserEnvironment.at(home), "");
         FtqCommand.Ended started = released.run("local", "start", "--nodes", "1", "--dir", cluster());

@@ -25,6 +25,7 @@ import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.ftqueue.it.upgrade.Release;
 import org.ftqueue.it.upgrade.Upgrade;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +37,17 @@ class RollingUpgradeIT {
 
     @Test
     void clientsAreToldTheTruthThroughAnUpgradeAndBack() throws Exception {
-        assertThat(Upgrade.run(Release.PREVIOUS, Tier.seed(), System.out::println))
+        assertUpgradesFrom(Release.PREVIOUS);
+    }
+
+    @Test
+    @Tag("full")
+    void anUpgradeCanSkipARelease() throws Exception {
+        assertUpgradesFrom(Release.V0_2_0);
+    }
+
+    private static void assertUpgradesFrom(Release release) throws Exception {
+        assertThat(Upgrade.run(release, Tier.seed(), System.out::println))
                 .allSatisfy(judgement ->
                         assertThat(judgement.verdict()).as(judgement.claim()).isEqualTo(new Verdict.Passed()));
     }
@@ -111,10 +122,10 @@ class RollingUpgradeIT {
 
             assertThat(current.done("access", "chat")).isEqualTo("open\n");
             assertThat(succeed(released, cluster, """
-                            chat send bob at level 3 --as bob --certificate '%1$s'
+                            chat send bob after the raise --as bob --certificate '%1$s'
                             chat read --as bob --certificate '%1$s'
                             """.formatted(bob)))
-                    .containsSubsequence("at level 2", "before the raise", "at level 3");
+                    .containsSubsequence("at level 2", "before the raise", "after the raise");
             current.done("access", "chat", "on");
             assertThat(current.run("chat", "read", "--as", "bob", "--certificate", bob)
                             .err())

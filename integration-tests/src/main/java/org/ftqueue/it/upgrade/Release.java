@@ -5,15 +5,17 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.ftqueue.api.Level;
+import org.ftqueue.it.load.work.Opcodes;
 import org.ftqueue.it.process.Distribution;
 
 /** A released version from which a cluster can be upgraded. */
 public enum Release {
     V0_1_0(Level.FIRST, "51de93657890deb06c3fef23f4ed66c9c7a2032f"),
-    V0_2_0(Level.SECOND, "362a69b1206754f21e33c694769ee92c866ee503");
+    V0_2_0(Level.SECOND, "362a69b1206754f21e33c694769ee92c866ee503"),
+    V0_3_0(Level.THIRD, "dd0d39afe771006bf6f4974988a6e140a5d7baac");
 
     /** The release before this version. */
-    public static final Release PREVIOUS = V0_2_0;
+    public static final Release PREVIOUS = V0_3_0;
 
     private final Level level;
     private final String commit;
@@ -49,6 +51,11 @@ public enum Release {
     /** Tells whether its nodes know leases, push keys and dead letters. */
     boolean hasWorkQueues() {
         return level.isAbove(Level.FIRST);
+    }
+
+    /** Returns the operations on work queues that its nodes know, if it {@linkplain #hasWorkQueues has any}. */
+    Opcodes opcodes() {
+        return level.isAtLeast(Level.THIRD) ? Opcodes.ALL : Opcodes.OF_LEVEL_2;
     }
 
     /** Returns its version. */

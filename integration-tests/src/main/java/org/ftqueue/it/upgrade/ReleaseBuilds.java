@@ -77,8 +77,8 @@ public record ReleaseBuilds(Path repository, Path kept, Consumer<String> progres
         Path log = kept.resolve(commit + ".log");
         Files.deleteIfExists(log);
         require(log, repository, "git", "archive", "--format=tar", "--output=" + archive, commit);
-        require(log, source, "tar", "-xf", archive.toString());
-        // Its tests and its formatting were judged when it was released.
+        // Its tests and its formatting were judged when it was released, and the tests may not compile on a later JDK.
+        require(log, source, "tar", "--exclude=*/src/test", "-xf", archive.toString());
         require(
                 log,
                 source,
@@ -87,6 +87,7 @@ public record ReleaseBuilds(Path repository, Path kept, Consumer<String> progres
                 "-ntp",
                 "-DskipTests",
                 "-Dspotless.check.skip",
+                "-Djdeb.skip",
                 "-pl",
                 "shell",
                 "-am",

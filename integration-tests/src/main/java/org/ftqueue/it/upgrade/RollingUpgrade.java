@@ -32,7 +32,6 @@ import org.ftqueue.it.load.RecordingClient;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.load.chat.ChatCrowd;
 import org.ftqueue.it.load.chat.ChatRecorder;
-import org.ftqueue.it.load.work.Opcodes;
 import org.ftqueue.it.load.work.WorkDrain;
 import org.ftqueue.it.load.work.WorkLoad;
 import org.ftqueue.it.load.work.WorkRecorder;
@@ -113,8 +112,7 @@ final class RollingUpgrade implements AutoCloseable {
         try (Load load = Load.start(workload(random.nextLong()), options, recorder);
                 ChatCrowd crowd = ChatCrowd.of(USERS, cluster.addresses(), options, chatRecorder, random.split());
                 WorkLoad work = from.hasWorkQueues()
-                        ? WorkLoad.start(
-                                WORKERS, Opcodes.OF_LEVEL_2, options, workRecorder, recorder, random.nextLong())
+                        ? WorkLoad.start(WORKERS, from.opcodes(), options, workRecorder, recorder, random.nextLong())
                         : null) {
             commands.run(current);
             besideAnApplication(this::replaceOneByOne);
