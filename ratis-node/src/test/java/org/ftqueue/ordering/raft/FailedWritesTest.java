@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
@@ -17,9 +18,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
+import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
+import org.ftqueue.ordering.raft.rpc.RaftMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +113,30 @@ class FailedWritesTest {
         }
     }
 
+    /** Such a node is a candidate without an election, and nothing but a leader or a vote makes it a follower. */
+    @Test
+    void aNodeOutsideItsMembersStoresItsTermLater() throws Exception {
+        try (TestServer leaving = server(RaftConfig.DEFAULT, TestServer.SOON_MILLIS)) {
+            PlayedPeers peers = new PlayedPeers(leaving.division(), true);
+            Callable<Boolean> timedOut = leaving.division().getInfo()::isCandidate;
+            await().ignoreExceptions()
+                    .until(() -> peers.append("n2", 5, null, PlayedPeers.configuration(5, 0, "n2 n3"))
+                                    .get()
+                            == AppendResult.SUCCESS);
+            Callable<AppendResult> nextTerm =
+                    () -> peers.append("n3", 6, TermIndex.valueOf(5, 0), PlayedPeers.entry(6, 1))
+                            .get();
+            failWrites(root(leaving), VOTE);
+            assertThatThrownBy(nextTerm::call).hasMessageContaining("raft-meta.tmp");
+            await().until(timedOut);
+            allowWrites();
+
+            RaftMetadata.storeTerm(leaving.division());
+
+            assertThat(nextTerm.call()).isEqualTo(AppendResult.SUCCESS);
+        }
+    }
+
     @Test
     void aSnapshotIsNotInstalledWithoutItsMembers() throws Exception {
         try (TestServer follower = follower()) {
@@ -156,15 +183,13 @@ class FailedWritesTest {
     }
 
     private TestServer follower() throws IOException {
+        return server(TestServer.patient(1, false), TestServer.NEVER_MILLIS);
+    }
+
+    private TestServer server(RaftConfig config, int electionMillis) throws IOException {
         List<NodeConfig> nodes =
                 Stream.of("n1", "n2", "n3").map(TestServer::node).toList();
-        return TestServer.start(
-                TestServer.patient(1, false),
-                nodes.get(0),
-                nodes,
-                data,
-                new SnapshotMachine(),
-                TestServer.NEVER_MILLIS);
+        return TestServer.start(config, nodes.get(0), nodes, data, new SnapshotMachine(), electionMillis);
     }
 
     private static Path root(TestServer server) throws IOException {

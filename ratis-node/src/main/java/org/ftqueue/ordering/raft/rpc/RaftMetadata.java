@@ -19,14 +19,16 @@ public final class RaftMetadata {
     }
 
     /**
-     * Writes a follower's term if Ratis has failed to, since Ratis does not try again. The node has given no vote in that term: it
+     * Writes the node's term if Ratis has failed to, since Ratis does not try again. The node has given no vote in that term: it
      * neither grants nor requests one before the write succeeds. Takes the division's monitor.
      */
     public static void storeTerm(RaftServer.Division division) throws IOException {
         synchronized (division) {
             long term = division.getInfo().getCurrentTerm();
-            if (division.getInfo().isFollower()
-                    && division.getRaftLog().loadMetadata().getTerm() < term) {
+            // A node outside its own configuration is a candidate without an election.
+            boolean nobodyWrites = division.getInfo().isFollower()
+                    || (division.getInfo().isCandidate() && ElectionThreads.count(division) == 0);
+            if (nobodyWrites && division.getRaftLog().loadMetadata().getTerm() < term) {
                 division.getRaftLog().persistMetadata(RaftStorageMetadata.valueOf(term, null));
             }
         }
