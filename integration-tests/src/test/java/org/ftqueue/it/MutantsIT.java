@@ -28,9 +28,14 @@ class MutantsIT {
 
     /** How the claim that must be broken begins, for mutants that give no wrong answer. */
     private static final Map<Mutant, String> CLAIMS = Map.of(
-            Mutant.LEADS_ON_HUNG_DISK, "While a majority was healthy",
-            Mutant.STAYS_CANDIDATE, "While a majority was healthy",
-            Mutant.REFUSES_EMPTY_VOTE, "No node exited");
+            Mutant.LEADS_ON_HUNG_DISK,
+            "While a majority was healthy",
+            Mutant.STAYS_CANDIDATE,
+            "While a majority was healthy",
+            Mutant.SWAPS_IN_ONE_STEP,
+            "No node exited",
+            Mutant.REFUSES_EMPTY_VOTE,
+            "No node exited");
 
     static Stream<Mutant> withoutDisks() {
         return sized(QUICK.stream(), Arrays.stream(Mutant.values()).filter(mutant -> !needsDisks(mutant)));

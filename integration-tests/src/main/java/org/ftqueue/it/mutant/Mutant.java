@@ -271,6 +271,14 @@ public enum Mutant {
             List.of(FaultKind.FLIP_CHUNKS, FaultKind.FLIP_CHUNKS),
             new Patch("ordering/raft/chunk/LocalReads.java", "if (!name.matches(bytes)) {", "if (bytes == null) {")),
 
+    SWAPS_IN_ONE_STEP(
+            "a replacement adds one node and removes another in the same change",
+            List.of(FaultKind.LOSE_DISK),
+            new Patch(
+                    "ordering/raft/GroupChanges.java",
+                    "steps.next(now.members(), raft.heard(patienceMillis));",
+                    "steps.change();")),
+
     LEADS_ON_HUNG_DISK(
             "a leader whose disk hangs does not hand over",
             List.of(FaultKind.HANG_DISK),
