@@ -3,6 +3,7 @@ package org.ftqueue.edge.http;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 
@@ -172,7 +173,11 @@ final class HttpConnection implements Connection.Handler {
             if (connection.thread().isCurrent()) {
                 answered(response, withoutBody);
             } else {
-                connection.thread().execute(() -> answered(response, withoutBody));
+                try {
+                    connection.thread().execute(() -> answered(response, withoutBody));
+                } catch (RejectedExecutionException threadEnded) {
+                    // The node has stopped, and the connection is closed.
+                }
             }
         });
     }

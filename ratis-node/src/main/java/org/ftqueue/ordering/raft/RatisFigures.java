@@ -26,7 +26,8 @@ final class RatisFigures {
     /** Any thread. */
     static RaftFigures of(RaftServer server, RaftGroupId group) {
         try {
-            return of(server.getDivision(group));
+            RaftServer.Division division = server.getDivision(group);
+            return division.getInfo().isAlive() ? of(division) : RaftFigures.NONE;
         } catch (IOException | IllegalStateException e) {
             // A division that is closed, or closes while we look, may be gone or refuse to speak of its log.
             return RaftFigures.NONE;
