@@ -158,7 +158,7 @@ class BacklogBetweenNodesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @SuppressWarnings("try") // The socket only has to be there.
-    void overTlsANewNodeGetsTheBacklogBeforeItReplacesASilentMember(boolean throughGrpc) throws Exception {
+    void overTlsANewNodeGetsTheBacklogBeforeItJoinsBesideASilentMember(boolean throughGrpc) throws Exception {
         try (SecuredNodes cluster = new SecuredNodes(data, 3, throughGrpc)) {
             cluster.spillBeyond(ITEM_MEMORY_KIBIBYTES);
             for (NodeId id : cluster.ids()) {

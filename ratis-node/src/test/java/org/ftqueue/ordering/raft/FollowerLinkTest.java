@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
@@ -76,9 +78,11 @@ class FollowerLinkTest {
         assertThat(before).hasSize(1);
         failing.set(true);
 
-        assertThat(leader.write("after").get()).isTrue();
+        // The appender may have asked already before it sends this entry, so it can fail after the commit.
+        assertThat(leader.write("during").get()).isTrue();
+        Awaitility.await("the failure").atMost(Duration.ofSeconds(30)).untilFalse(failing);
 
-        assertThat(failing).as("nothing has failed").isFalse();
+        assertThat(leader.write("after").get()).isTrue();
         assertThat(appenders()).isEqualTo(before);
     }
 
