@@ -56,6 +56,27 @@ class GroupsAndRatesIT {
     }
 
     @Test
+    void theVisibilityTimeoutIsSetAloneOrWithOtherSettings() {
+        done("queue create hidden");
+        assertThat(done("queue show hidden -o json")).contains("\"visibilityTimeoutMillis\":30000");
+        assertThat(done("queue show hidden -o table")).doesNotContain("visibility");
+
+        done("queue set hidden --visibility-timeout 30m");
+        assertThat(done("queue show hidden -o table")).contains("visibility", "30 min");
+        assertThat(done("queue show hidden -o json")).contains("\"maxDeliveries\":20");
+
+        done("queue set hidden --visibility-timeout 90 --max-deliveries 3 --max-leased 2");
+        assertThat(done("queue show hidden -o json"))
+                .contains("\"visibilityTimeoutMillis\":90000", "\"maxDeliveries\":3", "\"maxLeased\":2");
+        for (String wrong : List.of("13h", "1500ms")) {
+            assertThat(DESK.inProcess()
+                            .run("queue", "set", "hidden", "--visibility-timeout", wrong)
+                            .err())
+                    .contains("whole seconds from 0s to 12h");
+        }
+    }
+
+    @Test
     void aRateDoesNotEndAWorkerThatRunsUntilItsQueuesAreEmpty() {
 
         done("queue create idle");

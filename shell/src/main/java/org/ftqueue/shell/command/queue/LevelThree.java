@@ -91,7 +91,7 @@ public final class LevelThree {
     }
 
     /** A queue with its settings, which are the defaults below level 3. */
-    record Described(QueueDetails details, Operations.Done done) {}
+    record Described(QueueDetails details, Operations.Done done, boolean atLevelThree) {}
 
     /** Reads one queue; {@code read} runs a query. */
     static Described describe(QueueRef queue, Function<Query, Operations.Done> read) {
@@ -102,7 +102,8 @@ public final class LevelThree {
                 either.newer()
                         ? QueueOps.DESCRIBE.decodeReply(done.applied().reply())
                         : Replies.details(done.applied()),
-                done);
+                done,
+                either.newer());
     }
 
     /** Reads every queue that the caller may list. */

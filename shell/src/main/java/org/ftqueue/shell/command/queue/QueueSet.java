@@ -1,10 +1,12 @@
 package org.ftqueue.shell.command.queue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Option;
         description = {
             "Set a queue's delivery limit, dead-letter queue, size limits and rate limits.",
             "After its last delivery, an item moves to the dead-letter queue, which is created on demand.",
-            "Needs a cluster at level 2 ('ftq cluster upgrade'); limits and --drop-expired need level 3."
+            "Needs a cluster at level 3 ('ftq cluster upgrade'); level 2 for --max-deliveries and --dead-letters."
         },
         footer = {
             "",
@@ -39,6 +41,7 @@ import picocli.CommandLine.Option;
             "  ftq queue set jobs --max-deliveries none      retry forever",
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
+            "  ftq queue set celery --visibility-timeout 30m",
             "  ftq queue set mail --rate none --max-leased none      remove both limits"
         })
 final class QueueSet extends ShellCommand implements DashedWords {
@@ -100,14 +103,22 @@ final class QueueSet extends ShellCommand implements DashedWords {
                     "Concurrency limit: maximum number of leased items across all workers; 0 or none for no limit.")
     private @Nullable Long maxLeased;
 
+    @Option(
+            names = "--visibility-timeout",
+            paramLabel = "DURATION",
+            description =
+                    "Lease for SQS programs that name none in a receive, up to 12h (default for a new queue: 30s).")
+    private @Nullable Duration visibilityTimeout;
+
     @Override
     protected ExitCode run(Invocation shell) {
         boolean setsOptions = maxDeliveries != null || deadLetters != null;
         boolean setsSettings =
                 dropExpired || keepExpired || maxItems != null || maxBytes != null || rate != null || maxLeased != null;
-        if (!setsOptions && !setsSettings) {
-            throw Failure.usage("set what? --max-deliveries N, --dead-letters LABEL, --max-items N, --max-bytes N,"
-                    + " --rate 100/s, --max-leased N or --drop-expired; 'ftq queue show' shows the settings");
+        if (!setsOptions && !setsSettings && visibilityTimeout == null) {
+            throw Failure.usage(
+                    "set what? --max-deliveries N, --dead-letters LABEL, --max-items N, --max-bytes N,"
+                            + " --rate 100/s, --max-leased N, --visibility-timeout 5m or --drop-expired; 'ftq queue show' shows the settings");
         }
         if (dropExpired && keepExpired) {
             throw Failure.usage("--drop-expired and --keep-expired are given; use one of them");
@@ -118,9 +129,15 @@ final class QueueSet extends ShellCommand implements DashedWords {
         OptionalInt newMaxLeased = smallLimit("--max-leased", maxLeased, QueueCommand.MAX_UNREADY);
         OptionalLong newMaxItems = limit("--max-items", maxItems, Long.MAX_VALUE);
         OptionalLong newMaxBytes = limit("--max-bytes", maxBytes, Long.MAX_VALUE);
+        Optional<VisibilityTimeout> wanted =
+                Optional.ofNullable(visibilityTimeout).map(VisibilityTimeout::of);
         var queue = argument.queue();
         Operations operations = new Operations(shell);
-        QueueDetails now = LevelThree.describe(queue, operations::readNow).details();
+        LevelThree.Described described = LevelThree.describe(queue, operations::readNow);
+        QueueDetails now = described.details();
+        Label label = now.summary().label();
+        VisibilityTimeout before = VisibilityTimeout.read(described, operations::readNow);
+        VisibilityTimeout visibility = wanted.orElse(before);
         QueueOptions old = now.options();
         QueueOptions options = Invocation.checked(() -> new QueueOptions(
                 newMaxDeliveries.orElse(old.maxDeliveries()),
@@ -133,15 +150,20 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 newMaxBytes,
                 newRate,
                 newMaxLeased));
-        var done = LevelThree.required(
-                () -> operations.change(setsSettings ? changes : new QueueCommand.SetOptions(queue, options)));
+        QueueCommand command = setsSettings
+                ? changes
+                : setsOptions ? new QueueCommand.SetOptions(queue, options) : visibility.commandFor(label);
+        Supplier<Operations.Done> change = () -> LevelThree.required(() -> operations.change(command));
+        var done = (setsSettings || setsOptions) && !visibility.equals(before)
+                ? visibility.setBefore(change, label, operations)
+                : change.get();
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("maxDeliveries", Cell.Limit.onDeliveries(options.maxDeliveries())),
-                Field.notPlain(
-                        "deadLetters", options.deadLettersOf(now.summary().label())),
+                Field.notPlain("deadLetters", options.deadLettersOf(label)),
                 done.position(),
                 done.requestId()));
         fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings())));
+        fields.add(visibility.field());
         return operations.print(done, Result.one(fields));
     }
 

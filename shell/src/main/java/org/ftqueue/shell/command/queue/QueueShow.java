@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
             "back. Workers hold leased items, delayed items become ready later, dead items are in the",
             "dead-letter queue. 'Waiting' counts the consumers that wait at the answering node, usually the",
             "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
-            "A table shows a pause and the limits of 'ftq queue set' only if there are any.",
+            "A table shows a pause, limits and the visibility timeout for SQS only if they were set.",
             "Plain output has the first seven columns, separated by tabs.",
             "Needs a cluster at level 2 ('ftq cluster upgrade')."
         },
@@ -69,6 +69,8 @@ final class QueueShow extends ShellCommand implements DashedWords {
         }
         fields.add(described.done().position());
         fields.addAll(SettingsColumns.fields(details.settings()));
+        fields.add(VisibilityTimeout.read(described, query -> operations.read(query, read.stale()))
+                .field());
         return shell.print(Result.one(fields));
     }
 }

@@ -1,0 +1,83 @@
+package org.ftqueue.shell.command.queue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.SqsAttribute;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.shell.environment.Durations;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.render.Cell;
+import org.ftqueue.shell.render.Column;
+import org.ftqueue.shell.render.Field;
+import org.ftqueue.wire.queue.SqsOps;
+
+/**
+ * The lease of an SQS receive that names none. It is stored among the queue's SQS attributes, so it has its own requests.
+ *
+ * @param seconds as the attribute is stored; empty for the default
+ */
+record VisibilityTimeout(String seconds) {
+    private static final SqsAttribute ATTRIBUTE = SqsAttribute.VISIBILITY_TIMEOUT;
+    private static final VisibilityTimeout DEFAULT = new VisibilityTimeout("");
+
+    /** @throws Failure if SQS has no such timeout */
+    static VisibilityTimeout of(Duration typed) {
+        if (typed.toMillisPart() != 0 || typed.toSeconds() > SqsCommands.MAX_VISIBILITY_SECONDS) {
+            throw Failure.usage("--visibility-timeout is whole seconds from 0s to 12h, not " + Durations.format(typed));
+        }
+        return new VisibilityTimeout(Long.toString(typed.toSeconds()));
+    }
+
+    /** Reads that of a queue; {@code read} runs a query. Below level 3 it is the default. */
+    static VisibilityTimeout read(LevelThree.Described queue, Function<Query, Operations.Done> read) {
+        if (!queue.atLevelThree()) {
+            return DEFAULT;
+        }
+        Operations.Done done =
+                read.apply(new SqsCommands.SqsDescribe(queue.details().summary().label()));
+        Map<String, String> stored =
+                SqsOps.DESCRIBE.decodeReply(done.applied().reply()).definition().attributes();
+        return new VisibilityTimeout(stored.getOrDefault(ATTRIBUTE.title(), ""));
+    }
+
+    /** Returns the command that sets it and nothing else. */
+    QueueCommand commandFor(Label queue) {
+        return new SqsCommands.SqsSetQueue(
+                queue, "", false, Map.of(ATTRIBUTE.title(), seconds), Optional.empty(), Map.of(), List.of());
+    }
+
+    /** Sets it, then runs a second change. Only the second can be asked about with {@code --request-id}. */
+    Operations.Done setBefore(Supplier<Operations.Done> second, Label queue, Operations operations) {
+        try {
+            LevelThree.required(() -> operations.changeAnew(commandFor(queue)));
+        } catch (Failure failure) {
+            throw failure.code() == ExitCode.REJECTED || failure.request().isEmpty()
+                    ? failure
+                    : new Failure(
+                            failure.code(),
+                            "the visibility timeout may have been set, the other settings were not; run the command again");
+        }
+        try {
+            return second.get();
+        } catch (Failure failure) {
+            throw failure.because("the visibility timeout was set; the other settings: " + failure.getMessage());
+        }
+    }
+
+    /** Returns its column, which a table has only if it was set. */
+    Field field() {
+        String name = "visibilityTimeoutMillis";
+        Column column = seconds.isEmpty() ? Column.onlyData(name) : Column.notPlain(name);
+        long millis = Long.parseLong(seconds.isEmpty() ? ATTRIBUTE.in(Map.of()) : seconds) * 1_000;
+        return new Field(column.titled("visibility").rank(1), new Cell.Millis(millis));
+    }
+}
