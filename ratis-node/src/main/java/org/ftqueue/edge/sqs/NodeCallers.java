@@ -62,7 +62,10 @@ public final class NodeCallers implements SqsCallers {
             return CompletableFuture.failedFuture(refusal(
                     connection,
                     new RejectedException(
-                            Reason.ACCESS_DENIED, ShownKey.MISSING + "; set AWS_SESSION_TOKEN to the key")));
+                            Reason.ACCESS_DENIED,
+                            ShownKey.MISSING
+                                    + "; send it as the session token. A program with AWS keys in its own configuration ignores"
+                                    + " AWS_SESSION_TOKEN: remove those keys, or use 'ftq sqs gateway'")));
         }
         return CompletableFuture.completedFuture(
                 Origin.of(connection.caller(), "").identity());

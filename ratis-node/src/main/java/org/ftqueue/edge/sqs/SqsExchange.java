@@ -21,6 +21,7 @@ import org.ftqueue.tls.Caller;
 final class SqsExchange {
     private static final String CREDENTIAL = "Credential=";
     private static final int MAX_HOST_CHARS = 261;
+    private static final int MAX_TRACE_CHARS = 512;
     private static final int FIELD_HEAP_BYTES = 64;
     private static final long OUTPUT_CHECK_MILLIS = 50;
 
@@ -96,11 +97,16 @@ final class SqsExchange {
         // The second name is that of the SDK for PHP.
         String invocation = parameters.counted(
                 request.fields().getOrDefault("amz-sdk-invocation-id", request.field("aws-sdk-invocation-id")));
+        // Proxies add this header too, so a long one must not fail the request.
+        Optional<String> trace = Optional.of(request.field("x-amzn-trace-id"))
+                .filter(header -> !header.isEmpty() && header.length() <= MAX_TRACE_CHARS)
+                .map(parameters::counted);
         hold(parameters.heapBytes());
         return new SqsRequest(
                 parameters.action(),
                 parameters.values(),
                 Optional.of(invocation).filter(id -> !id.isEmpty()),
+                trace,
                 port.config().url().orElseGet(() -> endpoint(request)),
                 port.config().region(),
                 Origin.of(connection).address(),

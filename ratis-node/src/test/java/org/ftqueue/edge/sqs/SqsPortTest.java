@@ -102,7 +102,8 @@ class SqsPortTest {
     @Test
     void aChunkedRequestAfterContinueReachesTheActionAndTheConnectionStays() {
         Peer peer = new Peer(
-                JSON + "Amz-Sdk-Invocation-Id: i\r\nExpect: 100-continue\r\nTransfer-Encoding: chunked\r\n\r\n");
+                JSON
+                        + "Amz-Sdk-Invocation-Id: i\r\nX-Amzn-Trace-Id: Root=1\r\nExpect: 100-continue\r\nTransfer-Encoding: chunked\r\n\r\n");
         peer.write("3\r\n{\"a\r\n4\r\n\":1}\r\n0\r\n\r\n");
         results.get(0).complete(Map.of());
 
@@ -111,6 +112,7 @@ class SqsPortTest {
                         "ReceiveMessage",
                         Map.of("a", "1"),
                         Optional.of("i"),
+                        Optional.of("Root=1"),
                         "http://q.example:1",
                         "us-east-1",
                         "127.0.0.1:40000",

@@ -24,7 +24,7 @@ import org.ftqueue.api.SqsReplies.Status;
 
 /**
  * An action that exists for one entry and for a batch. The valid entries of a batch go to the cluster as one command, and each entry
- * fails alone.
+ * fails alone, unless its error {@linkplain SqsException#failsBatch fails the batch}.
  *
  * @param parse   checks one entry; may throw {@link SqsException}
  * @param execute returns one result for each entry
@@ -50,7 +50,7 @@ record Entries<E, R>(
                 valid.add(parse.apply(entry));
                 ids.add(entry.text("Id"));
             } catch (SqsException e) {
-                if (e.error() == SqsError.BATCH_TOO_LONG) {
+                if (e.failsBatch()) {
                     throw e;
                 }
                 failed.add(failure(entry.text("Id"), e));
@@ -69,7 +69,12 @@ record Entries<E, R>(
                     failed.add(failure(ids.get(i), e));
                 }
             }
-            return Map.of("Successful", successful, "Failed", failed);
+            // Programs test whether the field Failed exists.
+            Map<String, Object> lists = new LinkedHashMap<>();
+            lists.put("Successful", successful);
+            lists.put("Failed", failed);
+            lists.values().removeIf(List.of()::equals);
+            return lists;
         });
     }
 

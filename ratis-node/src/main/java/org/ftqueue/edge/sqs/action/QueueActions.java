@@ -73,7 +73,10 @@ record QueueActions(Call call) {
             Map<String, String> tags,
             List<String> untagged) {
         String fifo = attributes.get(FIFO);
-        if (fifo != null && !fifo.equalsIgnoreCase(Boolean.toString(QueueNames.isFifo(queue)))) {
+        if (Boolean.parseBoolean(fifo) && !QueueNames.isFifo(queue)) {
+            throw INVALID_ATTRIBUTE_NAME.because(
+                    "a standard queue has no attribute FifoQueue; the name of a FIFO queue ends in .fifo");
+        } else if (fifo != null && !fifo.equalsIgnoreCase(Boolean.toString(QueueNames.isFifo(queue)))) {
             throw (create ? INVALID_PARAMETER : INVALID_ATTRIBUTE_VALUE)
                     .because("FifoQueue must be true if, and only if, the name of the queue ends in .fifo");
         }

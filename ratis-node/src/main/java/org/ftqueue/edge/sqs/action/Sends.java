@@ -14,10 +14,12 @@ import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.Message;
 import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsReplies.Receipt;
+import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.wire.queue.SqsOps;
 
 /** {@code SendMessage} and {@code SendMessageBatch}. */
@@ -33,12 +35,17 @@ final class Sends {
         Label queue = call.queue();
         boolean fifo = QueueNames.isFifo(queue);
         return new Entries<Outgoing, Result>(
-                entry -> parse(entry, fifo, call.request().action().endsWith("Batch")),
+                entry -> parse(entry, fifo, call.request()),
                 entries -> send(call, queue, entries),
                 (entry, result) -> answer(entry, result, fifo));
     }
 
-    private static Outgoing parse(Parameters entry, boolean fifo, boolean batch) {
+    private static Outgoing parse(Parameters entry, boolean fifo, SqsRequest request) {
+        if (fifo && entry.text("MessageGroupId").isEmpty()) {
+            throw SqsError.MISSING_PARAMETER
+                    .because("each message to a FIFO queue must have the parameter MessageGroupId")
+                    .forWholeBatch();
+        }
         String text = entry.required("MessageBody");
         if (!Parameters.isAllowed(text)) {
             throw INVALID_MESSAGE_CONTENTS.because(
@@ -49,10 +56,13 @@ final class Sends {
         int size = body.length
                 + attributes.stream().mapToInt(MessageAttribute::size).sum();
         if (size > Item.MAX_BYTES) {
-            throw (batch ? BATCH_TOO_LONG : INVALID_PARAMETER)
+            throw (request.action().endsWith("Batch") ? BATCH_TOO_LONG : INVALID_PARAMETER)
                     .because("a message or a batch has at most " + Item.MAX_BYTES + " bytes, not " + size);
         }
         Map<String, String> stored = MessageAttribute.stored(attributes);
+        request.traceHeader()
+                .filter(Parameters::isAllowed)
+                .ifPresent(trace -> stored.put(MessageAttribute.TRACE, trace));
         Map<String, Object> checksums = new LinkedHashMap<>();
         checksums.put("MD5OfMessageBody", Checksums.hex("MD5", body));
         if (!attributes.isEmpty()) {
@@ -96,7 +106,7 @@ final class Sends {
     }
 
     private static Message ofFifo(Parameters entry, byte[] body, Map<String, String> stored, int size) {
-        entry.required("MessageGroupId");
+
         if (delay(entry) > 0) {
             throw INVALID_PARAMETER.because(
                     "a message to a FIFO queue cannot have DelaySeconds; set that attribute on the queue");
@@ -121,10 +131,31 @@ final class Sends {
                         queue,
                         call.token(),
                         entries.stream().map(Outgoing::message).toList()));
-        return call.submit(SqsOps.SEND, send)
-                .thenApply(stored -> stored.receipts().stream()
-                        .map(receipt -> new Result(stored.salt(), receipt))
-                        .toList());
+        return requireDeduplicationIds(call, send)
+                .thenCompose(checked -> call.submit(SqsOps.SEND, send))
+                .thenApply(stored -> {
+                    if (stored.receipts().stream()
+                            .allMatch(receipt -> receipt.status() == Status.NO_DEDUPLICATION_ID)) {
+                        Entries.requireDone(Status.NO_DEDUPLICATION_ID);
+                    }
+                    return stored.receipts().stream()
+                            .map(receipt -> new Result(stored.salt(), receipt))
+                            .toList();
+                });
+    }
+
+    /** Fails for a batch of which the cluster would store only the messages with an id. Other batches cost no query. */
+    private static CompletableFuture<Void> requireDeduplicationIds(Call call, SqsSend send) {
+        long lacking = send.messages().stream().filter(Message::idFromContent).count();
+        if (lacking == 0 || lacking == send.messages().size()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return call.describe(send.queue()).thenAccept(queue -> {
+            if (!Boolean.parseBoolean(SqsAttribute.CONTENT_BASED_DEDUPLICATION.in(
+                    queue.definition().attributes()))) {
+                Entries.requireDone(Status.NO_DEDUPLICATION_ID);
+            }
+        });
     }
 
     private static Map<String, Object> answer(Outgoing entry, Result result, boolean fifo) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * @param parameters   in the shape of the JSON encoding, whichever encoding was used. A value is a {@code String} (also for numbers,
  *                     booleans and base64), or a {@code List} or {@code Map} of such values; never null
  * @param invocationId the id that an SDK repeats in each retry
+ * @param traceHeader  the HTTP header {@code X-Amzn-Trace-Id}, which may differ in a retry
  * @param endpoint     the beginning of queue URLs, such as {@code https://queues.example.com:7601}
  * @param region       the region in ARNs
  * @param peer         the caller's address, which is shown as the holder of the items that it receives
@@ -20,6 +21,7 @@ public record SqsRequest(
         String action,
         Map<String, Object> parameters,
         Optional<String> invocationId,
+        Optional<String> traceHeader,
         String endpoint,
         String region,
         String peer,

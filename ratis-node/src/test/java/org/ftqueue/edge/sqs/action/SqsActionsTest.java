@@ -1,6 +1,7 @@
 package org.ftqueue.edge.sqs.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ class SqsActionsTest implements SqsBackend {
     private final QueueStateMachine machine = new QueueStateMachine(Ignored.CHANGES);
     private CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private Optional<String> invocationId = Optional.empty();
+    private Optional<String> traceHeader = Optional.empty();
 
     @BeforeEach
     void create() {
@@ -64,7 +66,9 @@ class SqsActionsTest implements SqsBackend {
     private Parameters ask(String action, Map<String, Object> parameters) {
         abandoned = new CompletableFuture<>();
         return new Parameters(SqsActions.answer(
-                        new SqsRequest(action, parameters, invocationId, "http://h", "r", "peer", abandoned), this)
+                        new SqsRequest(
+                                action, parameters, invocationId, traceHeader, "http://h", "r", "peer", abandoned),
+                        this)
                 .join());
     }
 
@@ -90,6 +94,58 @@ class SqsActionsTest implements SqsBackend {
         ask("SendMessage", Map.of("QueueUrl", "http://n2/0/q", "MessageBody", "a"));
         ask("SendMessage", Map.of("QueueUrl", "http://n1/0/q", "MessageBody", "b"));
         assertThat(receive()).extracting(message -> message.text("Body")).containsExactly("a", "b");
+    }
+
+    @Test
+    void theTraceHeaderIsStoredUnlessTheMessageHasOneAndMayDifferInARetry() {
+        invocationId = Optional.of("same");
+        Map<String, Object> own = Map.of("AWSTraceHeader", Map.of("DataType", "String", "StringValue", "own"));
+        List<Object> entries = List.of(
+                Map.of("Id", "a", "MessageBody", "a"),
+                Map.of("Id", "b", "MessageBody", "b", "MessageSystemAttributes", own));
+        for (String header : List.of("first", "retry")) {
+            traceHeader = Optional.of(header);
+            ask("SendMessageBatch", Map.of("QueueUrl", "q", "Entries", entries));
+        }
+        assertThat(receive())
+                .extracting(message -> message.object("Attributes").text("AWSTraceHeader"))
+                .containsExactly("first", "own");
+    }
+
+    @Test
+    void theAnswerToABatchHasNoEmptyList() {
+        Map<String, Object> batch = Map.of("QueueUrl", "q", "Entries", List.of(Map.of("Id", "a", "MessageBody", "a")));
+        assertThat(ask("SendMessageBatch", batch).names()).containsExactly("Successful");
+        assertThat(ask("DeleteMessageBatch", batch).names()).containsExactly("Failed");
+    }
+
+    private void assertFails(SqsError error, String action, Map<String, Object> parameters) {
+        assertThatThrownBy(() -> ask(action, parameters))
+                .cause()
+                .isInstanceOfSatisfying(
+                        SqsException.class, e -> assertThat(e.error()).isEqualTo(error));
+    }
+
+    @Test
+    void aFifoBatchFailsAsAWholeIfAnEntryLacksItsGroupOrItsDeduplicationId() {
+        Map<String, String> good =
+                Map.of("Id", "a", "MessageBody", "a", "MessageGroupId", "g", "MessageDeduplicationId", "a");
+        Map<String, String> noGroup = Map.of("Id", "b", "MessageBody", "b", "MessageDeduplicationId", "b");
+        Map<String, String> noId = Map.of("Id", "b", "MessageBody", "b", "MessageGroupId", "g");
+        Map<String, Object> mixed = Map.of("QueueUrl", "q.fifo", "Entries", List.of(good, noId));
+        assertFails(
+                SqsError.MISSING_PARAMETER,
+                "SendMessageBatch",
+                Map.of("QueueUrl", "q.fifo", "Entries", List.of(good, noGroup)));
+        assertFails(
+                SqsError.INVALID_PARAMETER, "SendMessageBatch", Map.of("QueueUrl", "q.fifo", "Entries", List.of(noId)));
+        assertFails(SqsError.INVALID_PARAMETER, "SendMessageBatch", mixed);
+        assertThat(machine.itemCount()).isZero();
+
+        ask(
+                "SetQueueAttributes",
+                Map.of("QueueUrl", "q.fifo", "Attributes", Map.of("ContentBasedDeduplication", "true")));
+        assertThat(ask("SendMessageBatch", mixed).objects("Successful")).hasSize(2);
     }
 
     @Test
