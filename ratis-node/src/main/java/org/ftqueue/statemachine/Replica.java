@@ -38,8 +38,9 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine;
-import org.ftqueue.statemachine.queue.QueueCounts;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.view.QueueCounts;
 
 /**
  * This node's copy of the replicated state, shared between the thread that applies entries and those that look at it.
@@ -101,7 +102,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         this.background = background;
         this.traffic = new TrafficMeter(nanos, this::waitingFor, this::waiting);
         this.queues = new QueueStateMachine(
-                new QueueStateMachine.Changes() {
+                new QueueChanges() {
                     @Override
                     public void itemsArrived(int queueId) {
                         waiters.changed(queueId);

@@ -6,8 +6,8 @@ import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import org.ftqueue.api.QueueTraffic;
-import org.ftqueue.statemachine.queue.QueueCounts;
-import org.ftqueue.statemachine.queue.Traffic;
+import org.ftqueue.statemachine.queue.view.QueueCounts;
+import org.ftqueue.statemachine.queue.view.Traffic;
 
 /**
  * How fast items come to queues and leave them: their counts now, against those of the mark before the last one. A push or a pop

@@ -18,7 +18,7 @@ import org.ftqueue.statemachine.chat.Unheard;
 import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.statemachine.queue.Ignored;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
-import org.ftqueue.statemachine.queue.Traffic;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**

@@ -32,7 +32,7 @@ import org.ftqueue.statemachine.chat.Unheard;
 import org.ftqueue.statemachine.queue.Ignored;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.RandomCommands;
-import org.ftqueue.statemachine.queue.Traffic;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.Founding;

@@ -26,6 +26,7 @@ class ProtocolDocumentTest {
             "wire.",
             "statemachine.",
             "statemachine.queue.",
+            "statemachine.queue.view.",
             "statemachine.chat.",
             "env.",
             "edge.",

@@ -14,6 +14,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.wire.queue.QueueOps;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -101,7 +102,7 @@ public class ApplySpeed {
 
     @Setup
     public void fill() {
-        queues = new QueueStateMachine(new QueueStateMachine.Changes() {
+        queues = new QueueStateMachine(new QueueChanges() {
             @Override
             public void itemsArrived(int queueId) {}
 

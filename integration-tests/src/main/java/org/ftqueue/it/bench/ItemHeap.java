@@ -16,6 +16,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
@@ -67,7 +68,7 @@ public final class ItemHeap {
     public static final class OneQueue {
         private static final long NANOS_BETWEEN_PUSHES = TimeUnit.MICROSECONDS.toNanos(100);
 
-        private final QueueStateMachine queues = new QueueStateMachine(new QueueStateMachine.Changes() {
+        private final QueueStateMachine queues = new QueueStateMachine(new QueueChanges() {
             @Override
             public void itemsArrived(int queueId) {}
 

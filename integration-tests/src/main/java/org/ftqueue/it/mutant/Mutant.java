@@ -125,7 +125,7 @@ public enum Mutant {
             "items that are taken together come in the order of their addresses in memory",
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/Result.java",
+                    "statemachine/queue/command/Result.java",
                     "QueueReplies.items(bodies, store)",
                     "QueueReplies.items(List.copyOf(new java.util.HashSet<>(bodies)), store)")),
 
@@ -145,7 +145,7 @@ public enum Mutant {
             "who has an item under a lease is not in the snapshot",
             List.of(FaultKind.KILL_ALL, FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/RecordFormat.java",
+                    "statemachine/queue/items/RecordFormat.java",
                     "out.writeBoolean(item.leaseHolds())",
                     "out.writeBoolean(false)")),
 
@@ -160,7 +160,7 @@ public enum Mutant {
     TAKES_LATE_ACKS(
             "a late acknowledgement counts although another worker has the item",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/Deliveries.java", " || item.deliveries() != lease.delivery()", "")),
+            new Patch("statemachine/queue/command/Deliveries.java", " || item.deliveries() != lease.delivery()", "")),
 
     COUNTS_ONE_DELIVERY(
             "deliveries after the first are not counted",
@@ -170,7 +170,7 @@ public enum Mutant {
     HALVES_TRANSACTIONS(
             "a transaction that is refused leaves what it did before",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/QueueTable.java", "            rollBack(savepoint);\n", "")),
+            new Patch("statemachine/queue/state/QueueTable.java", "            rollBack(savepoint);\n", "")),
 
     LOSES_QUIET_TIME(
             "a leader without sessions logs no time for push keys, so the next leader thinks that they are still valid",
@@ -180,12 +180,15 @@ public enum Mutant {
     FORGETS_DELETIONS(
             "which items were deleted from the middle of a queue is not in the snapshot",
             Collections.nCopies(3, FaultKind.KILL_ALL),
-            new Patch("statemachine/queue/FreshItems.java", "tombstones.writeTo(out)", "Tombstones.NONE.writeTo(out)")),
+            new Patch(
+                    "statemachine/queue/items/FreshItems.java",
+                    "tombstones.writeTo(out)",
+                    "Tombstones.NONE.writeTo(out)")),
 
     RETRIES_A_COPY(
             "a retry pushes a copy of the dead letter, and leaves the dead letter where it is",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/ItemCommands.java", "        from.settle(item);\n", "")),
+            new Patch("statemachine/queue/command/ItemCommands.java", "        from.settle(item);\n", "")),
 
     FORGETS_PAUSES(
             "whether a queue is paused is not in the snapshot",
@@ -199,7 +202,7 @@ public enum Mutant {
             "a paused queue still delivers when its first item was delayed or delivered before",
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/Queue.java",
+                    "statemachine/queue/state/Queue.java",
                     "return !settings.paused()",
                     "return !(settings.paused() && firstIsFresh())")),
 
@@ -207,7 +210,7 @@ public enum Mutant {
             "the snapshot has only the low bits of the id of a dead letter, which then gets the id of an earlier item",
             Collections.nCopies(3, FaultKind.KILL_ALL),
             new Patch(
-                    "statemachine/queue/RecordFormat.java",
+                    "statemachine/queue/items/RecordFormat.java",
                     "out.writeLong(id.number())",
                     "out.writeLong(id.number() & 0xF)")),
 
@@ -230,13 +233,13 @@ public enum Mutant {
             "a leased item does not hold back the later items of its group",
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/Groups.java",
+                    "statemachine/queue/items/Groups.java",
                     "return group != null && group.first() < number;",
                     "return false;")),
     RETRIES_OUT_OF_ORDER(
             "an item that is released joins the end of its group",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/Deliveries.java", "        boolean stranded = dead &&", """
+            new Patch("statemachine/queue/command/Deliveries.java", "        boolean stranded = dead &&", """
                     if (!dead && delayMillis == 0 && item.extras().group() != null) {
                         queue.settle(item);
                         queue.arrive(after.with(after.extras().moved(queue.idOf(item), false)), stampNanos);
@@ -250,7 +253,7 @@ public enum Mutant {
                     System.setProperty("mutant.term", Long.toString(at.getTerm()));
                     stateMachine.deliver(
                     """),
-            new Patch("statemachine/queue/Heads.java", "    void timePasses(long stampNanos) {\n", """
+            new Patch("statemachine/queue/state/Heads.java", "void timePasses(long stampNanos) {\n", """
                     void timePasses(long stampNanos) {
                         String term = System.getProperty("mutant.term", "");
                         if (!term.equals(System.setProperty("mutant.lastTerm", term))) {

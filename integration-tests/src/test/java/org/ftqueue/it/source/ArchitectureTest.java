@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 /** The package tree is the architecture: who may know whom, and who may touch time, chance, sockets and the disk. */
 class ArchitectureTest {
     private static final String ROOT = "org.ftqueue.";
+    private static final String QUEUE = ROOT + "statemachine.queue";
     private static final int FEWEST_CLASSES = 90;
 
     /** What the compiler of {@code ftqueue.proto} writes: nobody's work here, and for the gRPC server only. */
@@ -109,6 +110,23 @@ class ArchitectureTest {
                             "client",
                             "text",
                             "tls"))));
+
+    /** The packages of the queue core, and which of the others each may use. The package above them may use all. */
+    private static final Map<String, List<String>> QUEUE_CORE = Map.of(
+            "store",
+            List.of(),
+            "items",
+            List.of("store"),
+            "state",
+            List.of("store", "items"),
+            "command",
+            List.of("store", "items", "state"),
+            "sqs",
+            List.of("store", "items", "state", "command"),
+            "view",
+            List.of("store", "items", "state", "command"),
+            "paging",
+            List.of("store", "items", "state"));
 
     /** Libraries beside the JDK that a row may use. */
     private static final Map<String, List<String>> LIBRARIES = Map.ofEntries(
@@ -194,6 +212,26 @@ class ArchitectureTest {
     }
 
     @Test
+    void thePackagesOfTheQueueCoreUseOnlyThoseBelowThem() {
+        check(classes()
+                .that()
+                .resideInAPackage(QUEUE + ".*..")
+                .should()
+                .resideInAnyPackage(inQueueCore(QUEUE_CORE.keySet())));
+        QUEUE_CORE.forEach((name, below) -> check(noClasses()
+                .that()
+                .resideInAPackage(QUEUE + "." + name)
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.resideInAPackage(QUEUE + "..")
+                        .and(JavaClass.Predicates.resideOutsideOfPackage(QUEUE + "." + name))
+                        .and(JavaClass.Predicates.resideOutsideOfPackages(inQueueCore(below))))));
+    }
+
+    private static String[] inQueueCore(Collection<String> names) {
+        return names.stream().map(name -> QUEUE + "." + name).toArray(String[]::new);
+    }
+
+    @Test
     void onlyTheRaftEngineKnowsRatis() {
         check(noClasses()
                 .that()
@@ -223,7 +261,9 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideInAPackage("org.ftqueue.statemachine.queue")
+                        .resideInAPackage(QUEUE + "..")
+                        .and()
+                        .resideOutsideOfPackage(QUEUE + ".store")
                         .and()
                         .haveNameNotMatching(
                                 ".*[.](Result[$].*|RecordFormat|FreshList|QueueSnapshot|TextSearch|ItemPack|Spills)")

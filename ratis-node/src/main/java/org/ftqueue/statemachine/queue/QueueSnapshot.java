@@ -20,6 +20,22 @@ import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.command.LostChunks;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.ItemIds;
+import org.ftqueue.statemachine.queue.items.PushKeys;
+import org.ftqueue.statemachine.queue.items.RecordFormat;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.sqs.SqsMemory;
+import org.ftqueue.statemachine.queue.state.IdEra;
+import org.ftqueue.statemachine.queue.state.Pace;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.SqsQueue;
+import org.ftqueue.statemachine.queue.state.Totals;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
 /**
@@ -30,7 +46,7 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 record QueueSnapshot(
         Level level,
         ItemStore store,
-        Header header,
+        QueueTable.Header header,
         SqsMemory.Frozen sqs,
         Collection<StoredSchedule> schedules,
         Collection<Queue> queues)
@@ -41,9 +57,6 @@ record QueueSnapshot(
     private static final int PACE = 2;
     private static final int GROUPS = 4;
     private static final int SQS = 8;
-
-    /** What stands before the queues; the last three from level 3 on. */
-    record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra, long lastChunkNumber) {}
 
     @Override
     public ChunkList chunks() {
@@ -163,7 +176,7 @@ record QueueSnapshot(
         }
     }
 
-    static Header read(
+    static QueueTable.Header read(
             DataInputStream in,
             Level level,
             ItemStore store,
@@ -175,9 +188,9 @@ record QueueSnapshot(
         try {
             QueueLimits limits = new QueueLimits(in.readInt(), in.readLong(), in.readLong());
             RecordFormat format = new RecordFormat(level, store);
-            Header header = format.hasRecords()
-                    ? new Header(limits, in.readInt(), in.readLong(), IdEra.Stored.read(in), in.readLong())
-                    : new Header(limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0);
+            QueueTable.Header header = format.hasRecords()
+                    ? new QueueTable.Header(limits, in.readInt(), in.readLong(), IdEra.Stored.read(in), in.readLong())
+                    : new QueueTable.Header(limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0);
             int count = format.hasRecords()
                     ? ScheduleFormat.readUpToQueues(sqs.read(in), in, schedules)
                     : SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);

@@ -33,9 +33,47 @@ import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.Deliveries;
+import org.ftqueue.statemachine.queue.command.Expiries;
+import org.ftqueue.statemachine.queue.command.Failures;
+import org.ftqueue.statemachine.queue.command.Handler;
+import org.ftqueue.statemachine.queue.command.Handlers;
+import org.ftqueue.statemachine.queue.command.ItemCommands;
+import org.ftqueue.statemachine.queue.command.LostChunks;
+import org.ftqueue.statemachine.queue.command.Management;
+import org.ftqueue.statemachine.queue.command.Pops;
+import org.ftqueue.statemachine.queue.command.Pushes;
+import org.ftqueue.statemachine.queue.command.QueueAccess;
+import org.ftqueue.statemachine.queue.command.Result;
+import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.command.Spills;
+import org.ftqueue.statemachine.queue.command.Takes;
+import org.ftqueue.statemachine.queue.command.Transactions;
+import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.paging.QueueBacklog;
+import org.ftqueue.statemachine.queue.sqs.SqsMemory;
+import org.ftqueue.statemachine.queue.sqs.SqsQueues;
+import org.ftqueue.statemachine.queue.sqs.SqsReceives;
+import org.ftqueue.statemachine.queue.sqs.SqsSends;
+import org.ftqueue.statemachine.queue.sqs.SqsTasks;
+import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.NextItem;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.Schedule;
+import org.ftqueue.statemachine.queue.state.Timers;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.view.ColdReader;
+import org.ftqueue.statemachine.queue.view.Queries;
+import org.ftqueue.statemachine.queue.view.QueueCounts;
+import org.ftqueue.statemachine.queue.view.QueueListing;
+import org.ftqueue.statemachine.queue.view.QueueRanking;
+import org.ftqueue.statemachine.queue.view.StaleTops;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
@@ -66,13 +104,6 @@ public final class QueueStateMachine implements StateMachine {
     /** Replicated time of the last entry. */
     private long nowNanos;
 
-    /** Hears of changes that a client of this node may wait for. Not part of the state; must not touch it. */
-    public interface Changes {
-        void itemsArrived(int queueId);
-
-        void queueDestroyed(int queueId);
-    }
-
     /** The queues at one moment. */
     public interface FrozenQueues extends Frozen {
         /** Returns the chunks that they need. Passes over all queues. */
@@ -82,12 +113,12 @@ public final class QueueStateMachine implements StateMachine {
         Optional<Label> queueWith(ChunkName chunk);
     }
 
-    public QueueStateMachine(Changes changes) {
+    public QueueStateMachine(QueueChanges changes) {
         this(changes, Traffic.UNSEEN, Chunks.NONE);
     }
 
     /** @param traffic what is shown of queues beside their state */
-    public QueueStateMachine(Changes changes, Traffic traffic, Chunks chunks) {
+    public QueueStateMachine(QueueChanges changes, Traffic traffic, Chunks chunks) {
         this.spills = new Spills(queues, store, chunks, changes);
         this.backlog = new QueueBacklog(queues, store, chunks);
         this.staleTops = new StaleTops(store, chunks);
@@ -115,7 +146,7 @@ public final class QueueStateMachine implements StateMachine {
                 new LostChunks(queues, changes).handlers(),
                 new Transactions(queues, handlers, heads).handlers(),
                 new Management(queues, schedules(), changes).handlers(),
-                new Queries(queues, store, chunks, traffic).handlers()));
+                new Queries(queues, scheduled, store, chunks, traffic).handlers()));
     }
 
     private List<Schedule> schedules() {
@@ -189,7 +220,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
     public boolean needsTime() {
-        return nextDueNanos() != Schedule.NEVER || pushes.needsTime(nowNanos) || sqs.needsTime();
+        return nextDueNanos() != Deadline.NEVER || pushes.needsTime(nowNanos) || sqs.needsTime();
     }
 
     // ---- commands
@@ -209,7 +240,7 @@ public final class QueueStateMachine implements StateMachine {
         }
         heads.beginCommand();
         Result result = handlers.run(handlers.of(command), new Handler.Call(stampNanos, caller), decoded);
-        heads.after(result);
+        heads.after(Result.isRejected(result));
         return outcome(at, result);
     }
 
@@ -245,7 +276,7 @@ public final class QueueStateMachine implements StateMachine {
         try {
             spills.apply(command);
             heads.beginCommand();
-            heads.after(Result.DONE);
+            heads.after(false);
             return outcome(at, Result.DONE);
         } catch (IOException | IllegalArgumentException malformed) {
             return Outcome.rejected(at, Reason.MALFORMED, "a command for the backlog is malformed: " + malformed);
@@ -287,7 +318,7 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     private Outcome outcome(Position at, Result result) {
-        if (result instanceof Result.Rejected refusal && refusal.reason() == Wants.NOT_LOADED.reason()) {
+        if (result instanceof Result.Rejected refusal && refusal.reason() == Result.NOT_LOADED.reason()) {
             return Backlog.NOT_LOADED;
         }
         return result instanceof Result.Rejected refusal
@@ -430,7 +461,7 @@ public final class QueueStateMachine implements StateMachine {
      * @param most queues that are told apart
      */
     public Supplier<QueueOverview> overview(int most) {
-        QueueListing listing = queues.listing(nowNanos, traffic);
+        QueueListing listing = QueueListing.of(queues, nowNanos, traffic, Permissions.ALL);
         long pushed = queues.totals().pushed();
         long popped = queues.totals().popped();
         return () -> new QueueRanking(listing, most).overview(pushed, popped);
@@ -443,7 +474,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Counts as they are now, to be evaluated by any thread. */
     public Supplier<QueueCounts> counts() {
-        QueueListing listing = queues.listing(nowNanos, traffic);
+        QueueListing listing = QueueListing.of(queues, nowNanos, traffic, Permissions.ALL);
         long pushed = queues.totals().pushed();
         long popped = queues.totals().popped();
         return () -> new QueueCounts(listing.queues().values(), pushed, popped);
@@ -459,7 +490,7 @@ public final class QueueStateMachine implements StateMachine {
                 queues.header(),
                 sqs.freeze(),
                 scheduled.all(),
-                queues.listing(nowNanos, traffic).queues().values());
+                queues.freeze().values());
     }
 
     @Override
@@ -469,7 +500,7 @@ public final class QueueStateMachine implements StateMachine {
         sqs.clear();
         schedules().forEach(Schedule::clear);
         heads.clear();
-        QueueSnapshot.Header header =
+        QueueTable.Header header =
                 QueueSnapshot.read(in, queues.level(), store, queues.totals(), sqs, scheduled::put, queue -> {
                     queues.restore(queue);
                     timers.note(queue);

@@ -22,7 +22,8 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
-import org.ftqueue.statemachine.queue.Traffic;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +38,7 @@ class SharedLostChunkTest {
     private final HeapChunks chunks = new HeapChunks();
     private final List<Integer> woken = new ArrayList<>();
     private final QueueStateMachine queues = new QueueStateMachine(
-            new QueueStateMachine.Changes() {
+            new QueueChanges() {
                 @Override
                 public void itemsArrived(int queueId) {
                     woken.add(queueId);

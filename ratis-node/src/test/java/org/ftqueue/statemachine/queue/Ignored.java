@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
 
 /** For machines on whose node nobody waits. */
 public final class Ignored {
@@ -22,7 +23,7 @@ public final class Ignored {
         }
     };
 
-    public static final QueueStateMachine.Changes CHANGES = new QueueStateMachine.Changes() {
+    public static final QueueChanges CHANGES = new QueueChanges() {
         @Override
         public void itemsArrived(int queueId) {}
 

@@ -32,6 +32,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;

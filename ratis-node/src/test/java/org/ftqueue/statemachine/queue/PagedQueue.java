@@ -26,12 +26,14 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 
 /** One queue of a machine, with a leader that spills and loads between the entries as {@code Pager} does. */
-final class PagedQueue implements QueueStateMachine.Changes {
+final class PagedQueue implements QueueChanges {
     static final QueueRef JOBS = QueueRef.of(1);
     static final long HOUR_MILLIS = 3_600_000;
     private static final int MOST_ROUNDS = 10_000;

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.ftqueue.statemachine.queue.sqs.RecentKeys;
 import org.junit.jupiter.api.Test;
 
 class RecentKeysTest {

@@ -37,9 +37,13 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
+import org.ftqueue.statemachine.queue.sqs.SqsMemory;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.Totals;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.view.ColdReader;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
@@ -294,7 +298,8 @@ class RightsPropertyTest {
                                 String label = queue.label().toString();
                                 deadLetters.put(
                                         label, queue.deadLetters().orElseThrow().toString());
-                                queue.itemsFrom(0, true, true, new ColdReader(Chunks.NONE, new HeapItemStore()))
+                                new ColdReader(Chunks.NONE, new HeapItemStore())
+                                        .itemsFrom(queue, 0, true, true)
                                         .forEachRemaining(item -> queueOfItem.put(text(store, item.content()), label));
                             })
                     .lastId();

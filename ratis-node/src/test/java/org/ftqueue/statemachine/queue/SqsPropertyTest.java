@@ -38,6 +38,7 @@ import org.ftqueue.api.SqsReplies.Delivery;
 import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;

@@ -1,0 +1,40 @@
+package org.ftqueue.statemachine.queue.command;
+
+import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the limits on the items and bytes of one queue. */
+final class Capacity {
+    private Capacity() {}
+
+    /** Returns null if so much more fits the queue. */
+    static @Nullable Result refusal(QueueTable queues, Queue queue, int added, long bytes) {
+        long maxItems =
+                lower(queues.limits().maxItemsPerQueue(), queue.settings().maxItems());
+        if (queue.itemCount() + added > maxItems) {
+            return new Result.Rejected(
+                    Reason.LIMIT_EXCEEDED,
+                    "queue '" + queue.label() + "' holds " + items(queue.itemCount()) + " of at most " + maxItems + "; "
+                            + added + " more do not fit");
+        }
+        long maxBytes =
+                lower(queues.limits().maxBytesPerQueue(), queue.settings().maxBytes());
+        if (queue.bytes() + bytes > maxBytes) {
+            return new Result.Rejected(
+                    Reason.LIMIT_EXCEEDED,
+                    "queue '" + queue.label() + "' holds " + queue.bytes() + " bytes of at most " + maxBytes + "; "
+                            + bytes + " more do not fit");
+        }
+        return null;
+    }
+
+    private static long lower(long ofCluster, long ofQueue) {
+        return ofQueue == 0 ? ofCluster : Math.min(ofCluster, ofQueue);
+    }
+
+    static String items(long count) {
+        return count + (count == 1 ? " item" : " items");
+    }
+}

@@ -1,0 +1,121 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/** Moves items to the dead-letter queues of their queues, and says which items there belong to which queue. */
+public final class DeadLetters {
+    /** The delay of an item that cannot become a dead letter, unless its worker asked for one. From level 3 on. */
+    static final long STRANDED_MILLIS = 60_000;
+
+    /** A longer chain of dead-letter queues is taken for a ring. */
+    private static final int LONGEST_CHAIN = 16;
+
+    private final QueueTable queues;
+    private final QueueChanges changes;
+
+    public DeadLetters(QueueTable queues, QueueChanges changes) {
+        this.queues = queues;
+        this.changes = changes;
+    }
+
+    /** Returns the dead-letter queue of a queue; null if it does not exist, or is the queue itself. */
+    public static @Nullable Queue of(Queue queue, Function<Label, @Nullable Queue> byLabel) {
+        return queue.deadLetters()
+                .filter(label -> !label.equals(queue.label()))
+                .map(byLabel)
+                .orElse(null);
+    }
+
+    /**
+     * Returns whether an item of the dead-letter queue is a dead letter of this queue. Several queues may share one. Items that came
+     * below level 3 or by a push have no failure, and belong to the queue after which theirs is named.
+     */
+    public static boolean belongsTo(Queue queue, Queue deadLetters, StoredItem item) {
+        StoredFailure failure = item.extras().failure();
+        return (failure != null && failure.dead())
+                ? failure.queue().equals(queue.label())
+                : isNamedAfter(deadLetters.label(), queue.label());
+    }
+
+    private static boolean isNamedAfter(Label deadLetters, Label queue) {
+        return QueueOptions.DEFAULT.deadLettersOf(queue).equals(Optional.of(deadLetters));
+    }
+
+    /**
+     * Moves a tracked item, and returns the label of its new queue. Changes no item and returns nothing if that queue has no free space
+     * or cannot be created, or if the item is a dead letter that must stay: no item is dropped.
+     *
+     * @param item   as it is in the queue
+     * @param failed the same with its last failure
+     */
+    Optional<Label> move(Queue queue, long stampNanos, StoredItem item, StoredItem failed) {
+        Optional<Label> label = queue.deadLetters().filter(dead -> !dead.equals(queue.label()));
+        if (label.isEmpty() || mustStay(queue, item)) {
+            return Optional.empty();
+        }
+        Queue dead = queues.write(QueueRef.of(label.get()));
+        if (dead == null) {
+            // Its own dead-letter queue, so that an item that is dead stays where it is looked for.
+            dead = queues.create(label.get(), new QueueOptions(0, label)).orElse(null);
+        }
+        if (dead == null || Capacity.refusal(queues, dead, 1, item.body().length()) != null) {
+            return Optional.empty();
+        }
+        queue.settle(item);
+        queues.noteArrival(dead, stampNanos);
+        if (queues.isAt(Level.THIRD)) {
+            StoredFailure failure = failed.extras().failure();
+            StoredFailure here = failure == null ? Failures.unknown(queue) : failure;
+            here = here.in(queue.label(), item.counted());
+            dead.arrive(failed.with(failed.extras().withFailure(here).moved(queue.idOf(item), true)), stampNanos);
+        } else {
+            dead.arrive(item, stampNanos);
+        }
+        // A transaction that takes it there has it loaded here, so only this queue hears that its chunk is missing.
+        if (item.body() instanceof ColdBody cold
+                && cold.chunk().equals(queue.missingChunk())
+                && !ReadyOnDisk.isMissing(dead)) {
+            dead.setMissingChunk(cold.chunk());
+        }
+        changes.itemsArrived(dead.id());
+        return label;
+    }
+
+    /** A dead letter leaves {@code LABEL.dead} only if that queue says where to, and never goes round a ring. */
+    private boolean mustStay(Queue queue, StoredItem item) {
+        StoredFailure failure = item.extras().failure();
+        if (failure == null || !failure.dead()) {
+            return false;
+        }
+        return (queue.options().deadLetters().isEmpty() && isNamedAfter(queue.label(), failure.queue()))
+                || isInRing(queue);
+    }
+
+    private boolean isInRing(Queue queue) {
+        List<Integer> passed = new ArrayList<>();
+        Queue next = queue;
+        while (next != null && !passed.contains(next.id())) {
+            if (passed.size() == LONGEST_CHAIN) {
+                return true;
+            }
+            passed.add(next.id());
+            next = of(next, label -> queues.read(QueueRef.of(label)));
+        }
+        return next != null && next.id() == queue.id();
+    }
+}

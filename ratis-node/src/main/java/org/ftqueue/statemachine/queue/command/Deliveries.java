@@ -1,0 +1,248 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand.Extend;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.Settlement;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem.Failure;
+import org.ftqueue.api.QueuedItem.Holder;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.NextItem;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
+
+/**
+ * Items that are given out until their work is done. Leased, delayed and released are one thing: an item that is not ready before a
+ * time. Nothing is remembered of old leases: a lease is good as long as its item has had no later delivery.
+ */
+public final class Deliveries {
+    /** Keys that rotate faster than a lease is extended would excuse an item that crashes its workers for ever. */
+    private static final int MOST_EXCUSES = 10;
+
+    private final QueueTable queues;
+    private final Timers timers;
+    private final DeadLetters deadLetters;
+    private final Failures failures;
+    private final QueueChanges changes;
+
+    public Deliveries(QueueTable queues, Timers timers, DeadLetters deadLetters, QueueChanges changes) {
+        this.queues = queues;
+        this.timers = timers;
+        this.deadLetters = deadLetters;
+        this.failures = new Failures(queues);
+        this.changes = changes;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(
+                settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.settle(item)),
+                new Handler<>(
+                        QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
+                settlement(
+                        QueueOps.RELEASE,
+                        (release, queue, item, stampNanos) -> giveBack(
+                                new GiveBack(release.lease(), GiveBack.How.RELEASE, release.delayMillis(), ""),
+                                queue,
+                                item,
+                                stampNanos)),
+                settlement(
+                        QueueOps.REJECT,
+                        (reject, queue, item, stampNanos) -> giveBack(
+                                new GiveBack(reject.lease(), GiveBack.How.REJECT, 0, ""), queue, item, stampNanos)),
+                new Handler<>(QueueOps.GIVE_BACK, this::lacking, (call, back) -> giveBack(call.stampNanos(), back)));
+    }
+
+    // ---- time
+
+    /** Makes items ready in the order of their times, or moves them away if they were given out too often. */
+    public void timePasses(long stampNanos, ToLongFunction<String> excusedBeforeNanos) {
+        timers.unready().runUntil(stampNanos, queue -> {
+            StoredItem item = queue.tracked().nextReady();
+            if (isExcused(item, excusedBeforeNanos)) {
+                // The lease ends for good, or a late settlement could uncount this delivery once more.
+                StoredItem excused = failures.failed(queue, item.excused(), "", Failure.LEASE_EXPIRED);
+                endLease(queue, stampNanos, item, excused, 0, false);
+                return;
+            }
+            StoredItem after = item.leaseHolds() ? failures.failed(queue, item, "", Failure.LEASE_EXPIRED) : item;
+            if (isExhausted(queue, item) && item.leaseHolds() && queues.isAt(Level.THIRD)) {
+                endLease(queue, stampNanos, item, after, 0, true);
+            } else if (!isExhausted(queue, item)
+                    || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
+                setReady(queue, item, after);
+            }
+        });
+        timers.byTimeOfDay().runUntil(queues.timeOfDay().nanos(), queue -> {
+            StoredItem item = queue.tracked().nextByTimeOfDay();
+            setReady(queue, item, item.releasedUntil(stampNanos));
+        });
+    }
+
+    /** An extension proves access, so only a lockout after the last one excuses. */
+    private boolean isExcused(StoredItem item, ToLongFunction<String> excusedBeforeNanos) {
+        return item.leaseHolds()
+                && queues.isAt(Level.THIRD)
+                && item.excuses() < MOST_EXCUSES
+                && item.renewedAtNanos()
+                        < excusedBeforeNanos.applyAsLong(holder(item).identity());
+    }
+
+    /** A lease that began below level 3 has a holder without a name and a time. */
+    private static Holder holder(StoredItem item) {
+        return item.holder().length == 0
+                ? new Holder("", "", Optional.empty())
+                : ItemCodec.holder(new WireReader(item.holder()));
+    }
+
+    // ---- settling
+
+    /** The effect of a settlement whose lease is valid. */
+    @FunctionalInterface
+    private interface Settling<S> {
+        void apply(S settlement, Queue queue, StoredItem item, long stampNanos);
+    }
+
+    private <S extends Settlement> Handler<S> settlement(Op<S, ?> op, Settling<S> effect) {
+        return new Handler<>(op, Deliveries::needsTake, (call, settlement) -> {
+            Lease lease = settlement.lease();
+            StoredItem item = held(lease);
+            if (item == null) {
+                return lost(lease);
+            }
+            effect.apply(settlement, queues.write(lease.queueId()), item, call.stampNanos());
+            return Result.DONE;
+        });
+    }
+
+    private static String needsTake(QueueAccess access, Settlement settlement) {
+        return access.needs(Right.TAKE, QueueRef.of(settlement.lease().queueId()));
+    }
+
+    /** A worker that loses its right while it holds an item must not cost that item a delivery. */
+    private String lacking(QueueAccess access, GiveBack back) {
+        StoredItem item = held(back.lease());
+        boolean onlyUndoes = back.how() == GiveBack.How.UNCOUNTED
+                && back.delayMillis() == 0
+                && back.reason().isEmpty();
+        String caller = access.caller().name();
+        boolean holds =
+                item != null && !caller.isEmpty() && holder(item).identity().equals(caller);
+        return onlyUndoes && holds ? null : needsTake(access, back);
+    }
+
+    /** Returns the item of a valid lease, or null. */
+    private StoredItem held(Lease lease) {
+        Queue queue = queues.read(lease.queueId());
+        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
+        return item == null || !item.leaseHolds() || item.deliveries() != lease.delivery() ? null : item;
+    }
+
+    private Result lost(Lease lease) {
+        return new Result.Rejected(
+                Reason.LEASE_LOST,
+                "lease " + lease + " is over: the item was settled, given to another worker, moved"
+                        + (queues.isAt(Level.THIRD) ? ", deleted" : "") + " or purged");
+    }
+
+    private Result extend(Extend extend, long stampNanos) {
+        StoredItem item = held(extend.lease());
+        if (item == null) {
+            return lost(extend.lease());
+        }
+        Queue queue = queues.write(extend.lease().queueId());
+        if (NextItem.freeLeases(queue) == 0 && queue.tracked().stateOf(item) != ItemState.LEASED) {
+            return new Result.Rejected(
+                    Reason.LEASE_LOST,
+                    "lease " + extend.lease() + " has expired, and queue '" + queue.label()
+                            + "' has since reached its limit on leased items, "
+                            + queue.settings().maxLeased());
+        }
+        if (queue.groups().holdBack(item.extras().group(), item.number())
+                && queue.tracked().stateOf(item) != ItemState.LEASED) {
+            return new Result.Rejected(
+                    Reason.LEASE_LOST,
+                    "lease " + extend.lease() + " has expired, and an earlier item of its group is not finished");
+        }
+        long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
+        queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
+        timers.unready().note(queue);
+        return Result.DONE;
+    }
+
+    private static boolean isExhausted(Queue queue, StoredItem item) {
+        int most = queue.options().maxDeliveries();
+        return most > 0 && item.counted() >= most;
+    }
+
+    private Result giveBack(long stampNanos, GiveBack back) {
+        StoredItem item = held(back.lease());
+        return item == null
+                ? lost(back.lease())
+                : new Result.Bytes(ItemCodec.givenBack(
+                        giveBack(back, queues.write(back.lease().queueId()), item, stampNanos)));
+    }
+
+    private GivenBack giveBack(GiveBack back, Queue queue, StoredItem item, long stampNanos) {
+        StoredItem after = switch (back.how()) {
+            case RELEASE -> failures.failed(queue, item, back.reason(), Failure.RELEASED);
+            case REJECT -> failures.failed(queue, item, back.reason(), Failure.REJECTED);
+            case UNCOUNTED ->
+                back.reason().isEmpty()
+                        ? item.withoutLastDelivery()
+                        : failures.failed(queue, item.withoutLastDelivery(), back.reason(), "");
+        };
+        boolean dead =
+                back.how() == GiveBack.How.REJECT || (back.how() == GiveBack.How.RELEASE && isExhausted(queue, item));
+        return endLease(queue, stampNanos, item, after, back.delayMillis(), dead);
+    }
+
+    /**
+     * Ends a lease. An item that should become a dead letter and cannot is delayed, or it would be first in its queue again and
+     * block the others. At level 2 it is ready at once, as on replicas of FTQueue 0.2.0.
+     *
+     * @param after the item with its failure
+     */
+    private GivenBack endLease(
+            Queue queue, long stampNanos, StoredItem item, StoredItem after, long delayMillis, boolean dead) {
+        Optional<Label> movedTo = dead ? deadLetters.move(queue, stampNanos, item, after) : Optional.empty();
+        if (movedTo.isPresent()) {
+            return new GivenBack(movedTo, 0);
+        }
+        boolean stranded = dead && queues.isAt(Level.THIRD);
+        long millis = stranded && delayMillis == 0 ? DeadLetters.STRANDED_MILLIS : delayMillis;
+        StoredItem released = after.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
+        if (millis == 0 || (dead && !stranded)) {
+            setReady(queue, item, released);
+        } else {
+            queue.setUnready(item, released);
+            timers.unready().note(queue);
+        }
+        return new GivenBack(Optional.empty(), millis);
+    }
+
+    /** @param before a tracked item, as it is in the queue */
+    void setReady(Queue queue, StoredItem before, StoredItem after) {
+        queue.setReady(before, after);
+        if (after.extras().expires()) {
+            timers.expiring().note(queue);
+        }
+        changes.itemsArrived(queue.id());
+    }
+}

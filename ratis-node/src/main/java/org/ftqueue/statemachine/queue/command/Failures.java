@@ -1,0 +1,47 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.nio.charset.StandardCharsets;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+
+/** Records why attempts failed, from level 3 on. */
+public record Failures(QueueTable queues) {
+
+    /** Returns the failure of an item whose last attempt was below level 3. */
+    static StoredFailure unknown(Queue queue) {
+        return new StoredFailure(
+                utf8(QueuedItem.Failure.RELEASED), TimeOfDay.UNKNOWN, StoredItem.NOBODY, queue.label(), 0, false);
+    }
+
+    /**
+     * Returns the item with a failure that happens now. A dead letter keeps the queue that it came from, so that a retry finds it; it
+     * also keeps its failure unless a reason is given, since whoever looks at it with a take and a release has not tried it.
+     *
+     * @param reason    of the worker; may be empty
+     * @param otherwise stands in for an empty reason
+     */
+    StoredItem failed(Queue queue, StoredItem item, String reason, String otherwise) {
+        StoredFailure before = item.extras().failure();
+        boolean dead = before != null && before.dead();
+        if (!queues.isAt(Level.THIRD) || (dead && reason.isEmpty())) {
+            return item;
+        }
+        StoredFailure failure = new StoredFailure(
+                utf8(reason.isEmpty() ? otherwise : reason),
+                queues.timeOfDay().millis(),
+                item.holder(),
+                before != null && dead ? before.queue() : queue.label(),
+                before != null && dead ? before.deliveries() : item.counted(),
+                dead);
+        return item.with(item.extras().withFailure(failure));
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

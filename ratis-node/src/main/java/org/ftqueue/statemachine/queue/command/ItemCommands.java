@@ -1,0 +1,222 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.DeleteItems;
+import org.ftqueue.api.QueueCommand.RetryItems;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the commands that name items by their ids: delete and retry. */
+public final class ItemCommands {
+    private final QueueTable queues;
+    private final Pushes pushes;
+    private final Deliveries deliveries;
+
+    public ItemCommands(QueueTable queues, Pushes pushes, Deliveries deliveries) {
+        this.queues = queues;
+        this.pushes = pushes;
+        this.deliveries = deliveries;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(QueueOps.DELETE, this::lacking, (call, delete) -> delete(delete)),
+                new Handler<>(QueueOps.RETRY, this::lacking, (call, retry) -> retry(call.stampNanos(), retry)));
+    }
+
+    /**
+     * An item that an id names.
+     *
+     * @param named the label of the command's queue
+     * @param queue where the item is: that queue, or its dead-letter queue
+     */
+    private record Found(Label named, Queue queue, StoredItem item) {
+        boolean isDeadLetter() {
+            return !queue.label().equals(named);
+        }
+
+        ItemState stateInItsQueue() {
+            return queue.tracked().stateOf(item);
+        }
+
+        /** Returns the queue to which a retry moves it; null if it stays where it is. */
+        @Nullable
+        QueueRef retryTarget() {
+            StoredFailure failure = item.extras().failure();
+            if (stateInItsQueue() == ItemState.LEASED) {
+                return null;
+            } else if (isDeadLetter()) {
+                return QueueRef.of(named);
+            }
+            return failure != null && failure.dead() ? QueueRef.of(failure.queue()) : null;
+        }
+    }
+
+    private @Nullable Found find(QueueRef ref, ItemId id) {
+        Queue queue = queues.read(ref);
+        if (queue == null) {
+            return null;
+        }
+        StoredItem item = queue.find(id);
+        if (item != null) {
+            return new Found(queue.label(), queue, item);
+        }
+        Queue dead = deadLettersOf(queue);
+        item = dead == null ? null : dead.find(id);
+        return dead != null && item != null && DeadLetters.belongsTo(queue, dead, item)
+                ? new Found(queue.label(), dead, item)
+                : null;
+    }
+
+    private @Nullable Queue deadLettersOf(Queue queue) {
+        return DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
+    }
+
+    /** Returns whether one of the items may be on disk, in the queue or among its dead letters. Rights are checked again afterwards. */
+    private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
+        Queue queue = queues.read(ref);
+        Queue dead = deadLettersOf(queue);
+        boolean here = queues.wants().needAny(queue, ids);
+        return (dead != null && queues.wants().needAny(dead, ids)) || here;
+    }
+
+    // ---- rights
+
+    private @Nullable String lacking(QueueAccess access, DeleteItems delete) {
+        return lacking(
+                access,
+                delete.queue(),
+                delete.ids(),
+                found -> access.needs(Right.MANAGE, QueueRef.of(found.queue().label())));
+    }
+
+    /** Returning a dead letter needs the rights of a move. */
+    private @Nullable String lacking(QueueAccess access, RetryItems retry) {
+        return lacking(access, retry.queue(), retry.ids(), found -> {
+            QueueRef target = found.retryTarget();
+            return target == null
+                    ? null
+                    : QueueAccess.both(
+                            access.needs(Right.TAKE, QueueRef.of(found.queue().label())),
+                            access.needs(Right.PUSH, target));
+        });
+    }
+
+    private @Nullable String lacking(
+            QueueAccess access, QueueRef queue, List<ItemId> ids, Function<Found, @Nullable String> forItem) {
+        String lacking = access.needs(Right.MANAGE, queue);
+        return lacking != null
+                ? lacking
+                : access.each(ids, (same, id) -> {
+                    Found found = find(queue, id);
+                    return found == null ? null : forItem.apply(found);
+                });
+    }
+
+    // ---- effects
+
+    private Result delete(DeleteItems delete) {
+        if (queues.read(delete.queue()) == null) {
+            return Result.noSuchQueue(delete.queue());
+        } else if (needsLoad(delete.queue(), delete.ids())) {
+            return Result.NOT_LOADED;
+        }
+        List<Optional<ItemState>> states = new ArrayList<>();
+        for (ItemId id : delete.ids()) {
+            Found found = find(delete.queue(), id);
+            if (found == null) {
+                states.add(Optional.empty());
+            } else {
+                states.add(Optional.of(found.isDeadLetter() ? ItemState.DEAD : found.stateInItsQueue()));
+                queues.write(found.queue().id()).delete(found.item());
+            }
+        }
+        compact(delete.queue());
+        return new Result.Bytes(ItemCodec.states(states));
+    }
+
+    private Result retry(long stampNanos, RetryItems retry) {
+        if (queues.read(retry.queue()) == null) {
+            return Result.noSuchQueue(retry.queue());
+        } else if (needsLoad(retry.queue(), retry.ids())) {
+            return Result.NOT_LOADED;
+        }
+        // An id that is named twice is retried once, and gets the same answer twice.
+        Result result = queues.allOrNothing(Result::isRejected, () -> {
+            List<Optional<ItemState>> states = new ArrayList<>();
+            List<ItemId> ids = retry.ids();
+            for (int i = 0; i < ids.size(); i++) {
+                int earlier = ids.indexOf(ids.get(i));
+                Found found = earlier < i ? null : find(retry.queue(), ids.get(i));
+                if (found == null) {
+                    states.add(earlier < i ? states.get(earlier) : Optional.empty());
+                    continue;
+                }
+                QueueRef target = found.retryTarget();
+                states.add(Optional.of(target == null ? found.stateInItsQueue() : ItemState.DEAD));
+                Result refusal = target == null ? readyNow(stampNanos, found) : revive(stampNanos, found, target);
+                if (refusal != null) {
+                    return refusal instanceof Result.Rejected full && full.reason() == Reason.LIMIT_EXCEEDED && i > 0
+                            ? new Result.Rejected(
+                                    full.reason(),
+                                    "nothing was retried: with the items before " + ids.get(i) + ", " + full.hint())
+                            : refusal;
+                }
+            }
+            return new Result.Bytes(ItemCodec.states(states));
+        });
+        if (!(result instanceof Result.Rejected)) {
+            compact(retry.queue());
+        }
+        return result;
+    }
+
+    /** Makes the item ready if it is delayed. Never refuses. */
+    private @Nullable Result readyNow(long stampNanos, Found found) {
+        StoredItem item = found.item();
+        if (found.stateInItsQueue() == ItemState.DELAYED) {
+            ItemExtras extras = item.extras();
+            StoredItem wanted =
+                    extras.ttlNanos() == Expiries.OVER ? item.with(extras.withTtl(ItemExtras.NO_TTL)) : item;
+            deliveries.setReady(queues.write(found.queue().id()), item, wanted.releasedUntil(stampNanos));
+        }
+        return null;
+    }
+
+    /** Returns a dead letter to the end of a queue; null if it fits. */
+    private @Nullable Result revive(long stampNanos, Found found, QueueRef target) {
+        Queue to = queues.write(target);
+        if (to == null) {
+            return Result.noSuchQueue(target);
+        }
+        Queue from = queues.write(found.queue().id());
+        StoredItem item = found.item();
+        from.settle(item);
+        ItemExtras extras = item.extras().withTtl(ItemExtras.NO_TTL).moved(from.idOf(item), false);
+        return pushes.append(to, stampNanos, List.of(item.with(extras)));
+    }
+
+    private void compact(QueueRef ref) {
+        Queue queue = queues.read(ref);
+        Queue dead = deadLettersOf(queue);
+        queues.compact(queue.id());
+        if (dead != null) {
+            queues.compact(dead.id());
+        }
+    }
+}

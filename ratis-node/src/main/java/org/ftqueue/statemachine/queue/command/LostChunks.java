@@ -1,0 +1,129 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.QueueCommand.SkipLost;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the command that gives up a chunk which no node has. */
+public final class LostChunks {
+
+    private final QueueTable queues;
+    private final QueueChanges changes;
+
+    public LostChunks(QueueTable queues, QueueChanges changes) {
+        this.queues = queues;
+        this.changes = changes;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(new Handler<>(QueueOps.SKIP_LOST, this::lacking, (call, skip) -> skip(skip.queue())));
+    }
+
+    /** Returns whether the body of an item of the queue is in the chunk. Passes over its parts and its tracked items. */
+    public static boolean needs(Queue queue, ChunkName chunk) {
+        return !partsIn(queue, chunk).isEmpty() || !trackedIn(queue, chunk).isEmpty();
+    }
+
+    /**
+     * Returns the chunk that the command could give up in the next entry. The time of that entry passes first: it can bring a chunk
+     * at which the queue was stalled earlier back to the front, or bring a dead letter from a stalled queue.
+     */
+    public static Optional<Backlog.Skip> atRisk(QueueTable queues, QueueRef ref, QueueAccess access) {
+        if (access.needs(Right.MANAGE, ref) != null) {
+            return Optional.empty();
+        }
+        Queue queue = queues.read(ref);
+        ChunkName own = queue == null ? null : queue.missingChunk();
+        if (queue != null && own != null && needs(queue, own)) {
+            return Optional.of(new Backlog.Skip(own, ReadyOnDisk.isMissing(queue)));
+        }
+        Optional<QueueRef> byLabel = Optional.of(queue == null ? ref : QueueRef.of(queue.label()));
+        for (Queue source : queues.freeze().values()) {
+            ChunkName missing = source.missingChunk();
+            if (missing != null
+                    && source.deadLetters().map(QueueRef::of).equals(byLabel)
+                    && !trackedIn(source, missing).isEmpty()) {
+                return Optional.of(new Backlog.Skip(missing, false));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<ColdPart> partsIn(Queue queue, ChunkName chunk) {
+        return queue.parts().filter(part -> part.chunk().equals(chunk)).toList();
+    }
+
+    private static List<StoredItem> trackedIn(Queue queue, ChunkName chunk) {
+        if (queue.tracked().coldCount() == 0) {
+            return List.of();
+        }
+        return queue.tracked()
+                .all()
+                .filter(item ->
+                        item.body() instanceof ColdBody cold && cold.chunk().equals(chunk))
+                .toList();
+    }
+
+    /** Returns the chunk at which the queue is stalled; null if it is not, or does not exist. */
+    private @Nullable ChunkName lostChunk(QueueRef ref) {
+        Queue queue = queues.read(ref);
+        return queue != null && ReadyOnDisk.isMissing(queue) ? queue.missingChunk() : null;
+    }
+
+    /** An item keeps its body on disk when it moves to another queue, so there may be several. */
+    private List<Integer> queuesWith(ChunkName chunk) {
+        return queues.freeze().values().stream()
+                .filter(queue -> needs(queue, chunk))
+                .map(Queue::id)
+                .toList();
+    }
+
+    private @Nullable String lacking(QueueAccess access, SkipLost skip) {
+        String lacking = access.needs(Right.MANAGE, skip.queue());
+        ChunkName chunk = lostChunk(skip.queue());
+        return lacking != null || chunk == null
+                ? lacking
+                : access.each(queuesWith(chunk), (same, id) -> access.needs(Right.MANAGE, QueueRef.of(id)));
+    }
+
+    private Result skip(QueueRef ref) {
+        if (queues.read(ref) == null) {
+            return Result.noSuchQueue(ref);
+        }
+        ChunkName chunk = lostChunk(ref);
+        long deleted = 0;
+        if (chunk != null) {
+            for (int id : queuesWith(chunk)) {
+                deleted += delete(queues.write(id), chunk);
+                changes.itemsArrived(id);
+            }
+        }
+        return Result.number(deleted);
+    }
+
+    private long delete(Queue queue, ChunkName chunk) {
+        long before = queue.itemCount();
+        for (ColdPart part : partsIn(queue, chunk)) {
+            queue.removePart(part);
+            queues.totals().add(-part.size());
+        }
+        trackedIn(queue, chunk).forEach(queue::delete);
+        if (chunk.equals(queue.missingChunk())) {
+            queue.setMissingChunk(null);
+        }
+        return before - queue.itemCount();
+    }
+}

@@ -1,0 +1,172 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand.Configure;
+import org.ftqueue.api.QueueCommand.Create;
+import org.ftqueue.api.QueueCommand.Destroy;
+import org.ftqueue.api.QueueCommand.SetLimits;
+import org.ftqueue.api.QueueCommand.SetOptions;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.Schedule;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the commands that create, configure, pause, empty and destroy queues. */
+public final class Management {
+    private final QueueTable queues;
+    private final List<Schedule> schedules;
+    private final QueueChanges changes;
+
+    /** Takes all schedules that may have a time for a queue. */
+    public Management(QueueTable queues, List<Schedule> schedules, QueueChanges changes) {
+        this.queues = queues;
+        this.schedules = schedules;
+        this.changes = changes;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(QueueOps.CREATE, this::lacking, (call, create) -> create(create.label())),
+                new Handler<>(
+                        QueueOps.DESTROY,
+                        (access, destroy) -> access.needs(Right.MANAGE, destroy.queue()),
+                        (call, destroy) -> destroy(destroy)),
+                new Handler<>(
+                        QueueOps.PURGE,
+                        (access, purge) -> access.needs(Right.MANAGE, purge.queue()),
+                        (call, purge) -> purge(purge.queue())),
+                new Handler<>(QueueOps.SET_OPTIONS, this::lacking, (call, set) -> setOptions(set)),
+                new Handler<>(
+                        QueueOps.CONFIGURE, this::lacking, (call, change) -> configure(change, call.stampNanos())),
+                new Handler<>(
+                        QueueOps.PAUSE,
+                        (access, pause) -> access.needs(Right.MANAGE, pause.queue()),
+                        (call, pause) -> setPaused(pause.queue(), true)),
+                new Handler<>(
+                        QueueOps.RESUME,
+                        (access, resume) -> access.needs(Right.MANAGE, resume.queue()),
+                        (call, resume) -> setPaused(resume.queue(), false)),
+                new Handler<>(
+                        QueueOps.SET_LIMITS, (access, set) -> access.needsAdmin(), (call, set) -> setLimits(set)));
+    }
+
+    /** Creating a queue that exists only tells its id. */
+    private @Nullable String lacking(QueueAccess access, Create create) {
+        QueueRef queue = QueueRef.of(create.label());
+        return queues.read(queue) == null ? access.needs(Right.MANAGE, queue) : access.needsAny(queue);
+    }
+
+    private Result create(Label label) {
+        Queue queue = queues.read(QueueRef.of(label));
+        if (queue == null) {
+            queue = queues.create(label, QueueOptions.DEFAULT).orElse(null);
+        }
+        return queue == null
+                ? new Result.Rejected(
+                        Reason.LIMIT_EXCEEDED, "there are " + queues.size() + " queues, which is the limit")
+                : Result.number(queue.id());
+    }
+
+    private Result destroy(Destroy destroy) {
+        Queue queue = queues.read(destroy.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(destroy.queue());
+        }
+        long size = queue.itemCount();
+        if (destroy.onlyIfEmpty() && size > 0) {
+            return new Result.Rejected(
+                    Reason.QUEUE_NOT_EMPTY, "queue '" + queue.label() + "' holds " + Capacity.items(size));
+        }
+        queues.remove(queue);
+        schedules.forEach(schedule -> schedule.remove(queue.id()));
+        changes.queueDestroyed(queue.id());
+        return Result.number(size);
+    }
+
+    private Result purge(QueueRef ref) {
+        Queue queue = queues.read(ref);
+        if (queue == null) {
+            return Result.noSuchQueue(ref);
+        }
+        long size = queue.itemCount();
+        queues.purge(queue);
+        return Result.number(size);
+    }
+
+    /** Choosing the dead-letter queue moves items, so it needs the rights of a move. Below level 3 it needs no {@code take}. */
+    private @Nullable String lacking(QueueAccess access, SetOptions set) {
+        Optional<Label> named = set.options().deadLetters();
+        String lacking = QueueAccess.both(
+                access.needs(Right.MANAGE, set.queue()),
+                named.isPresent() ? access.needs(Right.PUSH, QueueRef.of(named.get())) : null);
+        return lacking == null && queues.isAt(Level.THIRD) && redirects(set)
+                ? access.needs(Right.TAKE, set.queue())
+                : lacking;
+    }
+
+    /** Returns whether dead letters would leave the queue for another one than so far. */
+    private boolean redirects(SetOptions set) {
+        Queue queue = queues.read(set.queue());
+        if (queue == null) {
+            return false;
+        }
+        Optional<Label> target =
+                set.options().deadLettersOf(queue.label()).filter(label -> !label.equals(queue.label()));
+        return target.isPresent() && !target.equals(queue.deadLetters());
+    }
+
+    private Result setOptions(SetOptions set) {
+        Queue queue = queues.write(set.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(set.queue());
+        }
+        queue.setOptions(set.options());
+        return Result.DONE;
+    }
+
+    private @Nullable String lacking(QueueAccess access, Configure change) {
+        return change.options().isPresent()
+                ? lacking(
+                        access, new SetOptions(change.queue(), change.options().get()))
+                : access.needs(Right.MANAGE, change.queue());
+    }
+
+    private Result configure(Configure change, long stampNanos) {
+        Queue queue = queues.write(change.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(change.queue());
+        }
+
+        change.options().ifPresent(queue::setOptions);
+        queue.setSettings(change.appliedTo(queue.settings()));
+        change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
+        return Result.DONE;
+    }
+
+    private Result setPaused(QueueRef ref, boolean paused) {
+        Queue queue = queues.write(ref);
+        if (queue == null) {
+            return Result.noSuchQueue(ref);
+        }
+        boolean changed = queue.settings().paused() != paused;
+        queue.setSettings(queue.settings().withPaused(paused));
+        if (!paused) {
+            changes.itemsArrived(queue.id());
+        }
+        return Result.number(changed ? 1 : 0);
+    }
+
+    private Result setLimits(SetLimits set) {
+        queues.setLimits(set.limits());
+        return Result.DONE;
+    }
+}

@@ -1,0 +1,243 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand.AddSchedule;
+import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueCommand.PushForIds;
+import org.ftqueue.api.QueueCommand.RemoveSchedule;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.schedule.Progress;
+import org.ftqueue.schedule.Step;
+import org.ftqueue.schedule.StoredSchedule;
+import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.TextSize;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/** Keeps the schedules of users, and pushes their items when the leader orders a {@link Step}. It knows no calendar. */
+public final class ScheduledPushes {
+    /** The records of one schedule, without texts, arrays, spans and its last result. */
+    private static final int RECORDS_BYTES = 220;
+
+    private static final int SPAN_BYTES = 36;
+    private static final int RUN_BYTES = 112;
+
+    private static final Result NO_TIME_OF_DAY =
+            new Result.Rejected(Reason.NOT_YET, "only a Raft cluster at level 3 has a time of day, and so schedules");
+
+    private final QueueTable queues;
+    private final Handlers handlers;
+    private final Heads heads;
+
+    private TreePMap<String, StoredSchedule> byName = TreePMap.empty();
+    private long heldBytes;
+
+    public ScheduledPushes(QueueTable queues, Handlers handlers, Heads heads) {
+        this.queues = queues;
+        this.handlers = handlers;
+        this.heads = heads;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(QueueOps.ADD_SCHEDULE, this::lacking, this::add),
+                new Handler<>(
+                        QueueOps.REMOVE_SCHEDULE,
+                        (access, remove) -> lackingToRemove(access, remove.name()),
+                        (call, remove) -> remove(remove)));
+    }
+
+    private @Nullable String lacking(QueueAccess access, AddSchedule add) {
+        QueueRef queue = QueueRef.of(add.schedule().queue());
+        return QueueAccess.both(
+                QueueAccess.both(access.needs(Right.MANAGE, queue), access.needs(Right.PUSH, queue)),
+                add.replace() ? lackingToRemove(access, add.schedule().name()) : null);
+    }
+
+    private @Nullable String lackingToRemove(QueueAccess access, String name) {
+        StoredSchedule old = byName.get(name);
+        // The label is not named: the listing hides it from this caller too.
+        return old == null
+                        || access.needs(
+                                        Right.MANAGE,
+                                        QueueRef.of(old.definition().queue()))
+                                == null
+                ? null
+                : "the right 'manage' on the queue of schedule '" + name + "'";
+    }
+
+    private boolean lacksTimeOfDay() {
+        return queues.timeOfDay().millis() == TimeOfDay.UNKNOWN;
+    }
+
+    private Result add(Handler.Call call, AddSchedule add) {
+        ScheduleDefinition definition = add.schedule();
+        QueueRef queue = QueueRef.of(definition.queue());
+        StoredSchedule old = byName.get(definition.name());
+        if (lacksTimeOfDay()) {
+            return NO_TIME_OF_DAY;
+        } else if (queues.read(queue) == null) {
+            return Result.noSuchQueue(queue);
+        } else if (old != null && !add.replace() && !adopts(call, old, definition)) {
+            return old.definition().equals(definition)
+                    ? Result.number(0)
+                    : new Result.Rejected(
+                            Reason.SCHEDULE_EXISTS,
+                            "schedule '" + definition.name()
+                                    + "' exists with other times, another queue or another item; replace it, or choose another name");
+        } else if (old == null && byName.size() >= ScheduleDefinition.MAX_SCHEDULES) {
+            return new Result.Rejected(
+                    Reason.LIMIT_EXCEEDED,
+                    "there are " + byName.size() + " schedules, which is the limit; remove one first");
+        }
+        Identity creator = call.caller().identity();
+        // With the same times, a replacement neither skips nor repeats one.
+        put(
+                old != null && old.definition().timetable().equals(definition.timetable())
+                        ? new StoredSchedule(
+                                definition,
+                                creator,
+                                call.stampNanos(),
+                                old.progress(),
+                                old.pushes(),
+                                old.failures(),
+                                old.last())
+                        : new StoredSchedule(
+                                definition,
+                                creator,
+                                call.stampNanos(),
+                                Progress.startingAt(queues.timeOfDay().millis()),
+                                0,
+                                0,
+                                Optional.empty()));
+        return Result.number(1);
+    }
+
+    /** A schedule from before access control has no rights, so an equal one gives it those of its caller. */
+    private static boolean adopts(Handler.Call call, StoredSchedule old, ScheduleDefinition definition) {
+        return old.creator().equals(Identity.UNKNOWN)
+                && !call.caller().identity().equals(Identity.UNKNOWN)
+                && old.definition().equals(definition);
+    }
+
+    private Result remove(RemoveSchedule remove) {
+        StoredSchedule old = byName.get(remove.name());
+        if (old == null) {
+            return lacksTimeOfDay()
+                    ? NO_TIME_OF_DAY
+                    : new Result.Rejected(
+                            Reason.NO_SUCH_SCHEDULE,
+                            "there is no schedule '" + remove.name() + "'; 'ftq schedule list' shows them");
+        }
+        byName = byName.minus(remove.name());
+        heldBytes -= heldBytes(old);
+        return Result.DONE;
+    }
+
+    /** Returns a reply that {@code page} computes later from the schedules whose names follow this one. */
+    public Result listAfter(String name, Function<Collection<StoredSchedule>, byte[]> page) {
+        Collection<StoredSchedule> rest = byName.tailMap(name, false).values();
+        return lacksTimeOfDay() ? NO_TIME_OF_DAY : new Result.Later(() -> page.apply(rest));
+    }
+
+    /**
+     * Executes a step. A rejected push uses up its due time.
+     *
+     * @param rights returns what an identity may do now
+     * @return a number: the code of the reason if this push is the first rejected one in a row, otherwise 0
+     */
+    public Result run(Step step, long stampNanos, Function<Identity, Permissions> rights) {
+        StoredSchedule schedule = byName.get(step.name());
+        if (schedule == null || !schedule.accepts(step)) {
+            return Result.number(0);
+        } else if (step.run().isEmpty()) {
+            put(schedule.after(step, Optional.empty()));
+            return Result.number(0);
+        }
+        Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
+        Result result =
+                push(schedule.definition(), due, new Handler.Call(stampNanos, rights.apply(schedule.creator())));
+        if (result instanceof Result.Rejected refusal) {
+            String failure = refusal.hint() + " (" + refusal.reason() + ")";
+            put(schedule.after(step, Optional.of(new ScheduleInfo.Run(due, Optional.empty(), failure))));
+            boolean failedBefore =
+                    schedule.last().filter(last -> last.item().isEmpty()).isPresent();
+            return Result.number(failedBefore ? 0 : refusal.reason().code());
+        }
+        ItemId id = QueueOps.PUSH_FOR_IDS
+                .decodeReply(((Result.Bytes) result).bytes())
+                .ids()
+                .get(0);
+        put(schedule.after(step, Optional.of(new ScheduleInfo.Run(due, Optional.of(id), ""))));
+        return Result.number(0);
+    }
+
+    private Result push(ScheduleDefinition definition, Instant due, Handler.Call call) {
+        PushOptions options = PushOptions.NONE
+                .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, definition.name())
+                .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
+        PushForIds push =
+                new PushForIds(new Push(QueueRef.of(definition.queue()), List.of(definition.item()), options));
+        heads.beginCommand();
+        Result result = handlers.run(handlers.of(push), call, push);
+        heads.after(Result.isRejected(result));
+        return result;
+    }
+
+    /** Adds or replaces a schedule, also one from a snapshot. */
+    public void put(StoredSchedule schedule) {
+        StoredSchedule old = byName.get(schedule.definition().name());
+        // Without the old entry, whose key would keep a second copy of the name.
+        byName = byName.minus(schedule.definition().name())
+                .plus(schedule.definition().name(), schedule);
+        heldBytes += heldBytes(schedule) - (old == null ? 0 : heldBytes(old));
+    }
+
+    /** Returns all schedules in the order of their names. Later changes do not show, so any thread may keep them. */
+    public Collection<StoredSchedule> all() {
+        return byName.values();
+    }
+
+    public void clear() {
+        byName = TreePMap.empty();
+        heldBytes = 0;
+    }
+
+    public long heldBytes() {
+        return heldBytes;
+    }
+
+    private static long heldBytes(StoredSchedule schedule) {
+        ScheduleDefinition definition = schedule.definition();
+        String creator = schedule.creator().name();
+        return RECORDS_BYTES
+                + TextSize.of(definition.name())
+                + HeapSize.bytes(definition.queue().utf8().length)
+                + HeapSize.bytes(definition.item().length)
+                + (definition.timetable() instanceof Timetable.Cron cron
+                        ? TextSize.of(cron.expression()) + TextSize.of(cron.zone())
+                        : 0)
+                + (creator.isEmpty() ? 0 : TextSize.of(creator))
+                + (long) SPAN_BYTES * schedule.progress().done().size()
+                + schedule.last()
+                        .map(run -> RUN_BYTES + TextSize.of(run.failure()))
+                        .orElse(0L);
+    }
+}

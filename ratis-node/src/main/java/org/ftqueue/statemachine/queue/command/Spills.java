@@ -1,0 +1,231 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+
+/**
+ * Applies {@link BacklogCommand}s. None changes which items a queue has, their order or their records. The leader wrote each from an
+ * earlier state, so whatever no longer fits is left out.
+ */
+public final class Spills {
+
+    private final QueueTable queues;
+    private final ItemStore store;
+    private final Chunks chunks;
+    private final QueueChanges changes;
+
+    public Spills(QueueTable queues, ItemStore store, Chunks chunks, QueueChanges changes) {
+        this.queues = queues;
+        this.store = store;
+        this.chunks = chunks;
+        this.changes = changes;
+    }
+
+    /**
+     * Applies one command.
+     *
+     * @throws IOException if it is malformed; nothing has changed then
+     */
+    public void apply(byte[] bytes) throws IOException {
+        BacklogCommand command = BacklogCommand.decode(bytes, store);
+        Queue queue = queues.write(command.queueId());
+        if (queue == null) {
+            return;
+        }
+        if (command instanceof BacklogCommand.Spill spill) {
+            spill(queue.fresh(), spill);
+        } else if (command instanceof BacklogCommand.SpillBodies spill) {
+            spillBodies(queue.tracked(), spill.numbers());
+        } else if (command instanceof BacklogCommand.SpillGroup spill) {
+            spillGroup(queue.tracked(), spill);
+        } else if (command instanceof BacklogCommand.Load load) {
+            load(queue, load);
+        } else if (command instanceof BacklogCommand.LoadBodies load) {
+            loadBodies(queue, load);
+        } else {
+            queue.setMissingChunk(((BacklogCommand.Stall) command).chunk());
+        }
+    }
+
+    // ---- to disk
+
+    private void spill(FreshList list, BacklogCommand.Spill spill) {
+        int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
+        long leftBytes = spill.mostBytes();
+        while (leftBytes > 0) {
+            ItemPack pack = pack(list, spill, chunkBytes);
+            if (pack.entries().isEmpty()) {
+                return;
+            }
+            list.addCold(ColdPart.of(add(pack.bytes()), pack.entries()));
+            leftBytes -= pack.length();
+        }
+    }
+
+    /** Removes neighbouring items from the heap, as many as one chunk takes. */
+    private ItemPack pack(FreshList list, BacklogCommand.Spill spill, int chunkBytes) {
+        ItemPack pack = new ItemPack(store);
+        long key = list.keyFrom(spill.fromKey());
+        Long nextCold = list.cold().higherKey(key);
+        long lastKey = nextCold == null ? spill.toKey() : Math.min(nextCold, spill.toKey());
+        while (key <= lastKey) {
+            FreshItems part = list.at(key);
+            if (part.size() == 0 || !pack.add(part.firstItem(), part.firstTime(), chunkBytes)) {
+                break;
+            }
+            list.removeFirstOf(key);
+            key = list.keyFrom(key);
+        }
+        return pack;
+    }
+
+    private void spillGroup(TrackedItems tracked, BacklogCommand.SpillGroup spill) {
+        int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
+        ItemPack pack = new ItemPack(store);
+        for (long number : tracked.groups().get(spill.group()).tracked().tailSet(spill.first(), true)) {
+            if (number > spill.last()) {
+                break;
+            }
+            StoredItem item = tracked.get(number);
+            if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
+                replace(tracked, pack);
+                pack = new ItemPack(store);
+                pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes);
+            }
+        }
+        replace(tracked, pack);
+    }
+
+    private void replace(TrackedItems tracked, ItemPack pack) {
+        if (!pack.entries().isEmpty()) {
+            tracked.addPart(ColdPart.of(add(pack.bytes()), pack.entries()));
+            pack.entries().forEach(entry -> tracked.remove(entry.item()));
+        }
+    }
+
+    private void spillBodies(TrackedItems tracked, List<Long> numbers) {
+        List<StoredItem> items = new ArrayList<>();
+        int length = 0;
+        for (long number : new TreeSet<>(numbers)) {
+            StoredItem item = tracked.get(number);
+            if (item != null
+                    && item.hasMovableBody()
+                    && !tracked.isWaiting(item)
+                    && length + item.body().length() <= ChunkName.MAX_BYTES) {
+                items.add(item);
+                length += item.body().length();
+            }
+        }
+        if (items.isEmpty()) {
+            return;
+        }
+        byte[] bytes = new byte[length];
+        int at = 0;
+        for (StoredItem item : items) {
+            store.copy(item.body(), bytes, at);
+            at += item.body().length();
+        }
+        ChunkName chunk = add(bytes);
+        at = 0;
+        for (StoredItem item : items) {
+            tracked.setBody(item, ColdBody.in(chunk, bytes, at, item.body().length()));
+            at += item.body().length();
+        }
+    }
+
+    private ChunkName add(byte[] bytes) {
+        ChunkName name = ChunkName.of(queues.nextChunkNumber(), bytes);
+        chunks.add(name, bytes);
+        return name;
+    }
+
+    // ---- back into the heap
+
+    private void load(Queue queue, BacklogCommand.Load load) throws IOException {
+        FreshList list = queue.fresh();
+        ColdPart part = ReadyOnDisk.partAt(queue, load.first());
+        if (part == null || !part.chunk().equals(load.chunk()) || part.last() != load.last()) {
+            return;
+        }
+        List<ItemPack.Entry> front = load.pack().length == 0 ? List.of() : ItemPack.read(load.pack(), store);
+        requireSameItems(part, front, load);
+        boolean ofGroup = queue.groups().parts().containsKey(part.first());
+        if (ofGroup && front.size() > BacklogCommand.MOST_LOADED_OF_GROUP) {
+            // It was planned while the part was in the list.
+            return;
+        }
+        queue.removePart(part);
+        if (ofGroup) {
+            front.forEach(entry -> queue.tracked().addReady(entry.tracked()));
+        } else if (!front.isEmpty()) {
+            list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store));
+        }
+        load.picked().forEach(queue.tracked()::addReady);
+        load.rest().forEach(ofGroup ? queue.tracked()::addPart : list::addCold);
+        loaded(queue, part.chunk());
+    }
+
+    /** A fault of the leader must not cost items. */
+    private static void requireSameItems(ColdPart part, List<ItemPack.Entry> front, BacklogCommand.Load load)
+            throws IOException {
+        List<StoredItem> single = new ArrayList<>(load.picked());
+        front.forEach(entry -> single.add(entry.item()));
+        long size = single.size();
+        long bytes = 0;
+        boolean inRange = true;
+        Label group = part.groups().only();
+        for (StoredItem item : single) {
+            bytes += item.body().length();
+            inRange &= part.covers(item.number())
+                    && (group == null || Objects.equals(group, item.extras().group()));
+        }
+        for (ColdPart rest : load.rest()) {
+            size += rest.size();
+            bytes += rest.bytes();
+            inRange &= part.covers(rest.first())
+                    && part.covers(rest.last())
+                    && (group == null || Objects.equals(group, rest.groups().only()));
+        }
+        if (size != part.size() || bytes != part.bytes() || !inRange) {
+            throw new IOException("a load has other items than chunk " + part.chunk());
+        }
+    }
+
+    private void loadBodies(Queue queue, BacklogCommand.LoadBodies load) {
+        for (int i = 0; i < Math.min(load.numbers().size(), load.bodies().size()); i++) {
+            StoredItem item = queue.tracked().get(load.numbers().get(i));
+            byte[] body = load.bodies().get(i);
+            if (item != null && item.body() instanceof ColdBody cold && cold.matches(body)) {
+                queue.tracked().setBody(item, store.add(body));
+                loaded(queue, cold.chunk());
+            }
+        }
+    }
+
+    private void loaded(Queue queue, ChunkName chunk) {
+        if (chunk.equals(queue.missingChunk())) {
+            queue.setMissingChunk(null);
+            changes.itemsArrived(queue.id());
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.NextItem;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers items under a lease. {@link Deliveries} handles what becomes of them. */
+public final class Takes {
+    private final QueueTable queues;
+    private final Timers timers;
+    private final Heads heads;
+
+    public Takes(QueueTable queues, Timers timers, Heads heads) {
+        this.heads = heads;
+        this.queues = queues;
+        this.timers = timers;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(QueueOps.TAKE, Takes::lacking, (call, take) -> take(call, take, "", new Bodies())),
+                new Handler<>(
+                        QueueOps.TAKE_ITEMS,
+                        (access, take) -> lacking(access, take.take()),
+                        (call, take) -> take(call, take.take(), take.worker(), new Records(call.stampNanos()))));
+    }
+
+    private static @Nullable String lacking(QueueAccess access, Take take) {
+        return access.each(take.queues(), (same, queue) -> same.needs(Right.TAKE, queue));
+    }
+
+    /** Leases items of the first queue that delivers any, and adds them to the answer. */
+    public Result take(Handler.Call call, Take take, String worker, Answer answer) {
+        Queue first = null;
+        for (QueueRef ref : take.queues()) {
+            Queue queue = queues.read(ref);
+            if (queue == null) {
+                return Result.noSuchQueue(ref);
+            }
+            first = first == null && queue.delivers(call.stampNanos()) ? queue : first;
+        }
+        if (first == null) {
+            return nothingReady(take.queues(), call.stampNanos());
+        }
+        int room = QueueCommand.MAX_UNREADY - first.tracked().leasedCount();
+        if (take.leaseMillis() > 0 && room <= 0) {
+            return tooMany(first, first.tracked().leasedCount() + " leased");
+        }
+        int count = take.leaseMillis() > 0 ? Math.min(take.count(), room) : take.count();
+        Result onDisk = Result.unlessInHeap(queues.wants(), first, count);
+        if (onDisk != null) {
+            return onDisk;
+        }
+        byte[] holder = queues.isAt(Level.THIRD)
+                ? ItemCodec.holder(queues.timeOfDay().millis(), call.caller().name(), worker)
+                : StoredItem.NOBODY;
+        deliver(queues.write(first.id()), count, take.leaseMillis(), call.stampNanos(), holder, answer);
+        return answer.result();
+    }
+
+    private Result nothingReady(List<QueueRef> refs, long stampNanos) {
+        if (refs.size() > 1) {
+            String throttled = refs.stream()
+                    .map(queues::read)
+                    .filter(queue -> NextItem.isThrottled(queue, stampNanos))
+                    .findFirst()
+                    .map(queue -> NextItem.obstacle(queue, stampNanos))
+                    .orElse(null);
+            return Result.emptyBecause(
+                    throttled,
+                    new Result.Rejected(
+                            Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
+        }
+        Queue queue = queues.read(refs.get(0));
+        return Result.nothingDelivered(
+                queue,
+                stampNanos,
+                new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready"));
+    }
+
+    static Result tooMany(Queue queue, String what) {
+        return new Result.Rejected(
+                Reason.LIMIT_EXCEEDED,
+                "queue '" + queue.label() + "' has " + what + " items of at most " + QueueCommand.MAX_UNREADY);
+    }
+
+    private void deliver(Queue queue, int count, long leaseMillis, long stampNanos, byte[] holder, Answer answer) {
+        long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
+        long storedMillis = queues.isAt(Level.THIRD) ? leaseMillis : 0;
+        for (int taken = 0; taken < count; taken++) {
+            StoredItem first = answer.successor(queue);
+            if (first == null) {
+                if (!queue.delivers(stampNanos) || !queue.firstIsInHeap()) {
+                    break;
+                }
+                first = queue.firstReady();
+            }
+            // Each item is counted with a holder of its own, as it has after a snapshot.
+            StoredItem leased = answer.marked(first.leasedUntil(
+                    untilNanos, storedMillis, taken == 0 || holder.length == 0 ? holder : holder.clone()));
+            if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
+                break;
+            }
+            queue.setUnready(first, leased);
+            queue.countDelivery(stampNanos);
+            if (leaseMillis == 0) {
+                queue.settle(leased);
+            } else {
+                queues.wants().leased(queue, leased);
+            }
+            heads.advance(queue);
+        }
+        if (leaseMillis > 0) {
+            timers.unready().note(queue);
+        }
+    }
+
+    /** Collects the reply of one take. */
+    public interface Answer {
+        /** Returns an item that follows one of its group in this answer, and is delivered next; otherwise null. */
+        default @Nullable StoredItem successor(Queue queue) {
+            return null;
+        }
+
+        /** Returns an item that has just been leased as it is to be stored. */
+        default StoredItem marked(StoredItem leased) {
+            return leased;
+        }
+
+        /** Adds an item and returns true, unless the reply is full. The first item always fits. */
+        boolean add(Queue queue, Lease lease, StoredItem item);
+
+        Result result();
+    }
+
+    private final class Bodies implements Answer {
+        private final List<Lease> leases = new ArrayList<>();
+        private final List<Body> bodies = new ArrayList<>();
+        private long bytes;
+
+        @Override
+        public boolean add(Queue queue, Lease lease, StoredItem item) {
+            Body body = item.content();
+            if (!bodies.isEmpty() && !fits(bodies.size() + 1, bytes + body.length())) {
+                return false;
+            }
+            bytes += body.length();
+            queues.totals().countUnsent(item.extras().attributeBytes());
+            leases.add(lease);
+            return bodies.add(body);
+        }
+
+        /** Below level 3 the leases are not counted, and the node that orders a take limits its count instead. */
+        private boolean fits(int items, long itemBytes) {
+            long replyBytes = QueueReplies.BEFORE_ELEMENTS + (long) items * QueueReplies.BESIDE_LEASED_ITEM + itemBytes;
+            return itemBytes <= QueueCommand.MAX_BATCH_BYTES
+                    && (replyBytes <= Envelope.MAX_COMMAND_BYTES || !queues.isAt(Level.THIRD));
+        }
+
+        @Override
+        public Result result() {
+            return new Result.Leased(leases, bodies);
+        }
+    }
+
+    private final class Records implements Answer {
+        private final ItemReply reply;
+
+        Records(long stampNanos) {
+            reply = new ItemReply(stampNanos, queues.timeOfDay().millis(), Item.MAX_BYTES);
+        }
+
+        @Override
+        public boolean add(Queue queue, Lease lease, StoredItem item) {
+            WireWriter head = QueueFields.lease(new WireWriter(128), lease);
+            return reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED);
+        }
+
+        @Override
+        public Result result() {
+            return reply.result(new byte[0]);
+        }
+    }
+}

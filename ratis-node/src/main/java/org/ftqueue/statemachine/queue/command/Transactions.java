@@ -1,0 +1,96 @@
+package org.ftqueue.statemachine.queue.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.Reason;
+import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Handles transactions: applies all steps, or none and answers the first rejection. */
+public final class Transactions {
+    /** The same bytes for both kinds of take. */
+    private static final Result NO_ITEMS = new Result.Leased(List.of(), List.of());
+
+    /** All items of a transaction must be in the heap at once, also with the attributes that its reply leaves out. */
+    private static final int MOST_UNSENT_BYTES = 4 << 20;
+
+    private final QueueTable queues;
+    private final Handlers handlers;
+    private final Heads heads;
+
+    public Transactions(QueueTable queues, Handlers handlers, Heads heads) {
+        this.heads = heads;
+        this.queues = queues;
+        this.handlers = handlers;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(new Handler<>(
+                QueueOps.TRANSACTION,
+                (access, transaction) -> access.each(
+                        transaction.operations(),
+                        (same, step) -> handlers.of(step).lacking(same, step)),
+                (call, transaction) -> allOrNothing(call, transaction.operations())));
+    }
+
+    private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
+        TransactionWants wants = new TransactionWants(queues, call.stampNanos(), steps);
+        Result result = queues.allOrNothing(Result::isRejected, () -> apply(call, steps, wants));
+        if (waits(result)) {
+            wants.undone();
+        }
+        return result;
+    }
+
+    private static boolean waits(Result result) {
+        return result instanceof Result.Rejected refusal && refusal.reason() == Result.NOT_LOADED.reason();
+    }
+
+    private Result apply(Handler.Call call, List<QueueCommand> steps, TransactionWants wants) {
+        List<Result.Reply> replies = new ArrayList<>();
+        long bytes = 0;
+        long unsentBefore = queues.totals().unsentBytes();
+        for (QueueCommand step : steps) {
+            Result result = apply(call, step);
+            if (waits(result)) {
+                wants.stoppedAt(step);
+            }
+            if (result instanceof Result.Rejected refusal) {
+                String which = "operation " + (replies.size() + 1) + " of " + steps.size();
+                return new Result.Rejected(refusal.reason(), which + ": " + refusal.hint());
+            }
+            Result.Reply reply = (Result.Reply) result;
+            bytes += reply.length();
+            if (bytes > Envelope.MAX_COMMAND_BYTES) {
+                return new Result.Rejected(
+                        Reason.TOO_LARGE,
+                        "the transaction would take more than the " + QueueCommand.MAX_BATCH_BYTES
+                                + " bytes that one answer carries");
+            }
+            if (queues.totals().unsentBytes() - unsentBefore > MOST_UNSENT_BYTES) {
+                return new Result.Rejected(
+                        Reason.TOO_LARGE,
+                        "the items of the transaction have more than " + MOST_UNSENT_BYTES
+                                + " bytes of attributes; pop or take fewer");
+            }
+            replies.add(reply);
+        }
+        return new Result.Steps(replies);
+    }
+
+    private Result apply(Handler.Call call, QueueCommand step) {
+        // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
+        Handler<?> handler = handlers.of(step);
+        Result result = queues.isAt(Level.THIRD) ? handlers.run(handler, call, step) : handler.apply(call, step);
+        heads.after(Result.isRejected(result));
+        boolean tookNothing = (step instanceof Take || step instanceof QueueCommand.TakeItems)
+                && result instanceof Result.Rejected refusal
+                && refusal.reason() == Reason.QUEUE_EMPTY;
+        return tookNothing ? NO_ITEMS : result;
+    }
+}

@@ -1,0 +1,129 @@
+package org.ftqueue.statemachine.queue.items;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+
+/**
+ * Stands for neighbouring {@link FreshItems} that are on disk: all items of an {@link ItemPack} from one number through another.
+ *
+ * @param bytes        sum of the lengths of the items
+ * @param packedBytes  what they take in the chunk
+ * @param longestBytes of the longest item
+ * @param sinceNanos   replicated time at which the first one came to its queue
+ */
+public record ColdPart(
+        ChunkName chunk,
+        long first,
+        long last,
+        int size,
+        int bytes,
+        int packedBytes,
+        int longestBytes,
+        long sinceNanos,
+        MovedIds moved,
+        ColdGroups groups) {
+
+    /** The record, the name and its place in a map. */
+    static final long HEAP_BYTES = 64 + 32 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
+
+    /** Set in the stored size if the groups follow. */
+    private static final int HAS_GROUPS = 1 << 30;
+
+    /** What a run of items with a group takes in the heap once it is loaded, about. */
+    private static final int LOADED_RUN_BYTES = 200;
+
+    /** Returns the part with these items of the chunk, of which there must be one at least. */
+    public static ColdPart of(ChunkName chunk, List<ItemPack.Entry> items) {
+        int bytes = 0;
+        int packedBytes = 0;
+        int longestBytes = 0;
+        for (ItemPack.Entry entry : items) {
+            bytes += entry.item().body().length();
+            packedBytes += entry.packedBytes();
+            longestBytes = Math.max(longestBytes, entry.item().body().length());
+        }
+        return new ColdPart(
+                chunk,
+                items.get(0).item().number(),
+                items.get(items.size() - 1).item().number(),
+                items.size(),
+                bytes,
+                packedBytes,
+                longestBytes,
+                items.get(0).time().stampNanos(),
+                MovedIds.of(items),
+                ColdGroups.of(items));
+    }
+
+    /** Returns whether this number is in its range; the item may be elsewhere or gone all the same. */
+    public boolean covers(long number) {
+        return number >= first && number <= last;
+    }
+
+    /** Returns the lowest number from this one on that an item of the part may have; {@link FreshList#NONE} if there is none. */
+    public long ceiling(long number) {
+        return number > last ? FreshList.NONE : groups.ceiling(first, number);
+    }
+
+    /** Returns the bytes of heap that its items take once they are loaded, about. */
+    public long loadedBytes() {
+        return packedBytes + (long) groups.runs() * LOADED_RUN_BYTES;
+    }
+
+    /**
+     * Returns its items from the bytes of its chunk.
+     *
+     * @throws IOException if they are not there
+     */
+    public List<ItemPack.Entry> itemsIn(byte[] pack, ItemStore store) throws IOException {
+        List<ItemPack.Entry> items = ItemPack.read(pack, store).stream()
+                .filter(entry -> covers(entry.item().number()))
+                .toList();
+        if (items.size() != size) {
+            throw new IOException("chunk " + chunk + " has " + items.size() + " items where " + size + " should be");
+        }
+        return items;
+    }
+
+    public long heldBytes() {
+        return HEAP_BYTES + moved.heldBytes() + groups.heldBytes();
+    }
+
+    public void writeTo(DataOutputStream out) throws IOException {
+        chunk.writeTo(out);
+        out.writeLong(first);
+        out.writeLong(last);
+        out.writeInt(groups.runs() == 0 ? size : size | HAS_GROUPS);
+        out.writeInt(bytes);
+        out.writeInt(packedBytes);
+        out.writeInt(longestBytes);
+        out.writeLong(sinceNanos);
+        moved.writeTo(out);
+        if (groups.runs() > 0) {
+            groups.writeTo(out);
+        }
+    }
+
+    public static ColdPart read(DataInputStream in) throws IOException {
+        ChunkName chunk = ChunkName.read(in);
+        long first = in.readLong();
+        long last = in.readLong();
+        int size = in.readInt();
+        return new ColdPart(
+                chunk,
+                first,
+                last,
+                size & ~HAS_GROUPS,
+                in.readInt(),
+                in.readInt(),
+                in.readInt(),
+                in.readLong(),
+                MovedIds.read(in),
+                (size & HAS_GROUPS) == 0 ? ColdGroups.NONE : ColdGroups.read(in));
+    }
+}

@@ -1,0 +1,60 @@
+package org.ftqueue.statemachine.queue.items;
+
+import org.ftqueue.api.Label;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
+
+/**
+ * Those items of one group that are not in the queue's {@link FreshList}. A delivery begins with the first item of a group, and
+ * only while none is leased. Immutable.
+ *
+ * @param tracked the numbers of those that are {@link TrackedItems}
+ * @param parts   the first numbers of its parts on disk
+ * @param leased  how many are leased; more than one only after an SQS receive
+ */
+public record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, int leased) {
+    private static final TreePSet<Long> NO_NUMBERS = TreePSet.empty();
+
+    /** Returns a group without items. */
+    static Group named(Label name) {
+        return new Group(name, NO_NUMBERS, NO_NUMBERS, 0);
+    }
+
+    /** Returns the bytes of heap that the name of a group takes; 0 for null. */
+    public static long heldBytes(@Nullable Label name) {
+        return name == null ? 0 : HeapSize.WRAPPER + HeapSize.bytes(name.utf8().length);
+    }
+
+    /** Returns the lowest number; {@link FreshList#NONE} if it has no item. */
+    public long first() {
+        return Math.min(tracked.isEmpty() ? FreshList.NONE : tracked.first(), firstOnDisk());
+    }
+
+    /** Returns the lowest number in a part on disk, or {@link FreshList#NONE}. */
+    public long firstOnDisk() {
+        return parts.isEmpty() ? FreshList.NONE : parts.first();
+    }
+
+    /** Returns whether its first item is in a part on disk. */
+    public boolean beginsOnDisk() {
+        return !parts.isEmpty() && parts.first() == first();
+    }
+
+    /** Returns whether its first item is tracked, and the next one is in a part on disk. */
+    public boolean continuesOnDisk() {
+        if (parts.isEmpty() || beginsOnDisk()) {
+            return false;
+        }
+        Long second = tracked.higher(first());
+        return second == null || second > parts.first();
+    }
+
+    Group withTracked(TreePSet<Long> numbers, int moreLeased) {
+        return new Group(name, numbers.isEmpty() ? NO_NUMBERS : numbers, parts, leased + moreLeased);
+    }
+
+    Group withParts(TreePSet<Long> firstNumbers) {
+        return new Group(name, tracked, firstNumbers.isEmpty() ? NO_NUMBERS : firstNumbers, leased);
+    }
+}

@@ -1,0 +1,118 @@
+package org.ftqueue.statemachine.queue.items;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+
+/**
+ * The ids of the items of a {@link ColdPart} that came from another queue, so that a command finds them without reading chunks. A run
+ * of consecutive ids takes about two bytes. Immutable.
+ */
+public final class MovedIds {
+
+    public static final MovedIds NONE = new MovedIds(new byte[0]);
+
+    /** Queue id, era, lowest and highest number, and the length of the runs that follow. */
+    private static final int ORIGIN_BYTES = 28;
+
+    /** For each queue id and era: the origin, then for each run its distance from the one before and its length. */
+    private final byte[] packed;
+
+    private MovedIds(byte[] packed) {
+        this.packed = packed;
+    }
+
+    /** Returns those of these items. */
+    public static MovedIds of(List<ItemPack.Entry> items) {
+        List<ItemId> ids = items.stream()
+                .map(entry -> entry.item().extras().id())
+                .filter(Objects::nonNull)
+                .sorted()
+                .toList();
+        WireWriter out = new WireWriter();
+        int from = 0;
+        for (int to = 1; to <= ids.size(); to++) {
+            ItemId first = ids.get(from);
+            if (to == ids.size()
+                    || ids.get(to).queueId() != first.queueId()
+                    || ids.get(to).era() != first.era()) {
+                writeOrigin(out, ids.subList(from, to));
+                from = to;
+            }
+        }
+        return ids.isEmpty() ? NONE : new MovedIds(out.toByteArray());
+    }
+
+    private static void writeOrigin(WireWriter out, List<ItemId> ids) {
+        ItemId lowest = ids.get(0);
+        WireWriter runs = new WireWriter();
+        long end = lowest.number();
+        int from = 0;
+        for (int to = 1; to <= ids.size(); to++) {
+            long last = ids.get(to - 1).number();
+            if (to == ids.size() || ids.get(to).number() > last + 1) {
+                long first = ids.get(from).number();
+                runs.varint(first - end).varint(last + 1 - first);
+                end = last + 1;
+                from = to;
+            }
+        }
+        out.u32(lowest.queueId()).u32(lowest.era()).u64(lowest.number()).u64(end - 1);
+        out.bytes32(runs.toByteArray());
+    }
+
+    public boolean isEmpty() {
+        return packed.length == 0;
+    }
+
+    /** Returns those of the wanted ids that are here. Skips the runs of an origin if none is in their range. */
+    public List<ItemId> among(NavigableSet<ItemId> wanted) {
+        List<ItemId> found = new ArrayList<>(0);
+        ByteBuffer in = ByteBuffer.wrap(packed);
+        while (in.remaining() >= ORIGIN_BYTES) {
+            int queueId = in.getInt();
+            int era = in.getInt();
+            ItemId lowest = new ItemId(queueId, in.getLong(), era);
+            ItemId highest = new ItemId(queueId, in.getLong(), era);
+            int runBytes = in.getInt();
+            WireReader runs = new WireReader(packed, in.position(), runBytes);
+            long first = lowest.number();
+            long end = first;
+            for (ItemId id : wanted.subSet(lowest, true, highest, true)) {
+                while (end <= id.number()) {
+                    first = end + runs.varint("distance");
+                    end = first + runs.varint("length");
+                }
+                if (id.number() >= first) {
+                    found.add(id);
+                }
+            }
+            in.position(in.position() + runBytes);
+        }
+        return found;
+    }
+
+    public long heldBytes() {
+        return isEmpty() ? 0 : HeapSize.WRAPPER + HeapSize.bytes(packed.length);
+    }
+
+    public void writeTo(DataOutputStream out) throws IOException {
+        SnapshotFormat.writeBytes(out, packed);
+    }
+
+    public static MovedIds read(DataInputStream in) throws IOException {
+        byte[] packed = SnapshotFormat.readBytes(in, "ids", ChunkName.MAX_BYTES);
+        return packed.length == 0 ? NONE : new MovedIds(packed);
+    }
+}

@@ -1,0 +1,212 @@
+package org.ftqueue.statemachine.queue.items;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.TreeMap;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.ItemCodec;
+
+/** Writes the records of items into one snapshot, or reads them from one. For one thread. */
+public final class RecordFormat {
+    // The bits that say which extras follow.
+    private static final int ID = 1;
+    private static final int ATTRIBUTES = 2;
+    private static final int TIME_TO_LIVE = 4;
+    private static final int FAILURE = 8;
+    private static final int GROUP = 16;
+    private static final int FIRST_RECEIVED = 32;
+
+    private final boolean hasRecords;
+    private final ItemStore store;
+
+    /** Labels that were read, so that failures share them as they did before the snapshot. */
+    private final TreeMap<Label, Label> labels = new TreeMap<>();
+
+    /** The same for the chunks of bodies. */
+    private final TreeMap<ChunkName, ChunkName> chunks = new TreeMap<>();
+
+    public RecordFormat(Level level, ItemStore store) {
+        this.hasRecords = level.isAtLeast(Level.THIRD);
+        this.store = store;
+    }
+
+    /** Returns whether the snapshot has the fields that begin at level 3. */
+    public boolean hasRecords() {
+        return hasRecords;
+    }
+
+    public ItemStore store() {
+        return store;
+    }
+
+    public void write(DataOutputStream out, StoredItem item) throws IOException {
+        out.writeLong(item.number());
+        out.writeInt(item.deliveries());
+        out.writeBoolean(item.leaseHolds());
+        out.writeLong(item.readyAtNanos());
+        write(out, item.body());
+        if (hasRecords) {
+            out.writeInt(item.uncounted());
+            if (item.deliveries() > 0) {
+                out.writeByte(item.excuses());
+                out.writeInt(item.leaseMillis());
+            }
+            out.writeBoolean(item.byTimeOfDay());
+            out.writeLong(item.pushedAtMillis());
+            SnapshotFormat.writeBytes(out, item.holder());
+            write(out, item.extras());
+        }
+    }
+
+    public StoredItem readItem(DataInputStream in) throws IOException {
+        long number = in.readLong();
+        int deliveries = in.readInt();
+        boolean leaseHolds = in.readBoolean();
+        long readyAtNanos = in.readLong();
+        Body body = readBody(in);
+        if (!hasRecords) {
+            return new StoredItem(
+                    number,
+                    body,
+                    deliveries,
+                    0,
+                    (byte) 0,
+                    leaseHolds,
+                    0,
+                    readyAtNanos,
+                    false,
+                    0,
+                    StoredItem.NOBODY,
+                    ItemExtras.NONE);
+        }
+        int uncounted = in.readInt();
+        byte excuses = deliveries > 0 ? in.readByte() : 0;
+        int leaseMillis = deliveries > 0 ? in.readInt() : 0;
+        return new StoredItem(
+                number,
+                body,
+                deliveries,
+                uncounted,
+                excuses,
+                leaseHolds,
+                leaseMillis,
+                readyAtNanos,
+                in.readBoolean(),
+                in.readLong(),
+                readHolder(in),
+                readExtras(in));
+    }
+
+    private void write(DataOutputStream out, Body body) throws IOException {
+        if (hasRecords) {
+            out.writeBoolean(body instanceof ColdBody);
+        }
+        if (body instanceof ColdBody cold) {
+            cold.chunk().writeTo(out);
+            out.writeInt(cold.offset());
+            out.writeInt(cold.length());
+            out.writeInt(cold.crc());
+        } else {
+            store.write(out, body);
+        }
+    }
+
+    private Body readBody(DataInputStream in) throws IOException {
+        if (!hasRecords || !in.readBoolean()) {
+            return store.read(in);
+        }
+        ChunkName chunk = chunks.computeIfAbsent(ChunkName.read(in), same -> same);
+        int offset = SnapshotFormat.readCount(in, "bytes before a body", chunk.length());
+        return new ColdBody(
+                chunk, offset, SnapshotFormat.readCount(in, "bytes of a body", chunk.length() - offset), in.readInt());
+    }
+
+    private static byte[] readHolder(DataInputStream in) throws IOException {
+        byte[] holder = SnapshotFormat.readBytes(in, "holder", ItemCodec.MAX_HOLDER_BYTES);
+        return holder.length == 0 ? StoredItem.NOBODY : holder;
+    }
+
+    public void write(DataOutputStream out, ItemExtras extras) throws IOException {
+        ItemId id = extras.id();
+        StoredFailure failure = extras.failure();
+        Label group = extras.group();
+        out.writeByte((id == null ? 0 : ID)
+                | (extras.attributeBytes() == 0 ? 0 : ATTRIBUTES)
+                | (extras.expires() ? TIME_TO_LIVE : 0)
+                | (failure == null ? 0 : FAILURE)
+                | (group == null ? 0 : GROUP)
+                | (extras.firstReceivedMillis() == 0 ? 0 : FIRST_RECEIVED));
+        if (id != null) {
+            out.writeInt(id.queueId());
+            out.writeLong(id.number());
+            out.writeInt(id.era());
+        }
+        if (extras.attributeBytes() > 0) {
+            out.writeInt(extras.attributeBytes());
+        }
+        if (extras.expires()) {
+            out.writeLong(extras.ttlNanos());
+        }
+        if (failure != null) {
+            SnapshotFormat.writeBytes(out, failure.reason());
+            out.writeLong(failure.atMillis());
+            SnapshotFormat.writeBytes(out, failure.holder());
+            SnapshotFormat.writeBytes(out, failure.queue().utf8());
+            out.writeInt(failure.deliveries());
+            out.writeBoolean(failure.dead());
+        }
+        if (group != null) {
+            SnapshotFormat.writeBytes(out, group.utf8());
+        }
+        if (extras.firstReceivedMillis() != 0) {
+            out.writeLong(extras.firstReceivedMillis());
+        }
+    }
+
+    ItemExtras readExtras(DataInputStream in) throws IOException {
+        int parts = in.readUnsignedByte();
+        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP | FIRST_RECEIVED)) {
+            throw new IOException("snapshot is damaged: the parts of a record are " + parts);
+        }
+        return ItemExtras.of(
+                        (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt()),
+                        (parts & ATTRIBUTES) == 0
+                                ? 0
+                                : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
+                        (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
+                        (parts & FAILURE) == 0 ? null : readFailure(in),
+                        (parts & GROUP) == 0
+                                ? null
+                                : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)))
+                .receivedAt((parts & FIRST_RECEIVED) == 0 ? 0 : in.readLong());
+    }
+
+    private StoredFailure readFailure(DataInputStream in) throws IOException {
+        return new StoredFailure(
+                SnapshotFormat.readBytes(in, "reason", QueuedItem.Failure.MAX_REASON_BYTES),
+                in.readLong(),
+                readHolder(in),
+                readLabel(in),
+                in.readInt(),
+                in.readBoolean());
+    }
+
+    /** Returns the same object for equal labels. */
+    public Label readLabel(DataInputStream in) throws IOException {
+        Label label = Label.ofUtf8(SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES));
+        return labels.computeIfAbsent(label, same -> same);
+    }
+}

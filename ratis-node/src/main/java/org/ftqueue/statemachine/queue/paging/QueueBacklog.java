@@ -1,0 +1,37 @@
+package org.ftqueue.statemachine.queue.paging;
+
+import java.util.List;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+
+/** Shows the queues to a leader that moves their items. Only the thread that may change the queues can call it. */
+public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) implements Backlog {
+
+    @Override
+    public Memory memory() {
+        return new Memory(
+                queues.movableBytes(),
+                queues.lastChunkNumber() > 0,
+                !queues.wants().isEmpty(),
+                queues.totals().waitingItems() > Heads.MANY_WAITING);
+    }
+
+    @Override
+    public long mostSpilledBytes(byte[] command) {
+        return BacklogCommand.mostSpilledBytes(command);
+    }
+
+    @Override
+    public List<Want> takeWants() {
+        return queues.wants().take();
+    }
+
+    @Override
+    public View view() {
+        return new BacklogView(queues.freeze(), store, chunks);
+    }
+}

@@ -1,0 +1,173 @@
+package org.ftqueue.statemachine.queue.paging;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Group;
+import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+
+/** Chooses the loads that free disk space or references; see {@link Backlog.View#tidy}. What they load is spilled like all else. Used once. */
+final class TidyPlan {
+
+    private final ItemStore store;
+    private final Chunks chunks;
+    private final List<Backlog.Load> planned = new ArrayList<>();
+    private long leftBytes;
+
+    TidyPlan(ItemStore store, Chunks chunks, long mostBytes) {
+        this.store = store;
+        this.chunks = chunks;
+        this.leftBytes = mostBytes;
+    }
+
+    List<Backlog.Load> loads(Collection<Queue> queues, int chunkBytes, long mostParts) {
+        Map<ChunkName, Integer> sparse = sparseChunks(queues);
+        long parts = 0;
+        long referenceBytes = 0;
+        for (Queue queue : queues) {
+            parts += queue.fresh().cold().size() + queue.groups().parts().size();
+            referenceBytes += queue.groups().referenceBytes();
+            if (!sparse.isEmpty() && leftBytes > 0) {
+                empty(queue, sparse);
+            }
+        }
+        if (parts > mostParts && planned.isEmpty()) {
+            queues.stream()
+                    .filter(queue -> queue.fresh().cold().size() > 1)
+                    .sorted(Comparator.comparingInt(
+                            (Queue queue) -> -queue.fresh().cold().size()))
+                    .takeWhile(queue -> leftBytes > 0)
+                    .forEach(queue -> merge(queue, chunkBytes));
+        }
+        if (parts > mostParts || referenceBytes > Heads.MOST_REFERENCE_BYTES / 2) {
+            queues.forEach(queue -> queue.groups().all().stream()
+                    .takeWhile(group -> leftBytes > 0)
+                    .forEach(group -> merge(queue, group, chunkBytes)));
+        }
+        return planned;
+    }
+
+    /** Returns the chunks of which less than half is needed. */
+    private static Map<ChunkName, Integer> sparseChunks(Collection<Queue> queues) {
+        TreeMap<ChunkName, Integer> needed = new TreeMap<>();
+        TreeMap<ChunkName, Integer> staying = new TreeMap<>();
+        for (Queue queue : queues) {
+            ColdPart first = queue.fresh().firstCold();
+            for (ColdPart part : queue.fresh().cold().values()) {
+                if (ItemPack.isAllOf(part)) {
+                    continue;
+                }
+                // Consumers are in the middle of the first one.
+                (part.equals(first) && queue.fresh().cold().size() > 1 ? staying : needed)
+                        .merge(part.chunk(), part.packedBytes(), Integer::sum);
+            }
+            for (ColdPart part : queue.groups().parts().values()) {
+                if (!ItemPack.isAllOf(part)) {
+                    Group group = queue.groups()
+                            .get(Objects.requireNonNull(part.groups().only()));
+                    (part.first() == group.firstOnDisk() && group.parts().size() > 1 ? staying : needed)
+                            .merge(part.chunk(), part.packedBytes(), Integer::sum);
+                }
+            }
+            queue.tracked().forEachCold((number, body) -> needed.merge(body.chunk(), body.length(), Integer::sum));
+        }
+        needed.entrySet()
+                .removeIf(chunk -> staying.containsKey(chunk.getKey())
+                        || 2L * chunk.getValue() >= chunk.getKey().length() - ItemPack.START_BYTES);
+        return needed;
+    }
+
+    private void empty(Queue queue, Map<ChunkName, Integer> sparse) {
+        Loads loads = new Loads(queue, store, chunks);
+        for (ColdPart part : queue.fresh().cold().values()) {
+            if (loads.bytes() < leftBytes && sparse.containsKey(part.chunk())) {
+                loads.addFront(part, part.packedBytes());
+            }
+        }
+        for (ColdPart part : queue.groups().parts().values()) {
+            if (loads.bytes() < leftBytes && sparse.containsKey(part.chunk())) {
+                loads.addOfGroup(part, part.size(), part.packedBytes());
+            }
+        }
+        queue.tracked().forEachCold((Long number, ColdBody body) -> {
+            if (loads.bytes() < leftBytes && sparse.containsKey(body.chunk())) {
+                loads.addBody(number, body);
+            }
+        });
+        add(loads);
+    }
+
+    /** Loads runs of neighbouring small parts, and spills each run as one chunk. */
+    private void merge(Queue queue, int chunkBytes) {
+        forEachRun(
+                queue.fresh().cold().values(), chunkBytes, Integer.MAX_VALUE, run -> mergeRun(queue, run, chunkBytes));
+    }
+
+    /** The same for the parts of a group. */
+    private void merge(Queue queue, Group group, int chunkBytes) {
+        List<ColdPart> parts = group.parts().stream().map(queue.groups()::part).toList();
+        forEachRun(parts, chunkBytes, BacklogCommand.MOST_LOADED_OF_GROUP, run -> {
+            if (run.size() > 1 && leftBytes > 0) {
+                Loads loads = new Loads(queue, store, chunks);
+                run.forEach(part -> loads.addOfGroup(part, part.size(), part.packedBytes()));
+                long last = run.stream().mapToLong(ColdPart::last).max().orElseThrow();
+                loads.addLast(new BacklogCommand.SpillGroup(
+                        queue.id(), group.name(), run.get(0).first(), last, chunkBytes));
+                add(loads);
+            }
+        });
+    }
+
+    private static void forEachRun(
+            Collection<ColdPart> parts, int chunkBytes, int mostItems, Consumer<List<ColdPart>> action) {
+        List<ColdPart> run = new ArrayList<>();
+        long runBytes = 0;
+        long runItems = 0;
+        for (ColdPart part : parts) {
+            boolean small =
+                    4L * part.packedBytes() <= chunkBytes && 4 * part.size() <= Math.min(mostItems, ItemPack.MAX_ITEMS);
+            if (!small || runBytes + part.packedBytes() > chunkBytes || runItems + part.size() > mostItems) {
+                action.accept(run);
+                run.clear();
+                runBytes = 0;
+                runItems = 0;
+            }
+            if (small) {
+                run.add(part);
+                runBytes += part.packedBytes();
+                runItems += part.size();
+            }
+        }
+        action.accept(run);
+    }
+
+    private void mergeRun(Queue queue, List<ColdPart> run, int chunkBytes) {
+        if (run.size() < 2 || leftBytes <= 0) {
+            return;
+        }
+        Loads loads = new Loads(queue, store, chunks);
+        run.forEach(part -> loads.addFront(part, part.packedBytes()));
+        long lastKey = run.get(run.size() - 1).last();
+        loads.addLast(new BacklogCommand.Spill(queue.id(), run.get(0).last(), lastKey, 2 * chunkBytes, chunkBytes));
+        add(loads);
+    }
+
+    private void add(Loads loads) {
+        leftBytes -= loads.bytes();
+        planned.addAll(loads.finish(false));
+    }
+}

@@ -1,0 +1,160 @@
+package org.ftqueue.statemachine.queue.sqs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.api.SqsAttribute;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsCommands.Message;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsReplies.Receipt;
+import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.api.SqsReplies.Stored;
+import org.ftqueue.statemachine.queue.command.Handler;
+import org.ftqueue.statemachine.queue.command.Handlers;
+import org.ftqueue.statemachine.queue.command.Result;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.SqsQueue;
+import org.ftqueue.wire.queue.SqsCodec;
+import org.ftqueue.wire.queue.SqsOps;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the sends of SQS programs: each message becomes a push, unless it is a retry or a duplicate. */
+public final class SqsSends {
+    private final QueueTable queues;
+    private final Handlers handlers;
+    private final SqsMemory memory;
+
+    public SqsSends(QueueTable queues, Handlers handlers, SqsMemory memory) {
+        this.queues = queues;
+        this.handlers = handlers;
+        this.memory = memory;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(new Handler<>(
+                SqsOps.SEND, (access, send) -> access.needs(Right.PUSH, QueueRef.of(send.queue())), this::send));
+    }
+
+    /**
+     * An attempt that stores anything leaves one row: the number of its first item, and a bit for each message that it stored. A retry
+     * tries the other messages again, and leaves its row under the next key.
+     */
+    private Result send(Handler.Call call, SqsSend send) {
+        Queue queue = queues.write(QueueRef.of(send.queue()));
+        if (queue == null) {
+            return Result.noSuchQueue(QueueRef.of(send.queue()));
+        }
+        RecentKeys.Key key = memory.keyOf(call, send, send.token());
+        List<RecentKeys.Row> attempts = key == null ? List.of() : attempts(key);
+        List<Receipt> receipts = new ArrayList<>();
+        long first = queue.pushed();
+        int stored = 0;
+        Map<Label, Receipt> blocked = new TreeMap<>();
+        for (Message message : send.messages()) {
+            int bit = 1 << receipts.size();
+            long before = queue.pushed();
+            Receipt receipt = Optional.ofNullable(earlier(queue, attempts, bit))
+                    .or(() -> message.group().map(blocked::get))
+                    .orElseGet(() -> store(call, queue, message, send.halvings()));
+            if (receipt.status() == Status.QUEUE_FULL || receipt.status() == Status.TOO_MANY_IDS) {
+                // A retry can store this message, so the later ones of its group must not pass it.
+                message.group().ifPresent(group -> blocked.put(group, receipt));
+            }
+            receipts.add(receipt);
+            stored |= queue.pushed() > before ? bit : 0;
+        }
+        if (key != null && stored != 0) {
+            memory.sends().put(key.plus(attempts.size()), first, stored, call.stampNanos());
+            memory.sends().trim(send.halvings());
+        }
+        return new Result.Bytes(SqsCodec.stored(new Stored(memory.salt(), receipts)));
+    }
+
+    /** Returns whether earlier attempts have stored all messages of this send. */
+    public boolean isRetry(Handler.Call call, SqsSend send) {
+        RecentKeys.Key key = memory.keyOf(call, send, send.token());
+        int all = (1 << send.messages().size()) - 1;
+        return key != null
+                && attempts(key).stream().mapToInt(RecentKeys.Row::detail).sum() == all;
+    }
+
+    private List<RecentKeys.Row> attempts(RecentKeys.Key key) {
+        List<RecentKeys.Row> rows = new ArrayList<>();
+        for (RecentKeys.Row row = memory.sends().get(key);
+                row != null;
+                row = memory.sends().get(key.plus(rows.size()))) {
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    private static @Nullable Receipt earlier(Queue queue, List<RecentKeys.Row> attempts, int bit) {
+        for (RecentKeys.Row attempt : attempts) {
+            if ((attempt.detail() & bit) != 0) {
+                return done(queue, attempt.value() + Integer.bitCount(attempt.detail() & (bit - 1)));
+            }
+        }
+        return null;
+    }
+
+    private Receipt store(Handler.Call call, Queue queue, Message message, int halvings) {
+        SqsQueue sqs = queue.sqs();
+        if (message.size() > sqs.number(SqsAttribute.MAXIMUM_MESSAGE_SIZE)) {
+            return failed(Status.TOO_LARGE);
+        } else if (message.deduplicationId().isEmpty()) {
+            return push(call, queue, message);
+        } else if (message.idFromContent()
+                && !sqs.text(SqsAttribute.CONTENT_BASED_DEDUPLICATION).equals("true")) {
+            return failed(Status.NO_DEDUPLICATION_ID);
+        }
+        String scope = sqs.text(SqsAttribute.DEDUPLICATION_SCOPE).equals("queue")
+                ? ""
+                : message.group().map(Label::toString).orElse("");
+        RecentKeys.Key key = memory.key(Integer.toString(queue.id()), scope, message.deduplicationId());
+        RecentKeys.Row original = memory.deduplicationIds().get(key);
+        if (original != null && original.value() >= sqs.purgedBelow()) {
+            return done(queue, original.value());
+        } else if (memory.deduplicationIds().isFull(halvings)) {
+            return failed(Status.TOO_MANY_IDS);
+        }
+        if (!sqs.isUsed()) {
+            // Only then does a purge leave its mark.
+            queue.setSqs(sqs.purged(0));
+        }
+        Receipt receipt = push(call, queue, message);
+        receipt.id().ifPresent(id -> memory.deduplicationIds().put(key, id.number(), 0, call.stampNanos()));
+        return receipt;
+    }
+
+    private Receipt push(Handler.Call call, Queue queue, Message message) {
+        String sender = call.caller().name();
+        PushOptions options = new PushOptions(
+                queue.sqs().millis(message.delaySeconds(), SqsAttribute.DELAY_SECONDS),
+                Optional.empty(),
+                0,
+                sender.isEmpty() ? message.attributes() : message.attributes().with(SqsCommands.SENDER, sender),
+                Optional.empty(),
+                0,
+                message.group());
+        Result result =
+                handlers.apply(call, new QueueCommand.Push(QueueRef.of(queue.id()), List.of(message.body()), options));
+        return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
+    }
+
+    private static Receipt done(Queue queue, long number) {
+        return new Receipt(Status.DONE, Optional.of(queue.ids().of(queue.id(), number)));
+    }
+
+    private static Receipt failed(Status status) {
+        return new Receipt(status, Optional.empty());
+    }
+}

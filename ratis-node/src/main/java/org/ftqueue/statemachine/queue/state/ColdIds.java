@@ -1,0 +1,47 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+
+/** Finds the parts on disk in which items may be, by their ids and without reading a chunk. */
+public final class ColdIds {
+
+    private ColdIds() {}
+
+    /** Returns the parts by their keys. Passes over all parts of the queue once, unless all the items are in the heap. */
+    public static NavigableMap<Long, ColdPart> partsWith(Queue queue, List<ItemId> ids) {
+        NavigableMap<Long, ColdPart> cold = queue.fresh().cold();
+        TreeMap<Long, ColdPart> parts = new TreeMap<>();
+        if (cold.isEmpty() && queue.groups().parts().isEmpty()) {
+            return parts;
+        }
+        TreeSet<ItemId> wanted = new TreeSet<>();
+        ids.stream().filter(id -> queue.find(id) == null).forEach(wanted::add);
+        TreeSet<Long> ownNumbers = new TreeSet<>();
+        for (ItemId id : wanted) {
+            if (id.queueId() == queue.id()) {
+                ownNumbers.add(id.number());
+            }
+            Map.Entry<Long, ColdPart> part = id.queueId() == queue.id() ? cold.ceilingEntry(id.number()) : null;
+            if (part != null && part.getValue().ceiling(id.number()) == id.number()) {
+                parts.put(part.getKey(), part.getValue());
+            }
+        }
+        if (!wanted.isEmpty()) {
+            queue.parts()
+                    .filter(part -> !part.moved().isEmpty()
+                            && !part.moved().among(wanted).isEmpty())
+                    .forEach(part -> parts.put(part.last(), part));
+            queue.groups().parts().values().stream()
+                    .filter(part -> part.groups()
+                            .hasAny(part.first(), ownNumbers.subSet(part.first(), true, part.last(), true)))
+                    .forEach(part -> parts.put(part.last(), part));
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,148 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.Iterator;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.ftqueue.statemachine.queue.items.FreshList;
+
+/**
+ * Keeps the next item of each queue known: an item at the head of a {@link FreshList} that its group holds back is set aside, to wait
+ * with that group. This follows each change, so a request that is rejected changes nothing, and a waiting consumer is woken only for an
+ * item that it can get. What exceeds the limits of one command is left to the following entries.
+ */
+public final class Heads {
+    /** Most items or parts that one command, or the beginning of one entry, sets aside. */
+    public static final int MOST_STEPS = 10_000;
+
+    /** Of all queues together. Beyond it, nothing is set aside until waiting items have gone to disk or were delivered. */
+    static final int MOST_WAITING = 20_000;
+
+    /** The leader writes waiting items to disk when all queues together have more. */
+    public static final int MANY_WAITING = MOST_WAITING / 2;
+
+    /** The same limit for the references to the parts of groups. */
+    public static final long MOST_REFERENCE_BYTES = 16 << 20;
+
+    // Each queue may have so much beyond the limits, until these are exceeded by half.
+    private static final int OWN_WAITING = 64;
+    private static final long OWN_REFERENCE_BYTES = 16 << 10;
+
+    private final QueueTable queues;
+    private final Timers timers;
+    private final QueueChanges changes;
+
+    /** Has at least the queues whose search is not finished. Derived. */
+    private final TreeSet<Integer> searching = new TreeSet<>();
+
+    /** Made once: the first-tier compiler allocates a capturing lambda slowly, and each command needs this one. */
+    private final Consumer<Queue> advanceIfNeeded = this::advanceIfNeeded;
+
+    private int stepsLeft;
+
+    public Heads(QueueTable queues, Timers timers, QueueChanges changes) {
+        this.queues = queues;
+        this.timers = timers;
+        this.changes = changes;
+    }
+
+    /** Must be called before each command. */
+    public void beginCommand() {
+        stepsLeft = MOST_STEPS;
+    }
+
+    /** Must be called after each operation, also within a transaction. */
+    public void after(boolean rejected) {
+        if (rejected) {
+            queues.forgetWritten();
+        } else {
+            advanceWritten();
+        }
+    }
+
+    /** Must be called last when an entry begins. */
+    public void timePasses(long stampNanos) {
+        timers.paced().runUntil(stampNanos, queue -> queue.setPace(queue.pace().woken()));
+        beginCommand();
+        for (Iterator<Integer> ids = searching.iterator(); ids.hasNext(); ) {
+            Queue queue = queues.read(ids.next());
+            if (queue == null || !NextItem.isSearched(queue)) {
+                ids.remove();
+            } else if (canGoOn(queue)) {
+                queues.write(queue.id());
+            }
+        }
+        advanceWritten();
+    }
+
+    private void advanceWritten() {
+        // All are counted first, so that the limits do not depend on the order.
+        queues.forEachWritten(Queue::countGroups);
+        queues.forEachWritten(advanceIfNeeded);
+        queues.forgetWritten();
+    }
+
+    private void advanceIfNeeded(Queue queue) {
+        if (queue.needsHeads()) {
+            advance(queue);
+            note(queue);
+            if (NextItem.searchesOnDisk(queue) && canGoOn(queue)) {
+                queues.wants().needFirst(queue, 1);
+            }
+            changes.itemsArrived(queue.id());
+            queue.headsAreDone();
+        }
+    }
+
+    /** Sets items aside until the next one is known, as far as the limits allow. For a queue that may be changed. */
+    public void advance(Queue queue) {
+        while (NextItem.isBehindHead(queue)) {
+            if (stepsLeft <= 0 || !canGoOn(queue)) {
+                return;
+            }
+            stepsLeft--;
+            queue.setHeadAside();
+        }
+        if (queue.fresh().coldHead() == null) {
+            queue.endSearch();
+        }
+    }
+
+    private boolean hasSpace(Queue queue) {
+        Totals totals = queues.totals();
+        return isBelow(totals.waitingItems(), MOST_WAITING, queue.tracked().waitingCount() < OWN_WAITING)
+                && isBelow(
+                        totals.referenceBytes(),
+                        MOST_REFERENCE_BYTES,
+                        queue.groups().referenceBytes() < OWN_REFERENCE_BYTES);
+    }
+
+    private static boolean isBelow(long amount, long limit, boolean queueHasLittle) {
+        return amount < (queueHasLittle ? limit + limit / 2 : limit);
+    }
+
+    /** Must be called for a queue that was read from a snapshot. */
+    public void note(Queue queue) {
+        timers.paced().note(queue);
+        if (NextItem.isSearched(queue)) {
+            searching.add(queue.id());
+        }
+    }
+
+    private boolean canGoOn(Queue queue) {
+        if (NextItem.isBehindHead(queue)) {
+            // A part on disk has its reference already.
+            return queue.fresh().coldHead() != null || hasSpace(queue);
+        }
+        return NextItem.searchesOnDisk(queue) && !queue.isStalled() && hasSpace(queue);
+    }
+
+    /** Returns whether an entry would carry a search on. */
+    public boolean needEntry() {
+        return !searching.isEmpty()
+                && searching.stream().map(queues::read).anyMatch(queue -> queue != null && canGoOn(queue));
+    }
+
+    public void clear() {
+        searching.clear();
+    }
+}

@@ -1,0 +1,8 @@
+package org.ftqueue.statemachine.queue.state;
+
+/** Hears of changes that a client of this node may wait for. Not part of the state; must not touch it. */
+public interface QueueChanges {
+    void itemsArrived(int queueId);
+
+    void queueDestroyed(int queueId);
+}

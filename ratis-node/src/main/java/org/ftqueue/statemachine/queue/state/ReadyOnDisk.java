@@ -1,0 +1,144 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.Iterator;
+import java.util.Map;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/** Says where the ready items of a queue that are in the heap end, and those on disk begin. Changes nothing. */
+public final class ReadyOnDisk {
+
+    private ReadyOnDisk() {}
+
+    /** Returns the number of the first ready item whose body is on disk, or {@link FreshList#NONE}. */
+    public static long firstNumber(Queue queue) {
+        ColdPart part = queue.fresh().firstCold();
+        return Math.min(
+                Math.min(
+                        part == null ? FreshList.NONE : part.first(),
+                        queue.groups().firstOnDisk()),
+                queue.tracked().firstColdReadyNumber());
+    }
+
+    /** Returns the part that begins with that item; null if that item is tracked, or there is none. */
+    public static @Nullable ColdPart firstPart(Queue queue) {
+        return partAt(queue, firstNumber(queue));
+    }
+
+    /** Returns the part of the list or of a group that begins with this number, or null. */
+    public static @Nullable ColdPart partAt(Queue queue, long first) {
+        Map.Entry<Long, ColdPart> ofList = queue.fresh().cold().ceilingEntry(first);
+        return ofList != null && ofList.getValue().first() == first
+                ? ofList.getValue()
+                : queue.groups().parts().get(first);
+    }
+
+    /** Returns the chunk of that item, or null. */
+    static @Nullable ChunkName firstChunk(Queue queue) {
+        StoredItem tracked = queue.tracked().get(firstNumber(queue));
+        if (tracked != null) {
+            return ((ColdBody) tracked.body()).chunk();
+        }
+        ColdPart part = firstPart(queue);
+        return part == null ? null : part.chunk();
+    }
+
+    /** Returns whether the leader has found no good copy of that chunk. */
+    public static boolean isMissing(Queue queue) {
+        ChunkName missing = queue.missingChunk();
+        return missing != null && missing.equals(firstChunk(queue));
+    }
+
+    /** Returns one line about a queue for which {@link #isMissing} holds. Replicas compare it. */
+    public static String describeMissing(Queue queue) {
+        return "queue '" + queue.label() + "' is stalled: no node that answers has a valid copy of chunk "
+                + queue.missingChunk()
+                + ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
+    }
+
+    /** Returns by how many the ready items before that item are fewer than this; 0 if they fill a reply. */
+    public static long lacking(Queue queue, int count) {
+        Sum sum = before(queue, count, QueueCommand.MAX_BATCH_BYTES);
+        return sum.isEnough() ? 0 : count - sum.items;
+    }
+
+    /**
+     * Returns the bytes of the ready items that come before that item, with their extras.
+     *
+     * @return {@code enoughBytes} or more if there are so many, or {@code enoughItems}
+     */
+    public static long bytesBefore(Queue queue, long enoughItems, long enoughBytes) {
+        Sum sum = before(queue, enoughItems, enoughBytes);
+        return sum.isEnough() ? Math.max(sum.bytes, enoughBytes) : sum.bytes + sum.extrasBytes;
+    }
+
+    private static Sum before(Queue queue, long enoughItems, long enoughBytes) {
+        Sum sum = new Sum(firstNumber(queue), enoughItems, enoughBytes);
+        FreshList list = queue.fresh();
+        Iterator<Map.Entry<Long, FreshItems>> parts = list.loaded().entrySet().iterator();
+        boolean reachesTail = list.cold().isEmpty();
+        while (parts.hasNext() && !sum.isEnough()) {
+            Map.Entry<Long, FreshItems> part = parts.next();
+            if (!sum.add(part.getKey(), part.getValue())) {
+                reachesTail = false;
+                break;
+            }
+        }
+        if (reachesTail) {
+            sum.add(FreshList.NONE, list.tail());
+        }
+        if (!sum.isEnough()) {
+            sum.add(queue.tracked().readyFrom(0));
+        }
+        return sum;
+    }
+
+    /** Counts the items below a number, until there are enough. */
+    private static final class Sum {
+        private final long end;
+        private final long enoughItems;
+        private final long enoughBytes;
+        private long items;
+        private long bytes;
+        private long extrasBytes;
+
+        Sum(long end, long enoughItems, long enoughBytes) {
+            this.end = end;
+            this.enoughItems = enoughItems;
+            this.enoughBytes = enoughBytes;
+        }
+
+        boolean isEnough() {
+            return items >= enoughItems || bytes >= enoughBytes;
+        }
+
+        /** Returns whether all of the part is below the number. */
+        boolean add(long key, FreshItems part) {
+            if (key < end) {
+                items += part.size();
+                bytes += part.bytes();
+                extrasBytes += part.extrasBytes();
+            } else if (part.size() > 0 && part.first() < end) {
+                add(part.from(0));
+            }
+            return key < end;
+        }
+
+        void add(Iterator<StoredItem> rest) {
+            while (!isEnough() && rest.hasNext()) {
+                StoredItem item = rest.next();
+                if (item.number() >= end) {
+                    return;
+                }
+                items++;
+                bytes += item.body().length();
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.queue.items.Deadline;
+
+/**
+ * Finds the queue in which something is due next. It is derived from the queues, and holds at most one time for each.
+ *
+ * <p>Invariant: the time noted for a queue is never later than its real one. So only a change that makes something due earlier
+ * must be told. A time that is too early is corrected when it comes first, and has no effect on the state.
+ */
+public final class Schedule {
+
+    /** Most steps for one log entry. The rest follows with the next entries. */
+    static final int MAX_STEPS = 10_000;
+
+    private static final long BYTES_PER_QUEUE = 2 * HeapSize.TREE_NODE + 24 + HeapSize.WRAPPER;
+
+    private final QueueTable queues;
+    private final ToLongFunction<Queue> dueNanos;
+    private final TreeSet<Due> byTime = new TreeSet<>();
+    private final TreeMap<Integer, Due> byQueue = new TreeMap<>();
+
+    private record Due(long atNanos, int queueId) implements Comparable<Due> {
+        @Override
+        public int compareTo(Due other) {
+            int byTime = Long.compare(atNanos, other.atNanos);
+            return byTime != 0 ? byTime : Integer.compare(queueId, other.queueId);
+        }
+    }
+
+    /** Takes a function that returns when something in a queue is due next, or {@link Deadline#NEVER} */
+    public Schedule(QueueTable queues, ToLongFunction<Queue> dueNanos) {
+        this.queues = queues;
+        this.dueNanos = dueNanos;
+    }
+
+    /** Must be called after each change that can make something in the queue due earlier. */
+    public void note(Queue queue) {
+        long atNanos = dueNanos.applyAsLong(queue);
+        Due known = byQueue.get(queue.id());
+        if (atNanos < (known == null ? Deadline.NEVER : known.atNanos())) {
+            remove(queue.id());
+            Due due = new Due(atNanos, queue.id());
+            byTime.add(due);
+            byQueue.put(queue.id(), due);
+        }
+    }
+
+    /** Must be called when a queue is destroyed. */
+    public void remove(int queueId) {
+        Due known = byQueue.remove(queueId);
+        if (known != null) {
+            byTime.remove(known);
+        }
+    }
+
+    public void clear() {
+        byTime.clear();
+        byQueue.clear();
+    }
+
+    /** Returns the replicated time at which something is due next, or {@link Deadline#NEVER}. Must not be called in a transaction. */
+    public long nextNanos() {
+        return nextNanos(Deadline.NEVER);
+    }
+
+    /** The same, but a result after the limit may be too early. */
+    private long nextNanos(long limitNanos) {
+        while (!byTime.isEmpty()) {
+            Due first = byTime.first();
+            if (first.atNanos() > limitNanos) {
+                return first.atNanos();
+            }
+            Queue queue = queues.read(first.queueId());
+            if (queue != null && dueNanos.applyAsLong(queue) == first.atNanos()) {
+                return first.atNanos();
+            }
+            remove(first.queueId());
+            if (queue != null) {
+                note(queue);
+            }
+        }
+        return Deadline.NEVER;
+    }
+
+    /**
+     * Does what is due, in the order of time and queue id, which is the same on every replica.
+     *
+     * @param step handles the one thing that is due first in the queue, which it may change
+     */
+    public void runUntil(long stampNanos, Consumer<Queue> step) {
+        for (int steps = 0; steps < MAX_STEPS && nextNanos(stampNanos) <= stampNanos; steps++) {
+            step.accept(queues.write(byTime.first().queueId()));
+        }
+    }
+
+    public long heldBytes() {
+        return byQueue.size() * BYTES_PER_QUEUE;
+    }
+}

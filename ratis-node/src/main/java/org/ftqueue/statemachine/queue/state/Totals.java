@@ -1,0 +1,114 @@
+package org.ftqueue.statemachine.queue.state;
+
+import org.ftqueue.statemachine.queue.items.Groups;
+import org.ftqueue.statemachine.queue.items.TrackedItems;
+
+/** What all queues hold together, kept while they change. */
+public final class Totals {
+    private long items;
+
+    /** No item is longer. No part of the state: it falls only when all queues are empty. */
+    private int longestBytes;
+
+    /** These two count what happened since {@link #countAnew}, and are no part of the state. */
+    private long pushed;
+
+    private long popped;
+
+    /** No part of the state either; only differences matter. */
+    private long unsentBytes;
+
+    // Of the groups of all queues. The state decides by them, so they must follow from it.
+    private long waitingItems;
+    private long referenceBytes;
+
+    void addOfGroups(long items, long bytes) {
+        waitingItems += items;
+        referenceBytes += bytes;
+    }
+
+    /** Returns the sum of {@link TrackedItems#waitingCount}. */
+    public long waitingItems() {
+        return waitingItems;
+    }
+
+    /** Returns the sum of {@link Groups#referenceBytes}. */
+    public long referenceBytes() {
+        return referenceBytes;
+    }
+
+    /** Counts the attributes of a delivered item whose reply has none. */
+    public void countUnsent(long attributeBytes) {
+        unsentBytes += attributeBytes;
+    }
+
+    public long unsentBytes() {
+        return unsentBytes;
+    }
+
+    public void add(long addedItems) {
+        items += addedItems;
+        longestBytes = items == 0 ? 0 : longestBytes;
+    }
+
+    public void pushed(int count) {
+        items += count;
+        pushed += count;
+    }
+
+    /** To be called for each item that is added. */
+    void noteLength(int bytes) {
+        longestBytes = Math.max(longestBytes, bytes);
+    }
+
+    public int longestBytes() {
+        return longestBytes;
+    }
+
+    /** Counts an item that leaves as popped, acknowledged or moved away. */
+    void countPopped() {
+        popped++;
+    }
+
+    public void countAnew() {
+        pushed = 0;
+        popped = 0;
+    }
+
+    /** Items pushed to any queue, also to one that is gone. */
+    public long pushed() {
+        return pushed;
+    }
+
+    /** Items popped, acknowledged or moved away. */
+    public long popped() {
+        return popped;
+    }
+
+    public long items() {
+        return items;
+    }
+
+    public Totals copy() {
+        Totals copy = new Totals();
+        copy.set(this);
+        return copy;
+    }
+
+    public void set(Totals other) {
+        items = other.items;
+        waitingItems = other.waitingItems;
+        referenceBytes = other.referenceBytes;
+        longestBytes = other.longestBytes;
+        pushed = other.pushed;
+        popped = other.popped;
+    }
+
+    /** Nothing is held any more; what happened has happened. */
+    public void clear() {
+        items = 0;
+        longestBytes = 0;
+        waitingItems = 0;
+        referenceBytes = 0;
+    }
+}

@@ -1,0 +1,190 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.Groups;
+import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.state.ColdIds;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/** Reads items of frozen queues for one listing, also from chunks. It blocks, so apply must never use it. For one thread. */
+public final class ColdReader {
+
+    /** Other slow answers of the node wait meanwhile. */
+    private static final long PATIENCE_MILLIS = 1_000;
+
+    /** A single body costs a call to the disk, and counts as at least so much. */
+    private static final int LEAST_READ_BYTES = 8 << 10;
+
+    /** A chunk was not to be had in time. It may also have been deleted since the queues were frozen. */
+    public static final class Unavailable extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public Unavailable(ChunkName chunk, Throwable cause) {
+            super("chunk " + chunk + " cannot be read just now; send this request again", cause);
+        }
+    }
+
+    private final Chunks chunks;
+    private final ItemStore store;
+    private long readBytes;
+
+    public ColdReader(Chunks chunks, ItemStore store) {
+        this.chunks = chunks;
+        this.store = store;
+    }
+
+    /** Returns how much was read so far. */
+    public long readBytes() {
+        return readBytes;
+    }
+
+    /** Returns the item with its body in the heap. */
+    StoredItem withBody(StoredItem item) {
+        if (!(item.body() instanceof ColdBody cold)) {
+            return item;
+        }
+        byte[] body = await(cold.chunk(), chunks.read(cold.chunk(), cold.offset(), cold.length(), cold.crc()));
+        return item.with(store.add(body));
+    }
+
+    /** Returns the item with this id, wherever it is in the queue, or null. */
+    public @Nullable StoredItem find(Queue queue, ItemId id) {
+        for (ColdPart part : ColdIds.partsWith(queue, List.of(id)).values()) {
+            for (ItemPack.Entry entry : itemsOf(part)) {
+                if (queue.idOf(entry.item()).equals(id)) {
+                    return entry.item();
+                }
+            }
+        }
+        return queue.find(id);
+    }
+
+    /** Returns the ready items, the others or both, in their order from this number on. */
+    public Iterator<StoredItem> itemsFrom(Queue queue, long number, boolean ready, boolean unready) {
+        if (number >= queue.pushed()) {
+            return Collections.emptyIterator();
+        }
+        return new ByNumber(
+                ready
+                        ? new ByNumber(
+                                new ByNumber(from(queue.fresh(), number), from(queue.groups(), number)),
+                                new ByNumber(
+                                        queue.tracked().readyFrom(number),
+                                        queue.tracked().heldBackFrom(number)))
+                        : Collections.emptyIterator(),
+                unready ? queue.tracked().unreadyFrom(number) : Collections.emptyIterator());
+    }
+
+    /** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
+    public Iterator<StoredItem> from(FreshList list, long number) {
+        return new Iterator<>() {
+            private Iterator<StoredItem> part = Collections.emptyIterator();
+
+            /** No part with a lower key is left; negative after the tail. */
+            private long nextKey = number;
+
+            @Override
+            public boolean hasNext() {
+                while (!part.hasNext() && nextKey >= 0) {
+                    long key = list.keyFrom(nextKey);
+                    Map.Entry<Long, ColdPart> cold = list.cold().ceilingEntry(nextKey);
+                    if (cold != null && cold.getKey() < key) {
+                        key = cold.getKey();
+                        part = itemsOf(cold.getValue()).stream()
+                                .map(ItemPack.Entry::item)
+                                .filter(item -> item.number() >= number)
+                                .iterator();
+                    } else {
+                        part = list.at(key).from(number);
+                    }
+                    nextKey = key == FreshList.NONE ? -1 : key + 1;
+                }
+                return part.hasNext();
+            }
+
+            @Override
+            public StoredItem next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return part.next();
+            }
+        };
+    }
+
+    /** Returns the items in the parts of groups from this number on. A chunk is read when its first item is asked for. */
+    public Iterator<StoredItem> from(Groups groups, long number) {
+        PriorityQueue<Next> parts = new PriorityQueue<>(Comparator.comparingLong(Next::number));
+        for (ColdPart part : groups.parts().values()) {
+            if (part.last() >= number) {
+                parts.add(new Next(part.ceiling(number), part, List.of()));
+            }
+        }
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return !parts.isEmpty();
+            }
+
+            @Override
+            public StoredItem next() {
+                Next first = parts.remove();
+                List<ItemPack.Entry> items = first.rest().isEmpty()
+                        ? itemsOf(first.part()).stream()
+                                .filter(entry -> entry.item().number() >= number)
+                                .toList()
+                        : first.rest();
+                if (items.size() > 1) {
+                    parts.add(new Next(items.get(1).item().number(), first.part(), items.subList(1, items.size())));
+                }
+                return items.get(0).item();
+            }
+        };
+    }
+
+    /**
+     * The next item of a part.
+     *
+     * @param rest that item and those after it; empty until the chunk is read
+     */
+    private record Next(long number, ColdPart part, List<ItemPack.Entry> rest) {}
+
+    private List<ItemPack.Entry> itemsOf(ColdPart part) {
+        try {
+            return part.itemsIn(await(part.chunk(), chunks.read(part.chunk())), store);
+        } catch (IOException e) {
+            throw new Unavailable(part.chunk(), e);
+        }
+    }
+
+    private byte[] await(ChunkName chunk, CompletableFuture<byte[]> read) {
+        try {
+            byte[] bytes = read.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            readBytes += Math.max(LEAST_READ_BYTES, bytes.length);
+            return bytes;
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            // An interrupt means that the node stops, and its executor knows that without the flag.
+            throw new Unavailable(chunk, e);
+        }
+    }
+}

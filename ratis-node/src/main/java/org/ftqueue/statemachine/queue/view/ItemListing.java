@@ -1,0 +1,125 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage.Cursor;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.ItemReply;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.jspecify.annotations.Nullable;
+
+/** Computes one page of items from frozen queues, on any thread. Used once. */
+final class ItemListing {
+    /** With the next, bounds the work for one page, whatever the size of the queue. */
+    static final int MAX_EXAMINED = 20_000;
+
+    private static final long MAX_SEARCHED_BYTES = 2 << 20;
+
+    private static final long MAX_READ_BYTES = 4 << 20;
+
+    private final ItemStore store;
+    private final ColdReader reader;
+    private final Query.Items query;
+    private final Queue queue;
+    private final @Nullable Queue deadLetters;
+    private final ItemReply reply;
+    private final TextSearch search;
+    private int examined;
+
+    /** @param deadLetters null if the queue has none, or the caller may not see them */
+    ItemListing(
+            ItemStore store,
+            Chunks chunks,
+            Query.Items query,
+            Queue queue,
+            @Nullable Queue deadLetters,
+            ItemReply reply) {
+        this.store = store;
+        this.reader = new ColdReader(chunks, store);
+        this.query = query;
+        this.queue = queue;
+        this.deadLetters = deadLetters;
+        this.reply = reply;
+        this.search = new TextSearch(store, query.filter().match());
+    }
+
+    /** Returns the bytes of the reply. */
+    byte[] page() {
+        Optional<Cursor> from = query.from();
+        Optional<Cursor> next = Optional.empty();
+        if (from.isEmpty() || from.get().queueId() == queue.id()) {
+            next = query.filter().state().equals(Optional.of(ItemState.DEAD)) ? next : list(queue, from);
+            from = Optional.empty();
+        }
+        if (next.isEmpty()
+                && deadLetters != null
+                && wants(ItemState.DEAD)
+                && (from.isEmpty() || from.get().queueId() == deadLetters.id())) {
+            next = list(deadLetters, from);
+        }
+        return reply.result(ItemCodec.cursor(new WireWriter(32), next).toByteArray())
+                .encode(store);
+    }
+
+    private boolean wants(ItemState state) {
+        return query.filter().state().orElse(state) == state;
+    }
+
+    /** Adds items of one queue; returns where to go on in it, if the page ends before the queue does. */
+    private Optional<Cursor> list(Queue source, Optional<Cursor> from) {
+        long end = from.map(Cursor::end).orElse(source.pushed());
+        Iterator<StoredItem> items = candidates(source, from.map(Cursor::number).orElse(0L));
+        while (items.hasNext()) {
+            StoredItem item = items.next();
+            if (item.number() >= end) {
+                break;
+            }
+            boolean full = reply.size() == query.count()
+                    || examined++ >= MAX_EXAMINED
+                    || search.searchedBytes() >= MAX_SEARCHED_BYTES
+                    || (reader.readBytes() >= MAX_READ_BYTES
+                            && examined > 1
+                            && query.filter().id().isEmpty());
+            if (full || !addIfWanted(source, item)) {
+                return Optional.of(new Cursor(source.id(), item.number(), end));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Iterator<StoredItem> candidates(Queue source, long from) {
+        Optional<ItemId> id = query.filter().id();
+        if (id.isPresent()) {
+            StoredItem item = reader.find(source, id.get());
+            return (item == null || item.number() < from ? List.<StoredItem>of() : List.of(item)).iterator();
+        }
+        boolean all = source.id() != queue.id();
+        return reader.itemsFrom(
+                source,
+                from,
+                all || wants(ItemState.READY),
+                all || wants(ItemState.LEASED) || wants(ItemState.DELAYED));
+    }
+
+    /** Returns false if the item is wanted and does not fit. */
+    private boolean addIfWanted(Queue source, StoredItem item) {
+        boolean dead = source.id() != queue.id();
+        ItemState state = source.tracked().stateOf(item);
+        ItemState shown = dead ? ItemState.DEAD : state;
+        if (!wants(shown) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
+            return true;
+        }
+        StoredItem whole = reader.withBody(item);
+        return !search.matches(whole, state == ItemState.LEASED)
+                || reply.add(new WireWriter(128), source, whole, state, shown);
+    }
+}

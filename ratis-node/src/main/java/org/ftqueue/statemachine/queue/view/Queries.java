@@ -1,0 +1,144 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Right;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.Handler;
+import org.ftqueue.statemachine.queue.command.ItemReply;
+import org.ftqueue.statemachine.queue.command.QueueAccess;
+import org.ftqueue.statemachine.queue.command.Result;
+import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the queries about queues. Listings need no right: they omit the queues that the caller may not read. */
+public final class Queries {
+    private final QueueTable queues;
+    private final ScheduledPushes scheduled;
+    private final ItemStore store;
+    private final Chunks chunks;
+    private final Traffic traffic;
+
+    public Queries(QueueTable queues, ScheduledPushes scheduled, ItemStore store, Chunks chunks, Traffic traffic) {
+        this.queues = queues;
+        this.scheduled = scheduled;
+        this.store = store;
+        this.chunks = chunks;
+        this.traffic = traffic;
+    }
+
+    public List<Handler<?>> handlers() {
+        return List.of(
+                new Handler<>(
+                        QueueOps.ID,
+                        (access, id) -> access.needsAny(QueueRef.of(id.label())),
+                        (call, id) -> id(id.label())),
+                new Handler<>(
+                        QueueOps.SIZE,
+                        (access, size) -> access.needsTakeOrRead(size.queue()),
+                        (call, size) -> size(size.queue())),
+                new Handler<>(
+                        QueueOps.DETAILS,
+                        (access, show) -> access.needs(Right.READ, show.queue()),
+                        (call, show) -> details(call, show.queue(), QueueReplies::details)),
+                new Handler<>(
+                        QueueOps.DESCRIBE,
+                        (access, show) -> access.needs(Right.READ, show.queue()),
+                        (call, show) -> details(call, show.queue(), QueueReplies::description)),
+                new Handler<>(QueueOps.DESCRIBE_ALL, (access, list) -> null, this::describeAll),
+                new Handler<>(QueueOps.ITEMS, this::lacking, this::items),
+                new Handler<>(QueueOps.LIST, (access, list) -> null, this::list),
+                new Handler<>(QueueOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
+                new Handler<>(QueueOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
+                new Handler<>(
+                        QueueOps.LIMITS,
+                        (access, limits) -> null,
+                        (call, limits) -> new Result.Bytes(QueueReplies.limitsReply(queues.limits()))));
+    }
+
+    private Result id(Label label) {
+        Queue queue = queues.read(QueueRef.of(label));
+        return Result.number(queue == null ? -1 : queue.id());
+    }
+
+    private Result size(QueueRef ref) {
+        Queue queue = queues.read(ref);
+        return queue == null ? Result.noSuchQueue(ref) : Result.number(queue.readyCount());
+    }
+
+    /** Is evaluated later, and so stays out of the digest: it has this node's rates, on which replicas do not agree. */
+    private Result details(Handler.Call call, QueueRef ref, Function<QueueDetails, byte[]> encoding) {
+        QueueListing listing = listing(call);
+        Queue queue = queues.read(ref);
+        return queue == null ? Result.noSuchQueue(ref) : new Result.Later(() -> encoding.apply(listing.details(queue)));
+    }
+
+    private @Nullable String lacking(QueueAccess access, Query.Items list) {
+        Queue queue = queues.read(list.queue());
+        Queue dead = queue != null && list.filter().state().equals(Optional.of(ItemState.DEAD))
+                ? deadLettersOf(queue)
+                : null;
+        return QueueAccess.both(
+                access.needs(Right.READ, list.queue()),
+                dead == null ? null : access.needs(Right.READ, QueueRef.of(dead.label())));
+    }
+
+    private Result items(Handler.Call call, Query.Items list) {
+        queues.freeze();
+        Queue queue = queues.read(list.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(list.queue());
+        }
+        Queue dead = deadLettersOf(queue);
+        Queue visible = dead != null && call.caller().has(Right.READ, dead.label()) ? dead : null;
+        long dayMillis = queues.timeOfDay().millis();
+        return new Result.Scan(() -> new ItemListing(
+                        store,
+                        chunks,
+                        list,
+                        queue,
+                        visible,
+                        new ItemReply(call.stampNanos(), dayMillis, list.bodyBytes()))
+                .page());
+    }
+
+    private @Nullable Queue deadLettersOf(Queue queue) {
+        return DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
+    }
+
+    private Result describeAll(Handler.Call call, Query.DescribeAll list) {
+        QueueListing listing = listing(call);
+        return new Result.Later(() -> QueueReplies.descriptions(listing.detailsPage(list.queues())));
+    }
+
+    private Result list(Handler.Call call, Query.ListQueues list) {
+        QueueListing listing = listing(call);
+        return new Result.Later(() -> QueueReplies.page(listing.page(list)));
+    }
+
+    private Result listDetails(Handler.Call call, Query.ListDetails list) {
+        QueueListing listing = listing(call);
+        return new Result.Later(() -> QueueReplies.page(listing.detailsPage(list.queues())));
+    }
+
+    private Result listSchedules(Handler.Call call, Query.ListSchedules list) {
+        long dayMillis = queues.timeOfDay().millis();
+        return scheduled.listAfter(list.after(), rest -> new ScheduleListing(rest, call.caller(), dayMillis).page());
+    }
+
+    private QueueListing listing(Handler.Call call) {
+        return QueueListing.of(queues, call.stampNanos(), traffic, call.caller());
+    }
+}

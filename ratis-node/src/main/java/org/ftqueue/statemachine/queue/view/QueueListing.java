@@ -1,0 +1,100 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand.Query.ListQueues;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.Glob;
+import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.pcollections.TreePMap;
+
+/** Lists queues of a frozen state, a page at a time. */
+public record QueueListing(
+        TreePMap<Integer, Queue> queues,
+        TreePMap<Label, Integer> ids,
+        long stampNanos,
+        Traffic traffic,
+        Permissions caller) {
+    /** Most queues looked at for one page, so that a pattern that matches nothing costs no more than one that does. */
+    private static final int MAX_EXAMINED = 10_000;
+
+    /** Returns all queues as they are now, for a caller who gets pages with what it may read; later changes do not show. */
+    public static QueueListing of(QueueTable queues, long stampNanos, Traffic traffic, Permissions caller) {
+        return new QueueListing(queues.freeze(), queues.ids(), stampNanos, traffic, caller);
+    }
+
+    public QueuePage page(ListQueues list) {
+        Found<QueueSummary> found = find(list, QueueListing::summary);
+        return new QueuePage(found.rows(), found.lastId(), found.more());
+    }
+
+    QueueDetails.Page detailsPage(ListQueues list) {
+        Found<QueueDetails> found = find(list, this::details);
+        return new QueueDetails.Page(found.rows(), found.lastId(), found.more());
+    }
+
+    private record Found<T>(List<T> rows, int lastId, boolean more) {}
+
+    private <T> Found<T> find(ListQueues list, Function<Queue, T> row) {
+        Glob glob = new Glob(list.glob());
+        List<T> rows = new ArrayList<>();
+        int examined = 0;
+        int lastId = list.afterId();
+        // A key above Integer.MAX_VALUE cannot be asked for; there is no queue after it either.
+        if (list.afterId() == Integer.MAX_VALUE) {
+            return new Found<>(rows, lastId, false);
+        }
+        for (Queue queue : queues.tailMap(list.afterId() + 1).values()) {
+            if (rows.size() == list.rows() || examined == MAX_EXAMINED) {
+                return new Found<>(rows, lastId, true);
+            }
+            examined++;
+            lastId = queue.id();
+            if (glob.matches(queue.label().toString()) && caller.has(Right.READ, queue.label())) {
+                rows.add(row.apply(queue));
+            }
+        }
+        return new Found<>(rows, lastId, false);
+    }
+
+    private static QueueSummary summary(Queue queue) {
+        return new QueueSummary(
+                queue.id(), queue.label(), queue.readyCount(), queue.bytes(), queue.pushed(), queue.popped());
+    }
+
+    QueueDetails details(Queue queue) {
+        return new QueueDetails(
+                summary(queue),
+                queue.tracked().leasedCount(),
+                queue.tracked().delayedCount(),
+                dead(queue),
+                readyMillis(queue.readySinceNanos()),
+                queue.options(),
+                traffic.of(queue.id(), queue.pushed(), queue.popped()),
+                queue.settings());
+    }
+
+    /** Items in its dead-letter queue. */
+    public long dead(Queue queue) {
+        return queue.deadLetters()
+                .filter(label -> !label.equals(queue.label()))
+                .map(ids::get)
+                .map(id -> queues.get(id).itemCount())
+                .orElse(0L);
+    }
+
+    /** @param sinceNanos as in {@link Queue#readySinceNanos} */
+    long readyMillis(long sinceNanos) {
+        return sinceNanos == Long.MAX_VALUE
+                ? 0
+                : Math.max(0, TimeUnit.NANOSECONDS.toMillis(stampNanos - sinceNanos + traffic.sinceNanos(stampNanos)));
+    }
+}

@@ -1,0 +1,47 @@
+package org.ftqueue.statemachine.queue.view;
+
+import org.ftqueue.api.QueueTraffic;
+
+/**
+ * What a node sees of its queues beside their state. It is asked when queues are shown, never while a command is executed, and
+ * by any thread.
+ */
+public interface Traffic {
+
+    /** Of a node where nobody looks. */
+    Traffic UNSEEN = new Traffic() {
+        @Override
+        public QueueTraffic of(int queueId, long pushed, long popped) {
+            return QueueTraffic.UNKNOWN;
+        }
+
+        @Override
+        public QueueTraffic ofAll(long pushed, long popped) {
+            return QueueTraffic.UNKNOWN;
+        }
+
+        @Override
+        public long sinceNanos(long stampNanos) {
+            return 0;
+        }
+    };
+
+    /**
+     * Of one queue.
+     *
+     * @param pushed items ever pushed to it
+     * @param popped items ever popped from it
+     */
+    QueueTraffic of(int queueId, long pushed, long popped);
+
+    /**
+     * Of all queues together.
+     *
+     * @param pushed as in {@link QueueCounts#allPushed}
+     * @param popped as in {@link QueueCounts#allPopped}
+     */
+    QueueTraffic ofAll(long pushed, long popped);
+
+    /** How long ago it was that replicated time stood there. It stands still while nothing is ordered, and items grow older. */
+    long sinceNanos(long stampNanos);
+}
