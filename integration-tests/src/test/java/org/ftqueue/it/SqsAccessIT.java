@@ -10,20 +10,11 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import javax.net.ssl.TrustManagerFactory;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.ftqueue.client.NodeAddress;
-import org.ftqueue.config.RaftConfig;
-import org.ftqueue.config.TlsConfig;
-import org.ftqueue.it.process.ClusterSpec;
-import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
-import org.ftqueue.it.terminal.UserEnvironment;
 import org.ftqueue.tls.AccessKey;
-import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,33 +41,14 @@ class SqsAccessIT {
 
     @BeforeAll
     static void start() throws Exception {
-        Path certs = directory.resolve("certs");
-        String names = Files.writeString(
-                        directory.resolve("names.yaml"),
-                        "cluster: it\nnodes:\n  - {id: n1, host: 127.0.0.1, raft: 1, binary: 2}\n")
-                .toString();
-        UserEnvironment user = UserEnvironment.at(directory);
-        InProcessFtq ftq = new InProcessFtq(user);
-        ftq.done("cert", "init", "--dir", certs.toString(), "--config", names);
-        ftq.done("cert", "node", "--dir", certs.toString(), "--config", names);
-        ftq.done("cert", "client", "ann", "--dir", certs.toString());
-        String pem = Files.readString(certs.resolve("authority.pem"));
-        authority = Files.writeString(
-                directory.resolve("authority.crt"), pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")));
+        SecuredSqsNode node = SecuredSqsNode.start(directory);
+        cluster = node.cluster();
+        admin = node.admin();
+        authority = node.authority();
+        endpoint = SqsSdk.endpoint(cluster, cluster.awaitLeader());
         https = NettyNioAsyncHttpClient.builder()
                 .tlsTrustManagersProvider(trusting(authority)::getTrustManagers)
                 .build();
-
-        cluster = TestCluster.start(
-                Distribution.ofSystemProperty(),
-                new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(ClusterSpec.Own.SQS_PORT), 0, 0),
-                Optional.of(new TlsConfig(certs, TlsConfig.Mode.REQUIRED)));
-        cluster.reachAs(Tls.ofClient(certs.resolve("ann.pem")));
-        endpoint = SqsSdk.endpoint(cluster, cluster.awaitLeader());
-        admin = new InProcessFtq(user.with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()))
-                .with("FTQ_CERTIFICATE", certs.resolve("ann.pem").toString()));
-        admin.done("access", "grant", "ann", "admin");
-        admin.done("access", "enable");
     }
 
     private static TrustManagerFactory trusting(Path certificate) throws Exception {
