@@ -26,6 +26,8 @@
 
     <ratis.version>3.3.0</ratis.version>
     <netty.version>4.2.17.Final</netty.version>
+    <!-- That of Spring Boot 3.5. The client is tested on it, too. -->
+    <netty.older.version>4.1.135.Final</netty.older.version>
     <!-- Wants Netty 4.2 at least as new as the one it was built against. The newest one whose generator can be had. -->
     <grpc.version>1.83.0</grpc.version>
     <!-- The one that this gRPC was built against. -->

@@ -6,6 +6,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
@@ -21,6 +23,7 @@ import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -78,6 +81,10 @@ public final class ServerSockets extends Sockets {
     /** Starts event threads with the mechanism that starts fastest and needs no native library. */
     public static ServerSockets portable(int threads, String name) {
         return new ServerSockets(loops(threads, name, NioIoHandler.newFactory()), false, Optional.empty());
+    }
+
+    private static EventLoopGroup loops(int threads, String name, IoHandlerFactory mechanism) {
+        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), mechanism);
     }
 
     @Override

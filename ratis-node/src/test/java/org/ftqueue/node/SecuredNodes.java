@@ -185,7 +185,7 @@ final class SecuredNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        clients.forEach(FtqClient::close);
+        clients.forEach(FtqClient::abort);
         List.copyOf(running.keySet()).forEach(this::stop);
     }
 }

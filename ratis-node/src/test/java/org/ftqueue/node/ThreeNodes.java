@@ -141,7 +141,7 @@ final class ThreeNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        clients.forEach(FtqClient::close);
+        clients.forEach(FtqClient::abort);
         stopAll();
     }
 }

@@ -68,8 +68,8 @@ final class NodeProber implements AutoCloseable {
     @Override
     public void close() {
         http.close();
-        served.client.close();
-        applied.client.close();
+        served.client.abort();
+        applied.client.abort();
     }
 
     /** One read after another, and the log index of the latest that was answered. */

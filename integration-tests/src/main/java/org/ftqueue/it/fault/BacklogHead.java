@@ -61,6 +61,6 @@ final class BacklogHead implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        client.abort();
     }
 }

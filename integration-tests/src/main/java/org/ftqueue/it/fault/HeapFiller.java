@@ -168,6 +168,6 @@ final class HeapFiller implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        client.abort();
     }
 }

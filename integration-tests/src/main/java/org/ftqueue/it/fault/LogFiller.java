@@ -68,6 +68,6 @@ final class LogFiller implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        client.close();
+        client.abort();
     }
 }

@@ -106,6 +106,6 @@ public final class RecordingClient implements AutoCloseable {
     @Override
     public void close() {
         giveUp();
-        client.close();
+        client.abort();
     }
 }

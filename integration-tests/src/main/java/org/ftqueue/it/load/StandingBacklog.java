@@ -146,6 +146,6 @@ public final class StandingBacklog implements AutoCloseable {
     @Override
     public void close() {
         ending = true;
-        client.close();
+        client.abort();
     }
 }

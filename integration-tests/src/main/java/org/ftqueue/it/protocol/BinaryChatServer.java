@@ -125,7 +125,7 @@ public record BinaryChatServer(TestCluster cluster) implements ChatServer {
             if (!login.ended().isDone()) {
                 login.logOut().join();
             }
-            client.close();
+            client.abort();
         }
     }
 }

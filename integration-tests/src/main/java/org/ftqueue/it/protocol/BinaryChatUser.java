@@ -130,6 +130,6 @@ final class BinaryChatUser implements ChatUser {
 
     @Override
     public void close() {
-        client.close();
+        client.abort();
     }
 }

@@ -65,6 +65,17 @@ public record ClientOptions(
         return new ClientOptions(nodes, Duration.ofSeconds(30), Duration.ofSeconds(2), MAX_OUTSTANDING, true, "ftq");
     }
 
+    /**
+     * Returns the options for the nodes in {@code FTQ_CONNECT}, or else for the cluster that {@code ftq local start} or {@code ftq use}
+     * chose last. Credentials are those of {@code ftq}, or come from {@code FTQ_CERTIFICATE}, {@code FTQ_PRIVATE_KEY},
+     * {@code FTQ_AUTHORITY}, {@code FTQ_ACCESS_KEY} and {@code FTQ_CLUSTER_NAME}. Reads files.
+     *
+     * @throws IllegalStateException if no cluster is chosen, or a variable or file cannot be used
+     */
+    public static ClientOptions fromEnvironment() {
+        return of(ClusterDiscovery.find(System.getenv()));
+    }
+
     /** Connects over TLS as this one, to nodes of its cluster only. */
     public ClientOptions withIdentity(Tls identity) {
         List<NodeAddress> secured =

@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.EventThread;
@@ -23,7 +26,7 @@ import org.ftqueue.wire.NodeFrame;
 
 /**
  * Gets operations answered: sends each one over the {@link Route}, again and under the same name until the
- * cluster answers it, and ends it when its time is up. Confined to one thread but for {@link #numbered},
+ * cluster answers it, and ends it when its time is up. Confined to one thread but for {@link #submit},
  * {@link #unnumbered} and {@link #close}.
  */
 final class Dispatcher {
@@ -31,6 +34,7 @@ final class Dispatcher {
     private static final long RETRY_MILLIS = 10;
     private static final long KEEP_ALIVE_MILLIS = TimeUnit.HOURS.toMillis(1);
 
+    private static final Outcome CLOSED = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
     private static final Outcome TOO_MANY_SESSIONS = Outcome.rejected(
             Reason.BUSY,
             "too many sessions of this client have unknown outcomes; it opens at most one new session every "
@@ -52,6 +56,7 @@ final class Dispatcher {
     private final InboxWatches inboxes;
     private final SessionAllowance allowance;
     private final SilenceTimeout silence;
+    private final UnreadFailures unread;
     private Operation opening;
     private long lastCorrelation;
 
@@ -76,6 +81,7 @@ final class Dispatcher {
         this.options = options;
         this.clock = clock;
         this.thread = thread;
+        this.unread = new UnreadFailures(thread);
         this.session = new Session(options.maxOutstanding());
         this.route = routes.make(options, thread, new RouteEvents());
         this.inboxes = new InboxWatches(route, thread, () -> ++lastCorrelation);
@@ -109,6 +115,10 @@ final class Dispatcher {
         return thread;
     }
 
+    UnreadFailures unread() {
+        return unread;
+    }
+
     Session session() {
         return session;
     }
@@ -137,9 +147,38 @@ final class Dispatcher {
 
     // ---- operations
 
-    /** Sends it as the next request of the session. Any thread. */
-    void numbered(Operation operation) {
-        admit(new Incoming(operation, true));
+    /** Sends an encoded command as the next request of the session. Any thread. */
+    CompletableFuture<Answer> submit(Machine machine, byte[] bytes) {
+        CompletableFuture<Answer> future = new WatchedFuture<>(unread);
+        if (bytes.length > Envelope.MAX_COMMAND_BYTES) {
+            future.complete(new Answer(
+                    Optional.empty(),
+                    Outcome.rejected(
+                            Reason.TOO_LARGE,
+                            "the command has " + bytes.length + " bytes; the limit is " + Envelope.MAX_COMMAND_BYTES)));
+            return future;
+        }
+        // An operation is named before it is sent, so the frame can ask for the name.
+        Operation[] self = new Operation[1];
+        self[0] = new Operation(
+                bytes.length,
+                correlation -> new ClientFrame.Submit(correlation, envelope(machine, self[0], bytes)),
+                deadlineNanos(),
+                future);
+        admit(new Incoming(self[0], true));
+        return future;
+    }
+
+    private Envelope envelope(Machine machine, Operation operation, byte[] bytes) {
+        RequestId id = operation.request();
+        return new Envelope(
+                Envelope.Kind.COMMAND,
+                machine,
+                id.session(),
+                id.number(),
+                session.acknowledgedThrough(),
+                0, // The fingerprint is not sent: the node works it out.
+                bytes);
     }
 
     /** Sends it without a number. Any thread. */
@@ -158,8 +197,9 @@ final class Dispatcher {
         admitting.set(false);
         Incoming next;
         while ((next = incoming.poll()) != null) {
-            if (closed) {
-                next.operation().expiredUnsent(whyUnsent);
+            // Commands that were accepted before the close may still need their session.
+            if (closed && (next.operation() != opening || !session.hasUnsent())) {
+                next.operation().expiredUnsent(CLOSED);
             } else if (next.numbered()) {
                 session.add(next.operation());
             } else {
@@ -440,14 +480,25 @@ final class Dispatcher {
 
     /** Ends everything that is not answered. Any thread. */
     void close() {
-        thread.execute(() -> {
-            closed = true;
-            keepAliveTimer.cancel();
-            route.close();
-            whyUnsent = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
-            session.abandon(whyUnsent);
-            List.copyOf(unnumbered).forEach(this::expire);
-            admitAll();
-        });
+        thread.execute(this::closeNow);
+    }
+
+    /** Ends every later operation at once; earlier ones go on. Own thread. */
+    void refuseNewOperations() {
+        admitAll();
+        closed = true;
+    }
+
+    /** As {@link #close}, on the own thread. The caller accounts for the operations that end here, so they are not logged. */
+    void closeNow() {
+        unread.reportNow();
+        closed = true;
+        keepAliveTimer.cancel();
+        route.close();
+        whyUnsent = CLOSED;
+        session.abandon(whyUnsent);
+        List.copyOf(unnumbered).forEach(this::expire);
+        admitAll();
+        unread.discard();
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.ftqueue.api.AccessCommand;
@@ -60,7 +61,7 @@ import org.ftqueue.wire.queue.QueueReplies;
  * <p>Two styles. {@link #submit} and {@link #read} give an {@link Answer} and never complete exceptionally. The typed
  * operations give values and complete exceptionally with {@link RejectedException} (it changed nothing),
  * {@link OutcomeUnknownException} (it may have happened; ask again with {@link #ask}) or {@link UnavailableException}
- * (it was not executed).
+ * (it was not executed). The failure of a command is logged if its future is not read.
  */
 public final class FtqClient implements AutoCloseable {
     private final Dispatcher dispatcher;
@@ -74,51 +75,26 @@ public final class FtqClient implements AutoCloseable {
         return new FtqClient(new Dispatcher(options));
     }
 
+    /** Connects to the cluster of {@link ClientOptions#fromEnvironment}, and throws what that throws. */
+    public static FtqClient connect() {
+        return connect(ClientOptions.fromEnvironment());
+    }
+
     // ---- with outcomes
 
     /** Executes a command as the next request of the session. */
     public CompletableFuture<Answer> submit(QueueCommand command) {
-        return submit(Machine.QUEUE, QueueOps.encode(command));
+        return dispatcher.submit(Machine.QUEUE, QueueOps.encode(command));
     }
 
     /** Executes a command of chat as the next request of the session; {@link ChatClient} makes them. */
     public CompletableFuture<Answer> submit(ChatCommand command) {
-        return submit(Machine.CHAT, ChatCodec.encode(command));
+        return dispatcher.submit(Machine.CHAT, ChatCodec.encode(command));
     }
 
     /** Changes who may do what, as the next request of the session. */
     public CompletableFuture<Answer> submit(AccessCommand command) {
-        return submit(Machine.ACCESS, AccessCodec.encode(command));
-    }
-
-    private CompletableFuture<Answer> submit(Machine machine, byte[] bytes) {
-        if (bytes.length > Envelope.MAX_COMMAND_BYTES) {
-            return CompletableFuture.completedFuture(new Answer(
-                    Optional.empty(),
-                    Outcome.rejected(
-                            Reason.TOO_LARGE,
-                            "the command has " + bytes.length + " bytes; the limit is " + Envelope.MAX_COMMAND_BYTES)));
-        }
-        // An operation is named before it is sent, so the frame can ask for the name.
-        Operation[] self = new Operation[1];
-        self[0] = new Operation(
-                bytes.length,
-                correlation -> new ClientFrame.Submit(correlation, envelope(machine, self[0], bytes)),
-                dispatcher.deadlineNanos());
-        dispatcher.numbered(self[0]);
-        return self[0].future();
-    }
-
-    private Envelope envelope(Machine machine, Operation operation, byte[] bytes) {
-        RequestId id = operation.request();
-        return new Envelope(
-                Envelope.Kind.COMMAND,
-                machine,
-                id.session(),
-                id.number(),
-                dispatcher.session().acknowledgedThrough(),
-                0, // The fingerprint is not sent: the node works it out.
-                bytes);
+        return dispatcher.submit(Machine.ACCESS, AccessCodec.encode(command));
     }
 
     /** A strict read: linearizable. */
@@ -288,9 +264,18 @@ public final class FtqClient implements AutoCloseable {
         return result;
     }
 
-    /** Drops the connection. What is outstanding ends, as unknown if it was sent. The session stays on the cluster. */
+    /**
+     * Waits for the answers to all commands, and drops the connection. After 5 seconds without an answer, or at an interrupt, the
+     * remaining commands end as with {@link #abort}, and their number is logged. On the client's own thread this returns at once, and
+     * the rest follows. The session stays on the cluster.
+     */
     @Override
     public void close() {
+        GracefulClose.run(dispatcher);
+    }
+
+    /** Drops the connection without waiting. Outstanding operations end, as unknown if they were sent; only their futures tell. */
+    public void abort() {
         dispatcher.close();
     }
 
@@ -301,8 +286,11 @@ public final class FtqClient implements AutoCloseable {
      * this and {@link #query}.
      */
     public <C extends QueueCommand, R> CompletableFuture<R> call(Op<C, R> op, C command) {
-        return submit(command)
-                .thenApply(answer -> op.decodeReply(applied(answer).reply()));
+        return TypedCalls.call(this, command, op::decodeReply);
+    }
+
+    private <C extends QueueCommand, R, V> CompletableFuture<V> call(Op<C, R> op, C command, Function<R, V> value) {
+        return TypedCalls.call(this, command, reply -> value.apply(op.decodeReply(reply)));
     }
 
     /** Makes a strict read, and returns its reply as its row of {@link QueueOps} decodes it. */
@@ -312,7 +300,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** The id of the queue with this label, which now exists. */
     public CompletableFuture<Integer> create(Label label) {
-        return call(QueueOps.CREATE, new QueueCommand.Create(label)).thenApply(Long::intValue);
+        return call(QueueOps.CREATE, new QueueCommand.Create(label), Long::intValue);
     }
 
     /** How many items were thrown away. */
@@ -337,8 +325,8 @@ public final class FtqClient implements AutoCloseable {
 
     /** As {@link #pop(QueueRef, int)}, but waits so long for an item. */
     public CompletableFuture<List<byte[]>> pop(QueueRef queue, int count, Duration wait) {
-        return popWaiting(new QueueCommand.Pop(queue, count, false), wait)
-                .thenApply(answer -> QueueReplies.decodeItems(applied(answer).reply()));
+        return TypedCalls.waiting(
+                this, new QueueCommand.Pop(queue, count, false), List.of(queue), wait, QueueReplies::decodeItems);
     }
 
     /**
@@ -348,14 +336,13 @@ public final class FtqClient implements AutoCloseable {
      * @param wait how long to wait for an item
      */
     public CompletableFuture<List<LeasedItem>> take(List<QueueRef> queues, int count, Duration lease, Duration wait) {
-        return takeWaiting(new QueueCommand.Take(queues, count, lease.toMillis()), wait)
-                .thenApply(
-                        answer -> QueueReplies.decodeLeasedItems(applied(answer).reply()));
+        QueueCommand.Take take = new QueueCommand.Take(queues, count, lease.toMillis());
+        return TypedCalls.waiting(this, take, take.queues(), wait, QueueReplies::decodeLeasedItems);
     }
 
     /** Says what became of an item that was taken. */
     public CompletableFuture<Void> settle(QueueCommand.Settlement settlement) {
-        return submit(settlement).thenAccept(FtqClient::applied);
+        return TypedCalls.call(this, settlement, reply -> null);
     }
 
     /**
@@ -463,9 +450,8 @@ public final class FtqClient implements AutoCloseable {
     public CompletableFuture<List<TakenItem>> takeItems(
             List<QueueRef> queues, int count, Duration lease, Duration wait, String worker) {
         QueueCommand.Take take = new QueueCommand.Take(queues, count, lease.toMillis());
-        return takeWaiting(new QueueCommand.TakeItems(take, worker), wait)
-                .thenApply(answer ->
-                        QueueOps.TAKE_ITEMS.decodeReply(applied(answer).reply()));
+        return TypedCalls.waiting(
+                this, new QueueCommand.TakeItems(take, worker), take.queues(), wait, QueueOps.TAKE_ITEMS::decodeReply);
     }
 
     /** Releases or rejects an item with a reason, or gives it back uncounted; returns what became of it. */
@@ -491,14 +477,12 @@ public final class FtqClient implements AutoCloseable {
 
     /** Adds a schedule; returns false if an equal one exists. A different one of that name is {@link Reason#SCHEDULE_EXISTS}. */
     public CompletableFuture<Boolean> addSchedule(ScheduleDefinition schedule) {
-        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, false))
-                .thenApply(added -> added > 0);
+        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, false), added -> added > 0);
     }
 
     /** Adds a schedule, or replaces the one of that name. */
     public CompletableFuture<Void> replaceSchedule(ScheduleDefinition schedule) {
-        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, true))
-                .thenAccept(added -> {});
+        return call(QueueOps.ADD_SCHEDULE, new QueueCommand.AddSchedule(schedule, true), added -> null);
     }
 
     /** Removes a schedule. The items that it has pushed stay. */
@@ -533,17 +517,17 @@ public final class FtqClient implements AutoCloseable {
 
     /** Stops the deliveries of a queue; returns false if it was paused already. */
     public CompletableFuture<Boolean> pause(QueueRef queue) {
-        return call(QueueOps.PAUSE, new QueueCommand.Pause(queue)).thenApply(changed -> changed > 0);
+        return call(QueueOps.PAUSE, new QueueCommand.Pause(queue), changed -> changed > 0);
     }
 
     /** Lets a paused queue deliver again; returns false if it was not paused. */
     public CompletableFuture<Boolean> resume(QueueRef queue) {
-        return call(QueueOps.RESUME, new QueueCommand.Resume(queue)).thenApply(changed -> changed > 0);
+        return call(QueueOps.RESUME, new QueueCommand.Resume(queue), changed -> changed > 0);
     }
 
     /** Lets the next push with this key be stored; returns false if the queue did not remember the key. */
     public CompletableFuture<Boolean> forgetKey(QueueRef queue, Label key) {
-        return call(QueueOps.FORGET_KEY, new QueueCommand.ForgetKey(queue, key)).thenApply(changed -> changed > 0);
+        return call(QueueOps.FORGET_KEY, new QueueCommand.ForgetKey(queue, key), changed -> changed > 0);
     }
 
     /** Changes the settings of one queue. */

@@ -31,7 +31,11 @@ final class HandlerCall implements Runnable {
         Throwable failure = null;
         begin();
         try {
-            handler.handle(item);
+            try {
+                handler.handle(item);
+            } finally {
+                item.handled();
+            }
             acknowledgement = item.acknowledgement();
         } catch (Exception | Error thrown) {
             failure = thrown;

@@ -36,6 +36,9 @@ final class HeldItem {
 
     private static final Duration LONGEST_OVERSIZED_DELAY = Duration.ofDays(1);
 
+    /** So long after its timeout, a handler is no longer expected to end. */
+    private static final long STUCK_MILLIS = 60_000;
+
     private enum State {
         /** The handler decides. */
         RUNNING,
@@ -119,7 +122,10 @@ final class HeldItem {
     /** The lease is kept for a moment, so that the next delivery does not run beside a handler that is ending. */
     private void takesTooLong() {
         overdue = true;
-        timer = thread.schedule(WorkLoop.GRACE_MILLIS, () -> extension.cancel());
+        timer = thread.schedule(WorkLoop.GRACE_MILLIS, () -> {
+            extension.cancel();
+            timer = thread.schedule(STUCK_MILLIS - WorkLoop.GRACE_MILLIS, () -> loop.stuck(this));
+        });
         if (state == State.RUNNING) {
             loop.tell(listener -> listener.overdue(item));
         }
@@ -239,7 +245,8 @@ final class HeldItem {
                                         case REJECT -> listener.dead(item, why, returned.deadLetters());
                                     }
                                 },
-                                () -> listener.lost(item))));
+                                () -> listener.lost(item))))
+                .exceptionally(loop::broken);
     }
 
     // ---- after a success

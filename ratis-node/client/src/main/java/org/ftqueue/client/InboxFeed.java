@@ -140,6 +140,7 @@ final class InboxFeed {
             afterwards.run();
             handOver();
         } else if (!closed) {
+            ClientLog.warn("a chat listener gets no more messages: it has thrown, or its executor is shut down");
             closed = true;
             waiting.clear();
             upstream.stop();

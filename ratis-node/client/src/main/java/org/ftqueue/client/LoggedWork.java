@@ -42,6 +42,13 @@ final class LoggedWork implements WorkListener {
     }
 
     @Override
+    public void unsettled(WorkItem item) {
+        LOG.log(
+                Level.WARNING,
+                "item " + item.id() + " may be delivered again: the worker ended before the cluster answered");
+    }
+
+    @Override
     public void overdue(WorkItem item) {
         LOG.log(Level.WARNING, "the handler of item " + item.id() + " has timed out; its lease is no longer extended");
     }
@@ -54,5 +61,24 @@ final class LoggedWork implements WorkListener {
     @Override
     public void connected() {
         LOG.log(Level.INFO, "connected again");
+    }
+
+    @Override
+    public void workerFailed(RuntimeException why) {
+        LOG.log(Level.ERROR, "the worker has ended, and takes no more items: " + why.getMessage(), why);
+    }
+
+    /** Logs a handler that ignores its timeout, and how many of all handlers do. */
+    static void stuck(WorkItem item, int stuck, int parallel) {
+        LOG.log(
+                Level.ERROR,
+                "the handler of item " + item.id() + " ignores the interrupt at its timeout; " + stuck + " of "
+                        + parallel + " handlers are stuck"
+                        + (stuck < parallel ? "" : ", so the worker takes no items; restart the process"));
+    }
+
+    /** Logs a failure after which the item may be retried or a dead letter. */
+    static void unheard(WorkItem item, Throwable why) {
+        LOG.log(Level.WARNING, "item " + item.id() + " failed", why);
     }
 }

@@ -15,7 +15,7 @@ import org.ftqueue.wire.ClientFrame;
  * moment; {@link #turnedAway} for good, which frees its number. After the second and third it is sent again, until its time is up.
  */
 final class Operation {
-    private final CompletableFuture<Answer> future = new CompletableFuture<>();
+    private final CompletableFuture<Answer> future;
     private final int commandBytes;
     private final LongFunction<ClientFrame> frame;
     private final long deadlineNanos;
@@ -41,6 +41,12 @@ final class Operation {
      * @param frame        what to send, given the correlation; asked anew for each attempt
      */
     Operation(int commandBytes, LongFunction<ClientFrame> frame, long deadlineNanos) {
+        this(commandBytes, frame, deadlineNanos, new CompletableFuture<>());
+    }
+
+    /** The same, with the future that gets its answer. */
+    Operation(int commandBytes, LongFunction<ClientFrame> frame, long deadlineNanos, CompletableFuture<Answer> future) {
+        this.future = future;
         this.commandBytes = commandBytes;
         this.frame = frame;
         this.deadlineNanos = deadlineNanos;

@@ -71,6 +71,22 @@ final class Session {
         return withdrawing;
     }
 
+    /** Returns how many commands have not ended. */
+    long awaited() {
+        return unsent.size() + outstanding.stream().filter(Operation::awaited).count();
+    }
+
+    /** Returns how many of those may be executed even if the client sends nothing more. */
+    long awaitedAndSent() {
+        long sent = 0;
+        long awaited = 0;
+        for (Operation operation : outstanding) {
+            awaited += operation.awaited() ? 1 : 0;
+            sent = operation.mayHaveHappened() ? awaited : sent;
+        }
+        return sent;
+    }
+
     boolean hasUnsent() {
         return !unsent.isEmpty();
     }

@@ -97,21 +97,24 @@ public final class Transaction {
 
     /** Does it. Exceptional as the typed operations of {@link FtqClient} are. */
     public CompletableFuture<Void> commit() {
-        return client.submit(command()).thenAccept(this::applied);
+        return TypedCalls.call(client, command(), reply -> {
+            applied(reply);
+            return null;
+        });
     }
 
     /** Asks what became of it after an {@link OutcomeUnknownException}, and does it now if it never came. */
     public CompletableFuture<Void> ask(RequestId request) {
-        return client.ask(request, command()).thenAccept(this::applied);
+        return client.ask(request, command())
+                .thenAccept(answer -> applied(FtqClient.applied(answer).reply()));
     }
 
     private QueueCommand command() {
         return new QueueCommand.Transaction(operations);
     }
 
-    private void applied(Answer answer) {
-        List<byte[]> replies =
-                QueueReplies.decodeReplies(FtqClient.applied(answer).reply());
+    private void applied(byte[] reply) {
+        List<byte[]> replies = QueueReplies.decodeReplies(reply);
         for (int i = 0; i < replies.size(); i++) {
             results.get(i).reply = replies.get(i);
         }

@@ -26,6 +26,9 @@ public final class WorkItem {
     /** Guarded by itself. */
     private final List<QueueCommand> results = new ArrayList<>();
 
+    /** Guarded by {@link #results}. */
+    private boolean handled;
+
     WorkItem(LeasedItem leased, QueueRef queue) {
         this.leased = leased;
         this.queue = queue;
@@ -95,10 +98,27 @@ public final class WorkItem {
     /**
      * Adds results in the step that acknowledges this item: both happen or neither does, whatever fails. Nothing is pushed if the
      * handler throws or the lease is lost. What is pushed for one item has at most 1 MiB.
+     *
+     * @throws IllegalStateException if the handler has ended
      */
     public void push(QueueCommand.Push push) {
         synchronized (results) {
-            results.add(push);
+            if (!handled) {
+                results.add(push);
+                return;
+            }
+        }
+        String line = "a result of item " + id()
+                + " is not pushed, since its handler has ended; a handler must wait for its tasks";
+        // The task's future is rarely read.
+        ClientLog.warn(line);
+        throw new IllegalStateException(line);
+    }
+
+    /** Refuses further results. */
+    void handled() {
+        synchronized (results) {
+            handled = true;
         }
     }
 

@@ -6,8 +6,9 @@ import org.ftqueue.api.Label;
 
 /**
  * Hears what becomes of the items of a {@link Worker}. Each ends with one of {@link #done}, {@link #failed}, {@link #dead},
- * {@link #returned} and {@link #lost}. Called on a thread of the worker, one call at a time, so it may block; the work
- * goes on meanwhile.
+ * {@link #returned}, {@link #lost} and {@link #unsettled}.
+ * Called on a thread of the worker, one call at a time, so it may block; the work
+ * goes on meanwhile. A failure whose method is not overridden is logged.
  */
 public interface WorkListener {
 
@@ -20,7 +21,9 @@ public interface WorkListener {
      * @param why   what the handler threw, or why the cluster refused its results
      * @param delay after which the item is ready again
      */
-    default void failed(WorkItem item, Throwable why, Duration delay) {}
+    default void failed(WorkItem item, Throwable why, Duration delay) {
+        LoggedWork.unheard(item, why);
+    }
 
     /**
      * The item failed for the last time, or was rejected, and is now a dead letter. A cluster below level 3 does not say so of a last
@@ -48,24 +51,42 @@ public interface WorkListener {
      *
      * @param why the refusal
      */
-    default void blocked(WorkItem item, Throwable why) {}
+    default void blocked(WorkItem item, Throwable why) {
+        new LoggedWork().blocked(item, why);
+    }
 
     /**
      * The work does not count: the item was delivered to another worker, deleted, purged or dead-lettered. No result of this handler
      * was pushed.
      */
-    default void lost(WorkItem item) {}
+    default void lost(WorkItem item) {
+        new LoggedWork().lost(item);
+    }
+
+    /** The worker had to end before the cluster answered. The item may be delivered again when its lease expires. */
+    default void unsettled(WorkItem item) {
+        new LoggedWork().unsettled(item);
+    }
 
     /** The handler has run for {@link WorkOptions#limit}. It was interrupted; if it goes on, others may get the item. */
-    default void overdue(WorkItem item) {}
+    default void overdue(WorkItem item) {
+        new LoggedWork().overdue(item);
+    }
 
     /**
      * Nothing can be taken or settled at the moment. The worker goes on trying.
      *
      * @param why in one line
      */
-    default void disconnected(String why) {}
+    default void disconnected(String why) {
+        new LoggedWork().disconnected(why);
+    }
 
     /** It works again. */
     default void connected() {}
+
+    /** The worker has ended because it cannot go on. {@link Worker#ended} completes with the same cause after this call. */
+    default void workerFailed(RuntimeException why) {
+        new LoggedWork().workerFailed(why);
+    }
 }

@@ -54,6 +54,9 @@ final class WorkLoop {
     /** Items whose results were refused. Each keeps the place of a handler, so that a full queue slows the worker down. */
     private final Set<HeldItem> blocked = new HashSet<>();
 
+    /** Items whose handlers ignore their timeout. */
+    private final Set<HeldItem> stuck = new LinkedHashSet<>();
+
     /** Handlers that have ended, and whose next items are taken in the requests that acknowledge their last ones. */
     private int exchanging;
 
@@ -71,6 +74,7 @@ final class WorkLoop {
     private boolean stopped;
 
     private boolean leaving;
+    private boolean over;
     private boolean disconnected;
     private Optional<RuntimeException> failure = Optional.empty();
 
@@ -179,16 +183,26 @@ final class WorkLoop {
                 client.dispatcher().nowNanos());
         (last ? wait.startWhileThrottled() : wait.start())
                 .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
-                .thenAcceptAsync(outcome -> taken(take, outcome, last), thread);
+                .thenAcceptAsync(outcome -> taken(take, outcome, last), thread)
+                .exceptionally(this::broken);
+    }
+
+    /** Ends the worker after an exception of its own code, such as for a reply that cannot be decoded. A future would swallow it. */
+    Void broken(Throwable why) {
+        fail(new IllegalStateException("the worker cannot process an answer: " + why.getMessage(), why));
+        leave();
+        return null;
     }
 
     /** @param last nothing else was under way here that could have filled the queues */
     private void taken(QueueCommand take, Outcome outcome, boolean last) {
         if (outcome instanceof Outcome.Applied applied) {
-            requests.items(take, applied.reply()).thenAccept(items -> {
-                begin(items);
-                takeAgain();
-            });
+            requests.items(take, applied.reply())
+                    .thenAccept(items -> {
+                        begin(items);
+                        takeAgain();
+                    })
+                    .exceptionally(this::broken);
             return;
         }
         if (isRefused(outcome, Reason.LIMIT_EXCEEDED) || isRefused(outcome, Reason.NO_SPACE)) {
@@ -287,6 +301,13 @@ final class WorkLoop {
         }
     }
 
+    /** The handler runs long after its timeout. The worker goes on waiting for it, since a late result counts. */
+    void stuck(HeldItem item) {
+        stuck.add(item);
+        int count = stuck.size();
+        events.execute(() -> LoggedWork.stuck(item.item(), count, options.parallel()));
+    }
+
     /** The results of the item wait until the cluster accepts them. */
     void blocked(HeldItem item) {
         blocked.add(item);
@@ -313,23 +334,29 @@ final class WorkLoop {
         QueueCommand take = requests.take(1);
         List<QueueCommand> both =
                 Stream.concat(operations.stream(), Stream.of(take)).toList();
-        requests.send(new Transaction(both)).thenAccept(outcome -> {
-            if (outcome instanceof Outcome.Applied applied) {
-                byte[] taken = QueueReplies.decodeReplies(applied.reply()).get(operations.size());
-                requests.items(take, taken).thenAccept(items -> {
-                    begin(items);
-                    exchanged.accept(outcome);
-                });
-            } else {
-                // It may be the take that was refused.
-                requests.send(acknowledgement).thenAccept(exchanged);
-            }
-        });
+        requests.send(new Transaction(both))
+                .thenAccept(outcome -> {
+                    if (outcome instanceof Outcome.Applied applied) {
+                        byte[] taken =
+                                QueueReplies.decodeReplies(applied.reply()).get(operations.size());
+                        requests.items(take, taken)
+                                .thenAccept(items -> {
+                                    begin(items);
+                                    exchanged.accept(outcome);
+                                })
+                                .exceptionally(this::broken);
+                    } else {
+                        // It may be the take that was refused.
+                        requests.send(acknowledgement).thenAccept(exchanged);
+                    }
+                })
+                .exceptionally(this::broken);
     }
 
     /** The handler has ended, so another one can begin. */
     void handled(HeldItem item, boolean told) {
         running--;
+        stuck.remove(item);
         if (told) {
             held.remove(item);
         }
@@ -358,6 +385,13 @@ final class WorkLoop {
     }
 
     private void end() {
+        if (over) {
+            return;
+        }
+        over = true;
+        held.forEach(each -> tell(hearing -> hearing.unsettled(each.item())));
+
+        failure.ifPresent(why -> tell(hearing -> hearing.workerFailed(why)));
         events.execute(() -> failure.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null)));
     }
 }

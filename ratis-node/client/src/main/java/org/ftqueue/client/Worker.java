@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -14,9 +15,12 @@ import org.ftqueue.env.Randomness;
  * <p>An item whose work was done may come again, if the answer to its acknowledgement was on its way when this process died, or
  * if its handler took longer than it may. What a handler pushes with {@link WorkItem#push} is there exactly once.
  *
- * <p>Threads of a worker do not keep a process alive; wait for {@link #ended}.
+ * <p>Threads of a worker do not keep a process alive; call {@link #run()}, or wait for {@link #ended}.
  */
 public final class Worker implements AutoCloseable {
+    /** With the 7 seconds of {@link #stopNow}, less than the 30 after which Kubernetes kills a process. */
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(20);
+
     private final WorkLoop loop;
     private final Executor thread;
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -32,6 +36,21 @@ public final class Worker implements AutoCloseable {
                 Randomness.system());
         this.thread = client.dispatcher().thread();
         thread.execute(loop::start);
+    }
+
+    /** As {@link #run(Duration)}, with a grace period of 20 seconds. */
+    public void run() {
+        run(DEFAULT_GRACE);
+    }
+
+    /**
+     * Blocks until the worker has ended, and throws the cause if it could not go on. SIGTERM, Ctrl-C, {@code System.exit} and an
+     * interrupt of this thread {@link #stop} it, and the JVM exits only after its end.
+     *
+     * @param grace how long handlers may then take, before {@link #stopNow} follows
+     */
+    public void run(Duration grace) {
+        BlockingWork.run(this, grace);
     }
 
     /**
@@ -75,7 +94,7 @@ public final class Worker implements AutoCloseable {
             awaitEnd();
             Thread.currentThread().interrupt();
         } catch (ExecutionException toldByEnded) {
-            // Whoever wants to know looks there.
+            // The listener has heard of it.
         }
     }
 

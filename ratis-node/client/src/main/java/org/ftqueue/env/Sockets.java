@@ -6,10 +6,8 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -54,9 +52,10 @@ public class Sockets implements AutoCloseable {
         return forClient(threads, name, NameResolver.system());
     }
 
+    @SuppressWarnings("deprecation") // The program chooses the version of Netty, and 4.1 has only this class.
     static Sockets forClient(int threads, String name, NameResolver names) {
         return new Sockets(
-                loops(threads, name, NioIoHandler.newFactory()),
+                new NioEventLoopGroup(threads, new DefaultThreadFactory(name, true)),
                 NioSocketChannel.class,
                 NioDatagramChannel.class,
                 names,
@@ -71,10 +70,6 @@ public class Sockets implements AutoCloseable {
     /** How its TCP connections are secured, if they are. */
     public Optional<Tls> tls() {
         return tls;
-    }
-
-    static EventLoopGroup loops(int threads, String name, IoHandlerFactory mechanism) {
-        return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), mechanism);
     }
 
     /** For a server that brings its own protocol on Netty; it must not shut them down. */

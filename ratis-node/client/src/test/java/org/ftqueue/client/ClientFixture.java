@@ -33,7 +33,9 @@ abstract class ClientFixture {
     }
 
     FtqClient connect(ClientOptions options) {
-        return opening(FtqClient.connect(options));
+        FtqClient client = FtqClient.connect(options);
+        opened.add(client::abort);
+        return client;
     }
 
     static CompletableFuture<Answer> push(FtqClient client, int item) {

@@ -98,6 +98,6 @@ final class SharedClient {
     /** Closes the session and the client; completes when the cluster has answered or the deadline has passed. */
     CompletableFuture<Void> close() {
         closed = true;
-        return client.closeSession().thenRun(client::close);
+        return client.closeSession().thenRun(client::abort);
     }
 }

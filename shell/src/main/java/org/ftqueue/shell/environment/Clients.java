@@ -69,7 +69,7 @@ public final class Clients implements AutoCloseable {
     public synchronized void abandon(FtqClient client) {
         clients.values().remove(client);
         usedSession.remove(client);
-        client.close();
+        client.abort();
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class Clients implements AutoCloseable {
             if (usedSession.contains(client)) {
                 closeSession(client);
             }
-            client.close();
+            client.abort();
         }
         clients.clear();
     }

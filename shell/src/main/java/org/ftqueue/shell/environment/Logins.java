@@ -62,7 +62,7 @@ public final class Logins implements AutoCloseable {
         logOut();
         connections.values().forEach(connection -> {
             Clients.closeSession(connection.client());
-            connection.client().close();
+            connection.client().abort();
         });
         connections.clear();
         current.clear();

@@ -78,7 +78,7 @@ final class LiveGlance implements AutoCloseable {
         } catch (InterruptedException left) {
             // nobody looks any more
         } finally {
-            client.ifPresent(FtqClient::close);
+            client.ifPresent(FtqClient::abort);
         }
     }
 
@@ -114,7 +114,7 @@ final class LiveGlance implements AutoCloseable {
     private Words words(ClusterChoice cluster, long progress) throws InterruptedException {
         List<NodeAddress> nodes = cluster.nodes();
         if (!nodes.equals(connected)) {
-            client.ifPresent(FtqClient::close);
+            client.ifPresent(FtqClient::abort);
             client = Optional.of(FtqClient.connect(
                     ClientOptions.of(nodes).withDeadline(PATIENCE).withFollowLeader(false)));
             connected = nodes;

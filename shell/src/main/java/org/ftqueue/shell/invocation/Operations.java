@@ -234,7 +234,7 @@ public final class Operations {
     /** Closing the client ends the operation, so that the waiting thread tells what is known of it. */
     private void endBecauseOfInterrupt() {
         interrupted = true;
-        client.close();
+        client.abort();
         try {
             Done answered = unprinted;
             if (!shell.report().awaitEnd(TIME_TO_TELL) && answered != null && tookItems) {

@@ -83,7 +83,7 @@ final class LibraryUser implements UserThreads.User {
     @Override
     public void close() {
         outcomes.giveUp();
-        client.close();
+        client.abort();
         listening.shutdownNow();
     }
 

@@ -83,16 +83,16 @@ public final class PipelineWorker implements UserThreads.User {
 
     private void die(SplittableRandom random) throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(random.nextInt(5));
-        client.close();
+        client.abort();
         client = FtqClient.connect(options);
         if (closed) {
-            client.close();
+            client.abort();
         }
     }
 
     @Override
     public void close() {
         closed = true;
-        client.close();
+        client.abort();
     }
 }

@@ -91,6 +91,6 @@ final class WorkClient implements RecordedWork {
     @Override
     public void close() {
         outcomes.giveUp();
-        client.close();
+        client.abort();
     }
 }

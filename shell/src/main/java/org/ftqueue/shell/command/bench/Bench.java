@@ -42,7 +42,7 @@ final class Bench implements AutoCloseable {
         try {
             all(clients.stream().map(FtqClient::session)).join();
         } catch (RuntimeException e) {
-            clients.forEach(FtqClient::close);
+            clients.forEach(FtqClient::abort);
             throw e;
         }
     }
@@ -112,7 +112,7 @@ final class Bench implements AutoCloseable {
     public void close() {
         all(clients.stream().map(client -> client.closeSession().exceptionally(unanswered -> null)))
                 .join();
-        clients.forEach(FtqClient::close);
+        clients.forEach(FtqClient::abort);
     }
 
     private static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> futures) {

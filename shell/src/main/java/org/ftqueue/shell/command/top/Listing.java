@@ -89,7 +89,7 @@ final class Listing implements AutoCloseable {
         if (connected.equals(Optional.of(node))) {
             return;
         }
-        client.ifPresent(FtqClient::close);
+        client.ifPresent(FtqClient::abort);
         client = Optional.of(FtqClient.connect(
                 ClientOptions.of(List.of(node)).withDeadline(PATIENCE).withFollowLeader(false)));
         connected = Optional.of(node);
@@ -113,6 +113,6 @@ final class Listing implements AutoCloseable {
 
     @Override
     public void close() {
-        client.ifPresent(FtqClient::close);
+        client.ifPresent(FtqClient::abort);
     }
 }

@@ -183,6 +183,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
     }
 
     @Override
+    public void unsettled(WorkItem item) {
+        remark(name(item) + " may be delivered again: the worker ends before the cluster has answered");
+    }
+
+    @Override
     public void overdue(WorkItem item) {
         remark(name(item) + " runs longer than --limit allows; it is terminated");
     }
@@ -195,6 +200,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
     @Override
     public void connected() {
         remark("the cluster answers again");
+    }
+
+    @Override
+    public void workerFailed(RuntimeException why) {
+        // The command ends with it.
     }
 
     /** Ctrl-C was pressed. */

@@ -1,0 +1,66 @@
+package org.ftqueue.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.QueueOps;
+
+/** Turns the answers to commands into values and exceptions, and deals with those that no caller waits for. Thread-safe. */
+final class TypedCalls {
+    private TypedCalls() {}
+
+    /** Executes a command, and returns its decoded reply. */
+    static <R> CompletableFuture<R> call(FtqClient client, QueueCommand command, Function<byte[], R> decode) {
+        WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
+        var unused = client.submit(command).thenAccept(answer -> complete(client, command, answer, decode, result));
+        return result;
+    }
+
+    /** As {@link #call}, for a command that waits for items. The wait ends if the caller cancels or completes the future. */
+    static <R> CompletableFuture<R> waiting(
+            FtqClient client, QueueCommand command, List<QueueRef> queues, Duration wait, Function<byte[], R> decode) {
+        WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
+        var unused = client.submitWaiting(command, queues, wait, result.ended())
+                .thenAccept(answer -> complete(client, command, answer, decode, result));
+        return result;
+    }
+
+    private static <R> void complete(
+            FtqClient client,
+            QueueCommand command,
+            Answer answer,
+            Function<byte[], R> decode,
+            WatchedFuture<R> result) {
+        try {
+            byte[] reply = FtqClient.applied(answer).reply();
+            if (!result.complete(decode.apply(reply))) {
+                arrivedLate(client, command, reply);
+            }
+        } catch (RuntimeException failure) {
+            if (!result.isDone() || !WorkRequests.isRefused(answer.outcome(), Reason.QUEUE_EMPTY)) {
+                result.fail(failure);
+            }
+        }
+    }
+
+    private static void arrivedLate(FtqClient client, QueueCommand command, byte[] reply) {
+        if (command instanceof QueueCommand.Pop pop) {
+            ClientLog.warn("a cancelled pop of queue " + pop.queue() + " was executed; items lost: "
+                    + QueueOps.POP.decodeReply(reply).size() + ". A take gives such items back");
+        } else if (command instanceof QueueCommand.Take) {
+            for (LeasedItem item : QueueOps.TAKE.decodeReply(reply)) {
+                var unused = client.submit(WorkRequests.untouched(item.lease()));
+            }
+        } else if (command instanceof QueueCommand.TakeItems) {
+            for (TakenItem item : QueueOps.TAKE_ITEMS.decodeReply(reply)) {
+                var unused = client.submit(WorkRequests.untouched(item.lease()));
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package org.ftqueue.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterDiscoveryTest {
+    private static final String CURRENT = ".local/state/ftqueue/current";
+
+    @TempDir
+    private Path home;
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(home.resolve(file).getParent());
+        Files.writeString(home.resolve(file), text);
+    }
+
+    private List<NodeAddress> find(String variable, String value) {
+        return ClusterDiscovery.find(Map.of("HOME", home.toString(), variable, value));
+    }
+
+    @Test
+    void theVariableComesBeforeTheCurrentCluster() throws IOException {
+        write(CURRENT, "127.0.0.1:1\n");
+        assertThat(find("FTQ_CONNECT", "127.0.0.1:2, 127.0.0.1:3")).hasToString("[127.0.0.1:2, 127.0.0.1:3]");
+        assertThat(find("FTQ_CONNECT", " ")).hasToString("[127.0.0.1:1]");
+    }
+
+    @Test
+    void aLocalClusterIsKnownByItsIdAlsoInAnEditedFile() throws IOException {
+        UUID id = new UUID(1, 2);
+        write(CURRENT, home + "\n");
+        write("ann's data/n1/node.json", "{\"clusterId\": \"" + id + "\"}");
+        write("cluster.yaml", "\uFEFF" + """
+                data: 'ann''s data'
+                nodes:
+                  - {id: n1, host: "::1", raft: 1, binary: 2}
+                # - {id: n2, binary: 4}
+                  - id: n3
+                    binary: 6 # for clients
+                """.replace("\n", "\r\n"));
+        assertThat(find("FTQ_CERTIFICATE", "of-another-cluster.pem"))
+                .hasToString("[[::1]:2, 127.0.0.1:6]")
+                .allSatisfy(node -> assertThat(node.clusterId()).contains(id));
+    }
+
+    @Test
+    void mistakesAreNamedWithoutSecrets() throws IOException {
+        String secret = "1".repeat(64);
+        assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("ftq local start");
+        assertThatThrownBy(() -> find("FTQ_CONNECT", "ftqkey_00000000_" + secret))
+                .hasMessageContaining("not an address")
+                .hasMessageNotContaining(secret);
+        write(CURRENT, home + "\n");
+        assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("has no nodes");
+        write(CURRENT, "127.0.0.1:1\n");
+        assertThatThrownBy(() -> find("FTQ_ACCESS_KEY", secret)).hasMessageContaining("TLS needs");
+        write(".local/state/ftqueue/certificates", "127.0.0.1:1\tremembered.pem\t\n127.0.0.1:2\tother.pem\n");
+        assertThatThrownBy(() -> find("FTQ_CONNECT", "")).hasMessageContaining("no file remembered.pem");
+        assertThatThrownBy(() -> find("FTQ_CERTIFICATE", "named.pem")).hasMessageContaining("no file named.pem");
+    }
+}
