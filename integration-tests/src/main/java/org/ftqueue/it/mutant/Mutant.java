@@ -175,7 +175,7 @@ public enum Mutant {
     LOSES_QUIET_TIME(
             "a leader without sessions logs no time for push keys, so the next leader thinks that they are still valid",
             List.of(FaultKind.QUIET_CLUSTER),
-            new Patch("statemachine/queue/QueueStateMachine.java", " || pushes.needsTime(nowNanos)", "")),
+            new Patch("statemachine/queue/state/Bookkeeping.java", " || timers.keysNeedTime(nowNanos)", "")),
 
     FORGETS_DELETIONS(
             "which items were deleted from the middle of a queue is not in the snapshot",
@@ -188,7 +188,10 @@ public enum Mutant {
     RETRIES_A_COPY(
             "a retry pushes a copy of the dead letter, and leaves the dead letter where it is",
             List.of(FaultKind.KILL_FOLLOWER),
-            new Patch("statemachine/queue/command/ItemCommands.java", "        from.settle(item);\n", "")),
+            new Patch(
+                    "statemachine/queue/command/ItemCommands.java",
+                    "        from.remove(item, Departure.RETRIED);\n",
+                    "")),
 
     FORGETS_PAUSES(
             "whether a queue is paused is not in the snapshot",
@@ -241,7 +244,7 @@ public enum Mutant {
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch("statemachine/queue/command/Deliveries.java", "        boolean stranded = dead &&", """
                     if (!dead && delayMillis == 0 && item.extras().group() != null) {
-                        queue.settle(item);
+                        queue.remove(item, Departure.MOVED);
                         queue.arrive(after.with(after.extras().moved(queue.idOf(item), false)), stampNanos);
                         return new GivenBack(Optional.empty(), 0);
                     }
@@ -253,8 +256,8 @@ public enum Mutant {
                     System.setProperty("mutant.term", Long.toString(at.getTerm()));
                     stateMachine.deliver(
                     """),
-            new Patch("statemachine/queue/state/Heads.java", "void timePasses(long stampNanos) {\n", """
-                    void timePasses(long stampNanos) {
+            new Patch("statemachine/queue/state/Bookkeeping.java", "void afterTimePassed(long stampNanos) {\n", """
+                    void afterTimePassed(long stampNanos) {
                         String term = System.getProperty("mutant.term", "");
                         if (!term.equals(System.setProperty("mutant.lastTerm", term))) {
                             for (int id = 1; id < 1_000; id++) {

@@ -33,9 +33,10 @@ import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.state.IdEra;
 import org.ftqueue.statemachine.queue.state.Pace;
 import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueContext;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.SqsQueue;
-import org.ftqueue.statemachine.queue.state.Totals;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
 /**
@@ -49,7 +50,7 @@ record QueueSnapshot(
         QueueTable.Header header,
         SqsMemory.Frozen sqs,
         Collection<StoredSchedule> schedules,
-        Collection<Queue> queues)
+        Collection<QueueView> queues)
         implements QueueStateMachine.FrozenQueues {
 
     // The bits that say which optional parts of a queue follow.
@@ -61,7 +62,7 @@ record QueueSnapshot(
     @Override
     public ChunkList chunks() {
         TreeSet<ChunkName> names = new TreeSet<>();
-        for (Queue queue : queues) {
+        for (QueueView queue : queues) {
             queue.parts().forEach(part -> names.add(part.chunk()));
             queue.tracked().forEachCold((number, body) -> names.add(body.chunk()));
         }
@@ -72,7 +73,7 @@ record QueueSnapshot(
     public Optional<Label> queueWith(ChunkName chunk) {
         return queues.stream()
                 .filter(queue -> LostChunks.needs(queue, chunk))
-                .map(Queue::label)
+                .map(QueueView::label)
                 .findFirst();
     }
 
@@ -92,13 +93,13 @@ record QueueSnapshot(
             ScheduleFormat.write(out, schedules);
         }
         out.writeInt(queues.size());
-        for (Queue queue : queues) {
+        for (QueueView queue : queues) {
             out.writeInt(queue.id());
             SnapshotFormat.writeBytes(out, queue.label().utf8());
             out.writeLong(queue.pushed());
             out.writeLong(queue.popped());
             if (!level.isAtLeast(Level.SECOND)) {
-                queue.fresh().tail().bodies().writeTo(out);
+                queue.fresh().tail().writeBodiesTo(out);
             } else {
                 queue.fresh().writeTo(out, format);
                 queue.tracked().writeTo(out, format);
@@ -118,7 +119,7 @@ record QueueSnapshot(
         }
     }
 
-    private static void writeOptional(DataOutputStream out, Queue queue) throws IOException {
+    private static void writeOptional(DataOutputStream out, QueueView queue) throws IOException {
         ChunkName missing = queue.missingChunk();
         QueueSettings settings = queue.settings();
         boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
@@ -168,7 +169,7 @@ record QueueSnapshot(
                 if (part.groups().only() == null) {
                     throw new IOException("snapshot is damaged: a part of a group has no group");
                 }
-                queue.tracked().addPart(part);
+                queue.restorePartOfGroup(part);
             }
         }
         if ((parts & SQS) != 0) {
@@ -180,7 +181,7 @@ record QueueSnapshot(
             DataInputStream in,
             Level level,
             ItemStore store,
-            Totals totals,
+            QueueContext context,
             SqsMemory sqs,
             Consumer<StoredSchedule> schedules,
             Consumer<Queue> queues)
@@ -195,7 +196,7 @@ record QueueSnapshot(
                     ? ScheduleFormat.readUpToQueues(sqs.read(in), in, schedules)
                     : SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);
             for (int i = 0; i < count; i++) {
-                queues.accept(queue(in, level, format, totals));
+                queues.accept(queue(in, level, format, context));
             }
             return header;
         } catch (IllegalArgumentException e) {
@@ -203,7 +204,8 @@ record QueueSnapshot(
         }
     }
 
-    private static Queue queue(DataInputStream in, Level level, RecordFormat format, Totals totals) throws IOException {
+    private static Queue queue(DataInputStream in, Level level, RecordFormat format, QueueContext context)
+            throws IOException {
         int id = in.readInt();
         Label label = format.readLabel(in);
         long pushed = in.readLong();
@@ -211,7 +213,7 @@ record QueueSnapshot(
         if (!level.isAtLeast(Level.SECOND)) {
             FreshList fresh = new FreshList(new FreshItems(format.store().readList(in), pushed));
             Queue.Content content = new Queue.Content(fresh, new TrackedItems(), new PushKeys());
-            return new Queue(id, label, QueueOptions.DEFAULT, totals, content, pushed, popped);
+            return new Queue(id, label, QueueOptions.DEFAULT, context, content, pushed, popped);
         }
         Queue.Content content =
                 new Queue.Content(FreshList.read(in, format), TrackedItems.read(in, format), PushKeys.read(in));
@@ -219,7 +221,7 @@ record QueueSnapshot(
         byte[] deadLetters = SnapshotFormat.readBytes(in, "label", Label.MAX_BYTES);
         QueueOptions options = new QueueOptions(
                 maxDeliveries, deadLetters.length == 0 ? Optional.empty() : Optional.of(Label.ofUtf8(deadLetters)));
-        Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
+        Queue queue = new Queue(id, label, options, context, content, pushed, popped);
         if (format.hasRecords()) {
             queue.setSettings(
                     new QueueSettings(in.readBoolean(), in.readBoolean(), in.readLong(), in.readLong(), Rate.NONE, 0));

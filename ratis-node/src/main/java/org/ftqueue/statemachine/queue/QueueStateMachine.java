@@ -2,7 +2,6 @@ package org.ftqueue.statemachine.queue;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -47,23 +46,21 @@ import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
-import org.ftqueue.statemachine.queue.command.Spills;
 import org.ftqueue.statemachine.queue.command.Takes;
 import org.ftqueue.statemachine.queue.command.Transactions;
-import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.paging.QueueBacklog;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.sqs.SqsQueues;
 import org.ftqueue.statemachine.queue.sqs.SqsReceives;
 import org.ftqueue.statemachine.queue.sqs.SqsSends;
 import org.ftqueue.statemachine.queue.sqs.SqsTasks;
-import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.NextItem;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.Schedule;
-import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.Spills;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -86,13 +83,12 @@ public final class QueueStateMachine implements StateMachine {
     private final ItemStore store = new HeapItemStore();
     private final Traffic traffic;
     private final QueueTable queues = new QueueTable(store);
-    private final Handlers handlers = new Handlers(queues);
-    private final Timers timers = new Timers(queues);
+    private final Handlers handlers;
+    private final Bookkeeping bookkeeping;
     private final SqsMemory sqs = new SqsMemory(queues);
     private final SqsTasks tasks;
-    private final SqsSends sends = new SqsSends(queues, handlers, sqs);
+    private final SqsSends sends;
     private final SqsReceives receives;
-    private final Heads heads;
     private final Deliveries deliveries;
     private final Expiries expiries;
     private final Pushes pushes;
@@ -119,40 +115,36 @@ public final class QueueStateMachine implements StateMachine {
 
     /** @param traffic what is shown of queues beside their state */
     public QueueStateMachine(QueueChanges changes, Traffic traffic, Chunks chunks) {
-        this.spills = new Spills(queues, store, chunks, changes);
+        this.spills = new Spills(queues, store, chunks);
         this.backlog = new QueueBacklog(queues, store, chunks);
         this.staleTops = new StaleTops(store, chunks);
         this.traffic = traffic;
-        this.heads = new Heads(queues, timers, changes);
-        DeadLetters deadLetters = new DeadLetters(queues, changes);
-        this.deliveries = new Deliveries(queues, timers, deadLetters, changes);
-        this.expiries = new Expiries(timers, deadLetters, new Failures(queues));
-        this.pushes = new Pushes(queues, store, timers, changes);
-        this.scheduled = new ScheduledPushes(queues, handlers, heads);
-        this.tasks = new SqsTasks(queues, timers, heads, pushes, sqs);
-        Takes takes = new Takes(queues, timers, heads);
+        this.bookkeeping = new Bookkeeping(queues, changes);
+        this.handlers = new Handlers(queues, bookkeeping);
+        this.sends = new SqsSends(queues, handlers, sqs);
+        DeadLetters deadLetters = new DeadLetters(queues);
+        this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
+        this.expiries = new Expiries(bookkeeping, deadLetters, new Failures(queues));
+        this.pushes = new Pushes(queues, store, bookkeeping);
+        this.scheduled = new ScheduledPushes(queues, handlers);
+        this.tasks = new SqsTasks(queues, bookkeeping, pushes, sqs);
+        Takes takes = new Takes(queues, bookkeeping.heads());
         this.receives = new SqsReceives(queues, handlers, takes, sqs);
         handlers.set(List.of(
                 pushes.handlers(),
                 scheduled.handlers(),
                 takes.handlers(),
                 tasks.handlers(),
-                new SqsQueues(queues, handlers, timers, sqs).handlers(),
+                new SqsQueues(queues, handlers, sqs).handlers(),
                 sends.handlers(),
                 receives.handlers(),
                 deliveries.handlers(),
-                new Pops(queues, pushes, heads).handlers(),
-                new ItemCommands(queues, pushes, deliveries).handlers(),
-                new LostChunks(queues, changes).handlers(),
-                new Transactions(queues, handlers, heads).handlers(),
-                new Management(queues, schedules(), changes).handlers(),
+                new Pops(queues, pushes, bookkeeping.heads()).handlers(),
+                new ItemCommands(queues, pushes).handlers(),
+                new LostChunks(queues).handlers(),
+                new Transactions(queues, handlers).handlers(),
+                new Management(queues).handlers(),
                 new Queries(queues, scheduled, store, chunks, traffic).handlers()));
-    }
-
-    private List<Schedule> schedules() {
-        List<Schedule> all = new ArrayList<>(timers.all());
-        all.add(pushes.keyEnds());
-        return all;
     }
 
     /** To be called when the level is raised, and before {@link #restore}. */
@@ -201,7 +193,7 @@ public final class QueueStateMachine implements StateMachine {
         expiries.timePasses(stampNanos);
         pushes.timePasses(stampNanos);
         sqs.timePasses(stampNanos);
-        heads.timePasses(stampNanos);
+        bookkeeping.afterTimePassed(stampNanos);
     }
 
     /**
@@ -215,12 +207,12 @@ public final class QueueStateMachine implements StateMachine {
 
     /** The time at which the next item may become ready or expire; the largest number if none does by itself. */
     public long nextDueNanos() {
-        return heads.needEntry() ? nowNanos : timers.nextNanos(nowNanos);
+        return bookkeeping.nextDueNanos(nowNanos);
     }
 
     /** Whether a lease, a delay or a key is waiting for replicated time to pass. */
     public boolean needsTime() {
-        return nextDueNanos() != Deadline.NEVER || pushes.needsTime(nowNanos) || sqs.needsTime();
+        return bookkeeping.needsTime(nowNanos) || sqs.needsTime();
     }
 
     // ---- commands
@@ -238,10 +230,7 @@ public final class QueueStateMachine implements StateMachine {
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }
-        heads.beginCommand();
-        Result result = handlers.run(handlers.of(command), new Handler.Call(stampNanos, caller), decoded);
-        heads.after(Result.isRejected(result));
-        return outcome(at, result);
+        return outcome(at, handlers.execute(handlers.of(command), new Handler.Call(stampNanos, caller), decoded));
     }
 
     /** Null if the caller may do that; bytes that are no command are refused elsewhere. */
@@ -275,8 +264,8 @@ public final class QueueStateMachine implements StateMachine {
         }
         try {
             spills.apply(command);
-            heads.beginCommand();
-            heads.after(false);
+            bookkeeping.beginCommand();
+            bookkeeping.afterChange();
             return outcome(at, Result.DONE);
         } catch (IOException | IllegalArgumentException malformed) {
             return Outcome.rejected(at, Reason.MALFORMED, "a command for the backlog is malformed: " + malformed);
@@ -354,7 +343,7 @@ public final class QueueStateMachine implements StateMachine {
     /** Returns whether a take would now get only items that have a record already. Changes nothing. */
     public boolean needsNoNewRecords(Take take) {
         for (QueueRef ref : take.queues()) {
-            Queue queue = queues.read(ref);
+            QueueView queue = queues.read(ref);
             if (queue != null && queue.delivers(nowNanos)) {
                 return queue.firstAreTracked(take.count());
             }
@@ -375,7 +364,7 @@ public final class QueueStateMachine implements StateMachine {
         } catch (WireException e) {
             return new Reading.Now(Outcome.rejected(at, Reason.MALFORMED, e.getMessage()));
         }
-        Result result = handlers.run(handlers.of(query), new Handler.Call(nowNanos, caller), decoded);
+        Result result = handlers.answer(handlers.of(query), new Handler.Call(nowNanos, caller), decoded);
         if (result instanceof Result.Scan scan) {
             ReplicatedStateMachine.Scan evaluation = () -> evaluate(at, scan);
             return new Reading.Later(evaluation);
@@ -396,7 +385,7 @@ public final class QueueStateMachine implements StateMachine {
     /** Answers a {@code top} outside the order that {@link #read} has just answered with {@link Backlog#NOT_LOADED}. Never blocks. */
     public Outcome topOnDisk(Position at, byte[] query) {
         Query.Top top = (Query.Top) QueueOps.decodeQuery(query);
-        Queue queue = queues.read(top.queue());
+        QueueView queue = queues.read(top.queue());
         Body body = staleTops.of(queue);
         if (body == null) {
             return Backlog.NOT_LOADED;
@@ -417,19 +406,19 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Returns whether only its pace or an unfinished search keeps a queue from delivering its ready items. */
     public boolean isThrottled(int queueId) {
-        Queue queue = queues.read(queueId);
+        QueueView queue = queues.read(queueId);
         return queue != null && NextItem.isThrottled(queue, nowNanos);
     }
 
     /** The id behind a reference, if there is such a queue. */
     public OptionalInt idOf(QueueRef ref) {
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         return queue == null ? OptionalInt.empty() : OptionalInt.of(queue.id());
     }
 
     /** How many items a queue can deliver now, if there is such a queue. */
     public OptionalLong sizeOf(int queueId) {
-        Queue queue = queues.read(queueId);
+        QueueView queue = queues.read(queueId);
         return queue == null ? OptionalLong.empty() : OptionalLong.of(NextItem.deliverable(queue, nowNanos));
     }
 
@@ -448,11 +437,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
-        return queues.heldBytes()
-                + timers.heldBytes()
-                + pushes.keyEnds().heldBytes()
-                + scheduled.heldBytes()
-                + sqs.heldBytes();
+        return queues.heldBytes() + bookkeeping.heldBytes() + scheduled.heldBytes() + sqs.heldBytes();
     }
 
     /**
@@ -470,6 +455,11 @@ public final class QueueStateMachine implements StateMachine {
     /** From now on it is counted what comes to and leaves all queues together. */
     public void countAnew() {
         queues.totals().countAnew();
+    }
+
+    /** Returns how many items have left their queues for this cause since {@link #countAnew}. No part of the state. */
+    long departed(Departure cause) {
+        return queues.totals().departed(cause);
     }
 
     /** Counts as they are now, to be evaluated by any thread. */
@@ -495,19 +485,11 @@ public final class QueueStateMachine implements StateMachine {
 
     @Override
     public void restore(DataInputStream in) throws IOException {
-        queues.clear();
+        bookkeeping.clear();
         scheduled.clear();
         sqs.clear();
-        schedules().forEach(Schedule::clear);
-        heads.clear();
-        QueueTable.Header header =
-                QueueSnapshot.read(in, queues.level(), store, queues.totals(), sqs, scheduled::put, queue -> {
-                    queues.restore(queue);
-                    timers.note(queue);
-                    timers.sqs().note(queue);
-                    heads.note(queue);
-                    pushes.schedule(queue);
-                });
+        QueueTable.Header header = QueueSnapshot.read(
+                in, queues.level(), store, queues.context(), sqs, scheduled::put, bookkeeping::restore);
         queues.restore(header);
     }
 

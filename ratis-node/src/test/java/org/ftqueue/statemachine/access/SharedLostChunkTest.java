@@ -72,11 +72,14 @@ class SharedLostChunkTest {
 
     @Test
     void itsItemsGoInBothQueuesAndNoOthers() {
+        apply(new QueueCommand.Push(DEAD, List.of(new byte[1])), Permissions.ALL);
+        woken.clear();
+
         Outcome outcome = apply(new QueueCommand.SkipLost(DEAD), managerOf("jobs*"));
 
         assertThat(QueueReplies.decodeNumber(((Outcome.Applied) outcome).reply()))
                 .isEqualTo(5);
-        assertThat(queues.itemCount()).isOne();
+        assertThat(queues.itemCount()).isEqualTo(2);
         assertThat(queues.freeze().chunks().names()).isEmpty();
         assertThat(woken).contains(queues.idOf(DEAD).orElseThrow());
         passMillis(HOUR_MILLIS);

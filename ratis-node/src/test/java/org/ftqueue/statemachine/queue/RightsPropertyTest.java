@@ -39,7 +39,6 @@ import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.Totals;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -291,7 +290,7 @@ class RightsPropertyTest {
                             in,
                             level,
                             store,
-                            new Totals(),
+                            new QueueTable(store).context(),
                             new SqsMemory(new QueueTable(store)),
                             schedule -> {},
                             queue -> {

@@ -1,8 +1,8 @@
 package org.ftqueue.statemachine.queue.command;
 
 import org.ftqueue.api.Reason;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the limits on the items and bytes of one queue. */
@@ -10,7 +10,7 @@ final class Capacity {
     private Capacity() {}
 
     /** Returns null if so much more fits the queue. */
-    static @Nullable Result refusal(QueueTable queues, Queue queue, int added, long bytes) {
+    static @Nullable Result refusal(QueueTable queues, QueueView queue, int added, long bytes) {
         long maxItems =
                 lower(queues.limits().maxItemsPerQueue(), queue.settings().maxItems());
         if (queue.itemCount() + added > maxItems) {

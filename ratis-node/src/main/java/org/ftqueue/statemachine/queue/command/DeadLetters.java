@@ -8,9 +8,10 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
@@ -26,15 +27,13 @@ public final class DeadLetters {
     private static final int LONGEST_CHAIN = 16;
 
     private final QueueTable queues;
-    private final QueueChanges changes;
 
-    public DeadLetters(QueueTable queues, QueueChanges changes) {
+    public DeadLetters(QueueTable queues) {
         this.queues = queues;
-        this.changes = changes;
     }
 
     /** Returns the dead-letter queue of a queue; null if it does not exist, or is the queue itself. */
-    public static @Nullable Queue of(Queue queue, Function<Label, @Nullable Queue> byLabel) {
+    public static @Nullable QueueView of(QueueView queue, Function<Label, @Nullable QueueView> byLabel) {
         return queue.deadLetters()
                 .filter(label -> !label.equals(queue.label()))
                 .map(byLabel)
@@ -45,7 +44,7 @@ public final class DeadLetters {
      * Returns whether an item of the dead-letter queue is a dead letter of this queue. Several queues may share one. Items that came
      * below level 3 or by a push have no failure, and belong to the queue after which theirs is named.
      */
-    public static boolean belongsTo(Queue queue, Queue deadLetters, StoredItem item) {
+    public static boolean belongsTo(QueueView queue, QueueView deadLetters, StoredItem item) {
         StoredFailure failure = item.extras().failure();
         return (failure != null && failure.dead())
                 ? failure.queue().equals(queue.label())
@@ -76,8 +75,7 @@ public final class DeadLetters {
         if (dead == null || Capacity.refusal(queues, dead, 1, item.body().length()) != null) {
             return Optional.empty();
         }
-        queue.settle(item);
-        queues.noteArrival(dead, stampNanos);
+        queue.remove(item, Departure.DEAD_LETTERED);
         if (queues.isAt(Level.THIRD)) {
             StoredFailure failure = failed.extras().failure();
             StoredFailure here = failure == null ? Failures.unknown(queue) : failure;
@@ -92,12 +90,11 @@ public final class DeadLetters {
                 && !ReadyOnDisk.isMissing(dead)) {
             dead.setMissingChunk(cold.chunk());
         }
-        changes.itemsArrived(dead.id());
         return label;
     }
 
     /** A dead letter leaves {@code LABEL.dead} only if that queue says where to, and never goes round a ring. */
-    private boolean mustStay(Queue queue, StoredItem item) {
+    private boolean mustStay(QueueView queue, StoredItem item) {
         StoredFailure failure = item.extras().failure();
         if (failure == null || !failure.dead()) {
             return false;
@@ -106,9 +103,9 @@ public final class DeadLetters {
                 || isInRing(queue);
     }
 
-    private boolean isInRing(Queue queue) {
+    private boolean isInRing(QueueView queue) {
         List<Integer> passed = new ArrayList<>();
-        Queue next = queue;
+        QueueView next = queue;
         while (next != null && !passed.contains(next.id())) {
             if (passed.size() == LONGEST_CHAIN) {
                 return true;

@@ -17,11 +17,13 @@ import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -37,22 +39,20 @@ public final class Deliveries {
     private static final int MOST_EXCUSES = 10;
 
     private final QueueTable queues;
-    private final Timers timers;
+    private final Bookkeeping bookkeeping;
     private final DeadLetters deadLetters;
     private final Failures failures;
-    private final QueueChanges changes;
 
-    public Deliveries(QueueTable queues, Timers timers, DeadLetters deadLetters, QueueChanges changes) {
+    public Deliveries(QueueTable queues, Bookkeeping bookkeeping, DeadLetters deadLetters) {
         this.queues = queues;
-        this.timers = timers;
+        this.bookkeeping = bookkeeping;
         this.deadLetters = deadLetters;
         this.failures = new Failures(queues);
-        this.changes = changes;
     }
 
     public List<Handler<?>> handlers() {
         return List.of(
-                settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.settle(item)),
+                settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.remove(item, Departure.ACKNOWLEDGED)),
                 new Handler<>(
                         QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
                 settlement(
@@ -73,7 +73,7 @@ public final class Deliveries {
 
     /** Makes items ready in the order of their times, or moves them away if they were given out too often. */
     public void timePasses(long stampNanos, ToLongFunction<String> excusedBeforeNanos) {
-        timers.unready().runUntil(stampNanos, queue -> {
+        bookkeeping.runDue(Timer.UNREADY, stampNanos, queue -> {
             StoredItem item = queue.tracked().nextReady();
             if (isExcused(item, excusedBeforeNanos)) {
                 // The lease ends for good, or a late settlement could uncount this delivery once more.
@@ -86,12 +86,12 @@ public final class Deliveries {
                 endLease(queue, stampNanos, item, after, 0, true);
             } else if (!isExhausted(queue, item)
                     || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
-                setReady(queue, item, after);
+                queue.makeReady(item, after);
             }
         });
-        timers.byTimeOfDay().runUntil(queues.timeOfDay().nanos(), queue -> {
+        bookkeeping.runDue(Timer.TIME_OF_DAY, queues.timeOfDay().nanos(), queue -> {
             StoredItem item = queue.tracked().nextByTimeOfDay();
-            setReady(queue, item, item.releasedUntil(stampNanos));
+            queue.makeReady(item, item.releasedUntil(stampNanos));
         });
     }
 
@@ -149,7 +149,7 @@ public final class Deliveries {
 
     /** Returns the item of a valid lease, or null. */
     private StoredItem held(Lease lease) {
-        Queue queue = queues.read(lease.queueId());
+        QueueView queue = queues.read(lease.queueId());
         StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
         return item == null || !item.leaseHolds() || item.deliveries() != lease.delivery() ? null : item;
     }
@@ -181,12 +181,11 @@ public final class Deliveries {
                     "lease " + extend.lease() + " has expired, and an earlier item of its group is not finished");
         }
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
-        queue.setUnready(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
-        timers.unready().note(queue);
+        queue.holdUntilDue(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
         return Result.DONE;
     }
 
-    private static boolean isExhausted(Queue queue, StoredItem item) {
+    private static boolean isExhausted(QueueView queue, StoredItem item) {
         int most = queue.options().maxDeliveries();
         return most > 0 && item.counted() >= most;
     }
@@ -229,20 +228,10 @@ public final class Deliveries {
         long millis = stranded && delayMillis == 0 ? DeadLetters.STRANDED_MILLIS : delayMillis;
         StoredItem released = after.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
         if (millis == 0 || (dead && !stranded)) {
-            setReady(queue, item, released);
+            queue.makeReady(item, released);
         } else {
-            queue.setUnready(item, released);
-            timers.unready().note(queue);
+            queue.holdUntilDue(item, released);
         }
         return new GivenBack(Optional.empty(), millis);
-    }
-
-    /** @param before a tracked item, as it is in the queue */
-    void setReady(Queue queue, StoredItem before, StoredItem after) {
-        queue.setReady(before, after);
-        if (after.extras().expires()) {
-            timers.expiring().note(queue);
-        }
-        changes.itemsArrived(queue.id());
     }
 }

@@ -2,31 +2,33 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /** Ends the items that nobody took within their time to live. */
-public record Expiries(Timers timers, DeadLetters deadLetters, Failures failures) {
+public record Expiries(Bookkeeping bookkeeping, DeadLetters deadLetters, Failures failures) {
 
     /** The time to live of an item that has expired and could not leave: it expires again as soon as it is ready. */
     static final long OVER = 0;
 
     public void timePasses(long stampNanos) {
-        timers.expiring().runUntil(stampNanos, queue -> expire(queue, stampNanos));
+        bookkeeping.runDue(Timer.EXPIRY, stampNanos, queue -> expire(queue, stampNanos));
     }
 
     private void expire(Queue queue, long stampNanos) {
         StoredItem item = queue.tracked().nextExpiring();
         if (queue.settings().dropExpired()) {
-            queue.delete(item);
+            queue.remove(item, Departure.EXPIRED);
             return;
         }
         StoredItem expired = failures.failed(queue, item, "", QueuedItem.Failure.EXPIRED);
         if (deadLetters.move(queue, stampNanos, item, expired).isEmpty()) {
             long againNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(DeadLetters.STRANDED_MILLIS);
-            queue.setUnready(item, expired.with(expired.extras().withTtl(OVER)).releasedUntil(againNanos));
-            timers.note(queue);
+            queue.holdUntilDue(
+                    item, expired.with(expired.extras().withTtl(OVER)).releasedUntil(againNanos));
         }
     }
 }

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -13,7 +13,7 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
 public record Failures(QueueTable queues) {
 
     /** Returns the failure of an item whose last attempt was below level 3. */
-    static StoredFailure unknown(Queue queue) {
+    static StoredFailure unknown(QueueView queue) {
         return new StoredFailure(
                 utf8(QueuedItem.Failure.RELEASED), TimeOfDay.UNKNOWN, StoredItem.NOBODY, queue.label(), 0, false);
     }
@@ -25,7 +25,7 @@ public record Failures(QueueTable queues) {
      * @param reason    of the worker; may be empty
      * @param otherwise stands in for an empty reason
      */
-    StoredItem failed(Queue queue, StoredItem item, String reason, String otherwise) {
+    StoredItem failed(QueueView queue, StoredItem item, String reason, String otherwise) {
         StoredFailure before = item.extras().failure();
         boolean dead = before != null && before.dead();
         if (!queues.isAt(Level.THIRD) || (dead && reason.isEmpty())) {

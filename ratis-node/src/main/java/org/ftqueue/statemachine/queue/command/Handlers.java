@@ -1,8 +1,10 @@
 package org.ftqueue.statemachine.queue.command;
 
 import java.util.List;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 public final class Handlers {
     private final @Nullable Handler<?>[] byOpcode = new Handler<?>[256];
     private final QueueTable queues;
+    private final Bookkeeping bookkeeping;
 
-    public Handlers(QueueTable queues) {
+    public Handlers(QueueTable queues, Bookkeeping bookkeeping) {
         this.queues = queues;
+        this.bookkeeping = bookkeeping;
     }
 
     /**
@@ -49,8 +53,33 @@ public final class Handlers {
         return handler;
     }
 
-    /** Applies an operation if the caller may do it. */
-    public Result run(Handler<?> handler, Handler.Call call, Object operation) {
+    /** Applies a command if the caller may do it, and then does the bookkeeping. */
+    public Result execute(Handler<?> handler, Handler.Call call, QueueCommand command) {
+        bookkeeping.beginCommand();
+        return finish(run(handler, call, command));
+    }
+
+    /** Applies a step of a transaction, and then does the bookkeeping, so that the next step finds each queue's next item. */
+    Result executeStep(Handler.Call call, QueueCommand step) {
+        // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
+        return finish(queues.isAt(Level.THIRD) ? run(of(step), call, step) : apply(call, step));
+    }
+
+    private Result finish(Result result) {
+        if (result instanceof Result.Rejected) {
+            bookkeeping.afterRejection();
+        } else {
+            bookkeeping.afterChange();
+        }
+        return result;
+    }
+
+    /** Answers a query if the caller may ask it. */
+    public Result answer(Handler<?> handler, Handler.Call call, QueueCommand.Query query) {
+        return run(handler, call, query);
+    }
+
+    private Result run(Handler<?> handler, Handler.Call call, Object operation) {
         Result denial = denial(handler, call.caller(), operation);
         return denial == null ? handler.apply(call, operation) : denial;
     }

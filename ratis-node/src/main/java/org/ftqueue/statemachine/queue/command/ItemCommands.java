@@ -12,8 +12,10 @@ import org.ftqueue.api.QueueCommand.RetryItems;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -25,12 +27,10 @@ import org.jspecify.annotations.Nullable;
 public final class ItemCommands {
     private final QueueTable queues;
     private final Pushes pushes;
-    private final Deliveries deliveries;
 
-    public ItemCommands(QueueTable queues, Pushes pushes, Deliveries deliveries) {
+    public ItemCommands(QueueTable queues, Pushes pushes) {
         this.queues = queues;
         this.pushes = pushes;
-        this.deliveries = deliveries;
     }
 
     public List<Handler<?>> handlers() {
@@ -45,7 +45,7 @@ public final class ItemCommands {
      * @param named the label of the command's queue
      * @param queue where the item is: that queue, or its dead-letter queue
      */
-    private record Found(Label named, Queue queue, StoredItem item) {
+    private record Found(Label named, QueueView queue, StoredItem item) {
         boolean isDeadLetter() {
             return !queue.label().equals(named);
         }
@@ -68,7 +68,7 @@ public final class ItemCommands {
     }
 
     private @Nullable Found find(QueueRef ref, ItemId id) {
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         if (queue == null) {
             return null;
         }
@@ -76,21 +76,21 @@ public final class ItemCommands {
         if (item != null) {
             return new Found(queue.label(), queue, item);
         }
-        Queue dead = deadLettersOf(queue);
+        QueueView dead = deadLettersOf(queue);
         item = dead == null ? null : dead.find(id);
         return dead != null && item != null && DeadLetters.belongsTo(queue, dead, item)
                 ? new Found(queue.label(), dead, item)
                 : null;
     }
 
-    private @Nullable Queue deadLettersOf(Queue queue) {
+    private @Nullable QueueView deadLettersOf(QueueView queue) {
         return DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
     }
 
     /** Returns whether one of the items may be on disk, in the queue or among its dead letters. Rights are checked again afterwards. */
     private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
-        Queue queue = queues.read(ref);
-        Queue dead = deadLettersOf(queue);
+        QueueView queue = queues.read(ref);
+        QueueView dead = deadLettersOf(queue);
         boolean here = queues.wants().needAny(queue, ids);
         return (dead != null && queues.wants().needAny(dead, ids)) || here;
     }
@@ -143,7 +143,7 @@ public final class ItemCommands {
                 states.add(Optional.empty());
             } else {
                 states.add(Optional.of(found.isDeadLetter() ? ItemState.DEAD : found.stateInItsQueue()));
-                queues.write(found.queue().id()).delete(found.item());
+                queues.write(found.queue()).remove(found.item(), Departure.DELETED);
             }
         }
         compact(delete.queue());
@@ -193,7 +193,7 @@ public final class ItemCommands {
             ItemExtras extras = item.extras();
             StoredItem wanted =
                     extras.ttlNanos() == Expiries.OVER ? item.with(extras.withTtl(ItemExtras.NO_TTL)) : item;
-            deliveries.setReady(queues.write(found.queue().id()), item, wanted.releasedUntil(stampNanos));
+            queues.write(found.queue()).makeReady(item, wanted.releasedUntil(stampNanos));
         }
         return null;
     }
@@ -204,19 +204,19 @@ public final class ItemCommands {
         if (to == null) {
             return Result.noSuchQueue(target);
         }
-        Queue from = queues.write(found.queue().id());
+        Queue from = queues.write(found.queue());
         StoredItem item = found.item();
-        from.settle(item);
+        from.remove(item, Departure.RETRIED);
         ItemExtras extras = item.extras().withTtl(ItemExtras.NO_TTL).moved(from.idOf(item), false);
         return pushes.append(to, stampNanos, List.of(item.with(extras)));
     }
 
     private void compact(QueueRef ref) {
-        Queue queue = queues.read(ref);
-        Queue dead = deadLettersOf(queue);
-        queues.compact(queue.id());
+        QueueView queue = queues.read(ref);
+        QueueView dead = deadLettersOf(queue);
+        queues.write(queue).compact();
         if (dead != null) {
-            queues.compact(dead.id());
+            queues.write(dead).compact();
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -43,7 +43,7 @@ public final class ItemReply {
      * @param state of the item in this queue
      * @param shown that state, or {@link ItemState#DEAD}
      */
-    public boolean add(WireWriter head, Queue queue, StoredItem item, ItemState state, ItemState shown) {
+    public boolean add(WireWriter head, QueueView queue, StoredItem item, ItemState state, ItemState shown) {
         int attributeBytes = item.extras().attributeBytes();
         int length = item.body().length() - attributeBytes;
         int sent = Math.min(length, bodyBytes);

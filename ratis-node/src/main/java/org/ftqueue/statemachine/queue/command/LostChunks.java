@@ -8,9 +8,10 @@ import org.ftqueue.api.Right;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -21,11 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class LostChunks {
 
     private final QueueTable queues;
-    private final QueueChanges changes;
 
-    public LostChunks(QueueTable queues, QueueChanges changes) {
+    public LostChunks(QueueTable queues) {
         this.queues = queues;
-        this.changes = changes;
     }
 
     public List<Handler<?>> handlers() {
@@ -33,7 +32,7 @@ public final class LostChunks {
     }
 
     /** Returns whether the body of an item of the queue is in the chunk. Passes over its parts and its tracked items. */
-    public static boolean needs(Queue queue, ChunkName chunk) {
+    public static boolean needs(QueueView queue, ChunkName chunk) {
         return !partsIn(queue, chunk).isEmpty() || !trackedIn(queue, chunk).isEmpty();
     }
 
@@ -45,13 +44,13 @@ public final class LostChunks {
         if (access.needs(Right.MANAGE, ref) != null) {
             return Optional.empty();
         }
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         ChunkName own = queue == null ? null : queue.missingChunk();
         if (queue != null && own != null && needs(queue, own)) {
             return Optional.of(new Backlog.Skip(own, ReadyOnDisk.isMissing(queue)));
         }
         Optional<QueueRef> byLabel = Optional.of(queue == null ? ref : QueueRef.of(queue.label()));
-        for (Queue source : queues.freeze().values()) {
+        for (QueueView source : queues.freeze().values()) {
             ChunkName missing = source.missingChunk();
             if (missing != null
                     && source.deadLetters().map(QueueRef::of).equals(byLabel)
@@ -62,11 +61,11 @@ public final class LostChunks {
         return Optional.empty();
     }
 
-    private static List<ColdPart> partsIn(Queue queue, ChunkName chunk) {
+    private static List<ColdPart> partsIn(QueueView queue, ChunkName chunk) {
         return queue.parts().filter(part -> part.chunk().equals(chunk)).toList();
     }
 
-    private static List<StoredItem> trackedIn(Queue queue, ChunkName chunk) {
+    private static List<StoredItem> trackedIn(QueueView queue, ChunkName chunk) {
         if (queue.tracked().coldCount() == 0) {
             return List.of();
         }
@@ -79,7 +78,7 @@ public final class LostChunks {
 
     /** Returns the chunk at which the queue is stalled; null if it is not, or does not exist. */
     private @Nullable ChunkName lostChunk(QueueRef ref) {
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         return queue != null && ReadyOnDisk.isMissing(queue) ? queue.missingChunk() : null;
     }
 
@@ -87,7 +86,7 @@ public final class LostChunks {
     private List<Integer> queuesWith(ChunkName chunk) {
         return queues.freeze().values().stream()
                 .filter(queue -> needs(queue, chunk))
-                .map(Queue::id)
+                .map(QueueView::id)
                 .toList();
     }
 
@@ -108,19 +107,17 @@ public final class LostChunks {
         if (chunk != null) {
             for (int id : queuesWith(chunk)) {
                 deleted += delete(queues.write(id), chunk);
-                changes.itemsArrived(id);
             }
         }
         return Result.number(deleted);
     }
 
-    private long delete(Queue queue, ChunkName chunk) {
+    private static long delete(Queue queue, ChunkName chunk) {
         long before = queue.itemCount();
         for (ColdPart part : partsIn(queue, chunk)) {
-            queue.removePart(part);
-            queues.totals().add(-part.size());
+            queue.remove(part, Departure.LOST);
         }
-        trackedIn(queue, chunk).forEach(queue::delete);
+        trackedIn(queue, chunk).forEach(item -> queue.remove(item, Departure.LOST));
         if (chunk.equals(queue.missingChunk())) {
             queue.setMissingChunk(null);
         }

@@ -13,24 +13,19 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.Schedule;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the commands that create, configure, pause, empty and destroy queues. */
 public final class Management {
     private final QueueTable queues;
-    private final List<Schedule> schedules;
-    private final QueueChanges changes;
 
-    /** Takes all schedules that may have a time for a queue. */
-    public Management(QueueTable queues, List<Schedule> schedules, QueueChanges changes) {
+    public Management(QueueTable queues) {
         this.queues = queues;
-        this.schedules = schedules;
-        this.changes = changes;
     }
 
     public List<Handler<?>> handlers() {
@@ -66,7 +61,7 @@ public final class Management {
     }
 
     private Result create(Label label) {
-        Queue queue = queues.read(QueueRef.of(label));
+        QueueView queue = queues.read(QueueRef.of(label));
         if (queue == null) {
             queue = queues.create(label, QueueOptions.DEFAULT).orElse(null);
         }
@@ -77,7 +72,7 @@ public final class Management {
     }
 
     private Result destroy(Destroy destroy) {
-        Queue queue = queues.read(destroy.queue());
+        QueueView queue = queues.read(destroy.queue());
         if (queue == null) {
             return Result.noSuchQueue(destroy.queue());
         }
@@ -86,20 +81,16 @@ public final class Management {
             return new Result.Rejected(
                     Reason.QUEUE_NOT_EMPTY, "queue '" + queue.label() + "' holds " + Capacity.items(size));
         }
-        queues.remove(queue);
-        schedules.forEach(schedule -> schedule.remove(queue.id()));
-        changes.queueDestroyed(queue.id());
+        queues.destroy(queue);
         return Result.number(size);
     }
 
     private Result purge(QueueRef ref) {
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         if (queue == null) {
             return Result.noSuchQueue(ref);
         }
-        long size = queue.itemCount();
-        queues.purge(queue);
-        return Result.number(size);
+        return Result.number(queues.write(queue).removeAll(Departure.PURGED));
     }
 
     /** Choosing the dead-letter queue moves items, so it needs the rights of a move. Below level 3 it needs no {@code take}. */
@@ -115,7 +106,7 @@ public final class Management {
 
     /** Returns whether dead letters would leave the queue for another one than so far. */
     private boolean redirects(SetOptions set) {
-        Queue queue = queues.read(set.queue());
+        QueueView queue = queues.read(set.queue());
         if (queue == null) {
             return false;
         }
@@ -159,9 +150,6 @@ public final class Management {
         }
         boolean changed = queue.settings().paused() != paused;
         queue.setSettings(queue.settings().withPaused(paused));
-        if (!paused) {
-            changes.itemsArrived(queue.id());
-        }
         return Result.number(changed ? 1 : 0);
     }
 

@@ -9,10 +9,12 @@ import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
@@ -60,16 +62,11 @@ public final class Pops {
             return refusal;
         }
         return new Result.Items(
-                pop.count() == 1 ? List.of(deliver(queue, stampNanos)) : removeFirst(queue, stampNanos, pop));
-    }
-
-    private static Body deliver(Queue queue, long stampNanos) {
-        queue.countDelivery(stampNanos);
-        return queue.pop();
+                pop.count() == 1 ? List.of(queue.pop(stampNanos)) : removeFirst(queue, stampNanos, pop));
     }
 
     private Result top(Query.Top top) {
-        Queue queue = queues.read(top.queue());
+        QueueView queue = queues.read(top.queue());
         if (queue == null) {
             return Result.noSuchQueue(top.queue());
         }
@@ -78,7 +75,7 @@ public final class Pops {
     }
 
     /** Returns null if the queue has a ready item, and its first {@code count} are in the heap and of the kind that was asked for. */
-    private @Nullable Result refusal(Queue queue, int count, boolean intOnly) {
+    private @Nullable Result refusal(QueueView queue, int count, boolean intOnly) {
         if (!NextItem.exists(queue)) {
             return Result.emptyBecause(NextItem.groupObstacle(queue), empty(queue));
         }
@@ -86,33 +83,17 @@ public final class Pops {
         if (onDisk != null) {
             return onDisk;
         }
-        return intOnly && !firstAreInts(queue, Math.min(count, queue.readyCount())) ? notAnInt(queue) : null;
+        return intOnly && !queue.firstAreInts(Math.min(count, queue.readyCount()), Heads.MOST_STEPS)
+                ? notAnInt(queue)
+                : null;
     }
 
-    /** Returns whether the first so many ready items are ints, as far as they are in the heap. */
-    private static boolean firstAreInts(Queue queue, long count) {
-        if (count == 1) {
-            return queue.top().isInt();
-        }
-        Queue look = queue.scratchCopy();
-        int steps = 0;
-        for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) {
-            if (!look.pop().isInt()) {
-                return false;
-            }
-            while (steps++ < Heads.MOST_STEPS && NextItem.isBehindHead(look)) {
-                look.setHeadAside();
-            }
-        }
-        return true;
-    }
-
-    public static Result notAnInt(Queue queue) {
+    public static Result notAnInt(QueueView queue) {
         return new Result.Rejected(
                 Reason.NOT_AN_INT, "an item of queue '" + queue.label() + "' is not an int; it stays in the queue");
     }
 
-    private static Result empty(Queue queue) {
+    private static Result empty(QueueView queue) {
         return new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' is empty");
     }
 
@@ -127,15 +108,15 @@ public final class Pops {
                             || (pop.intOnly() && !queue.top().isInt()))) {
                 break;
             }
-            items.add(deliver(queue, stampNanos));
+            items.add(queue.pop(stampNanos));
             heads.advance(queue);
         }
         return items;
     }
 
     private Result move(long stampNanos, Move move) {
-        Queue from = queues.read(move.from());
-        Queue to = queues.read(move.to());
+        QueueView from = queues.read(move.from());
+        QueueView to = queues.read(move.to());
         if (from == null || to == null) {
             return Result.noSuchQueue(from == null ? move.from() : move.to());
         }
@@ -151,8 +132,8 @@ public final class Pops {
             return onDisk;
         }
         return queues.allOrNothing(Result::isRejected, () -> {
-            List<StoredItem> items = moveOut(queues.write(from.id()), move.count());
-            Result refusal = items.isEmpty() ? null : pushes.append(queues.write(to.id()), stampNanos, items);
+            List<StoredItem> items = moveOut(queues.write(from), move.count());
+            Result refusal = items.isEmpty() ? null : pushes.append(queues.write(to), stampNanos, items);
             return refusal == null ? Result.number(items.size()) : refusal;
         });
     }
@@ -168,7 +149,7 @@ public final class Pops {
                 break;
             }
             items.add(queues.isAt(Level.THIRD) ? item.with(item.extras().moved(queue.idOf(item), false)) : item);
-            queue.settle(item);
+            queue.remove(item, Departure.MOVED);
             heads.advance(queue);
         }
         return items;

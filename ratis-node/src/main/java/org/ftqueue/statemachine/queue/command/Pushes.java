@@ -14,13 +14,12 @@ import org.ftqueue.api.QueueCommand.ForgetKey;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
-import org.ftqueue.statemachine.queue.items.Deadline;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.Schedule;
-import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -37,19 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class Pushes {
     private final QueueTable queues;
     private final ItemStore store;
-    private final Timers timers;
-    private final QueueChanges changes;
-    private final Schedule keyEnds;
+    private final Bookkeeping bookkeeping;
 
-    /** No key expires later than this. Derived. */
-    private long lastKeyEndNanos;
-
-    public Pushes(QueueTable queues, ItemStore store, Timers timers, QueueChanges changes) {
+    public Pushes(QueueTable queues, ItemStore store, Bookkeeping bookkeeping) {
         this.queues = queues;
         this.store = store;
-        this.timers = timers;
-        this.changes = changes;
-        this.keyEnds = new Schedule(queues, queue -> queue.keys().firstEndNanos());
+        this.bookkeeping = bookkeeping;
     }
 
     public List<Handler<?>> handlers() {
@@ -91,7 +83,9 @@ public final class Pushes {
             return refusal;
         }
         if (key != null && !queues.isAt(Level.THIRD)) {
-            queue.keys().forgetUntil(stampNanos);
+            while (queue.keys().firstEndNanos() <= stampNanos) {
+                queue.forgetFirstKey();
+            }
         }
         if (storedBefore) {
             return storedBefore(answersIds);
@@ -100,14 +94,16 @@ public final class Pushes {
         if (refusal != null) {
             return refusal;
         }
-        ItemId first = queue.nextId(queues.idEra().tag());
+        long first = queue.pushed();
         add(queue, stampNanos, push);
         if (key != null) {
-            queue.keys().add(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
-            schedule(queue);
+            queue.rememberKey(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
         }
         return answersIds
-                ? new Result.Bytes(ItemCodec.pushed(queue.readyCount(), Optional.of(first), count))
+                ? new Result.Bytes(ItemCodec.pushed(
+                        queue.readyCount(),
+                        Optional.of(new ItemId(queue.id(), first, queues.idEra().tag())),
+                        count))
                 : Result.number(queue.readyCount());
     }
 
@@ -124,7 +120,7 @@ public final class Pushes {
         }
         boolean held = queue.keys().holds(forget.key(), call.stampNanos());
         if (held) {
-            queue.keys().forget(forget.key());
+            queue.forgetKey(forget.key());
         }
         return Result.number(held ? 1 : 0);
     }
@@ -138,7 +134,7 @@ public final class Pushes {
     }
 
     /** Returns null if the queue may have one more key and these items with their times. */
-    private @Nullable Result limitRefusal(Queue queue, Push push) {
+    private @Nullable Result limitRefusal(QueueView queue, Push push) {
         PushOptions options = push.options();
         if (options.key().isPresent() && queue.keys().size() >= QueueCommand.MAX_PUSH_KEYS) {
             return new Result.Rejected(
@@ -165,7 +161,7 @@ public final class Pushes {
     }
 
     /** Returns null if the queue may have so many more items with a time to live. */
-    private static @Nullable Result expiringRefusal(Queue queue, long added) {
+    private static @Nullable Result expiringRefusal(QueueView queue, long added) {
         return added > 0 && queue.tracked().withTtlCount() > QueueCommand.MAX_UNREADY - added
                 ? Takes.tooMany(queue, queue.tracked().withTtlCount() + " expiring")
                 : null;
@@ -186,9 +182,7 @@ public final class Pushes {
         if (delayed || options.ttlMillis() > 0) {
             stored.forEach(
                     item -> queue.pushTracked(tracked(queue, stampNanos, item, attributeBytes, options), !delayed));
-            timers.note(queue);
         } else {
-            queues.noteArrival(queue, stampNanos);
             queue.push(
                     stored,
                     ItemExtras.of(
@@ -196,10 +190,8 @@ public final class Pushes {
                             attributeBytes,
                             ItemExtras.NO_TTL,
                             null,
-                            options.group().orElse(null)));
-        }
-        if (!delayed) {
-            changes.itemsArrived(queue.id());
+                            options.group().orElse(null)),
+                    stampNanos);
         }
     }
 
@@ -215,7 +207,8 @@ public final class Pushes {
                 .toList();
     }
 
-    private StoredItem tracked(Queue queue, long stampNanos, byte[] stored, int attributeBytes, PushOptions options) {
+    private StoredItem tracked(
+            QueueView queue, long stampNanos, byte[] stored, int attributeBytes, PushOptions options) {
         long ttlNanos =
                 options.ttlMillis() == 0 ? ItemExtras.NO_TTL : TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
         StoredItem item = StoredItem.of(
@@ -245,38 +238,17 @@ public final class Pushes {
         }
         if (refusal == null) {
             for (StoredItem item : items) {
-                if (!item.extras().expires()) {
-                    queues.noteArrival(queue, stampNanos);
-                }
                 queue.arrive(item, stampNanos);
             }
-            timers.note(queue);
-            changes.itemsArrived(queue.id());
         }
         return refusal;
     }
 
     // ---- time
 
-    /** Must be called for a queue that has new keys, also from a snapshot. */
-    public void schedule(Queue queue) {
-        keyEnds.note(queue);
-        lastKeyEndNanos = Math.max(lastKeyEndNanos, queue.keys().lastEndNanos());
-    }
-
-    /** When the keys of each queue expire. */
-    public Schedule keyEnds() {
-        return keyEnds;
-    }
-
     public void timePasses(long stampNanos) {
         if (queues.isAt(Level.THIRD)) {
-            keyEnds.runUntil(stampNanos, queue -> queue.keys().forgetFirst());
+            bookkeeping.runDue(Timer.KEY, stampNanos, Queue::forgetFirstKey);
         }
-    }
-
-    /** Returns whether a key has yet to expire, or to be removed. */
-    public boolean needsTime(long stampNanos) {
-        return keyEnds.nextNanos() != Deadline.NEVER && (queues.isAt(Level.THIRD) || lastKeyEndNanos > stampNanos);
     }
 }

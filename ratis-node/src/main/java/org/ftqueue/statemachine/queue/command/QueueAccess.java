@@ -6,8 +6,8 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +85,7 @@ public record QueueAccess(QueueTable queues, Permissions caller, UnknownId unkno
         if (ref instanceof QueueRef.ByLabel named) {
             return named.label();
         }
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         return queue == null ? null : queue.label();
     }
 }

@@ -7,7 +7,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.queue.state.NextItem;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.Body;
@@ -39,7 +39,7 @@ public sealed interface Result {
     }
 
     /** Says why a queue delivers nothing. Clients of every version wait or go on to other queues when they hear that one is empty. */
-    static Result nothingDelivered(Queue queue, long stampNanos, Result ifEmpty) {
+    static Result nothingDelivered(QueueView queue, long stampNanos, Result ifEmpty) {
         if (!queue.settings().paused()) {
             return queue.isStalled() ? stalled(queue) : emptyBecause(NextItem.obstacle(queue, stampNanos), ifEmpty);
         }
@@ -54,7 +54,7 @@ public sealed interface Result {
     }
 
     /** Returns null if an operation on so many of the first ready items can go ahead; see {@link Wants#needFirst}. */
-    static @Nullable Result unlessInHeap(Wants wants, Queue queue, int count) {
+    static @Nullable Result unlessInHeap(Wants wants, QueueView queue, int count) {
         if (wants.needFirst(queue, count)) {
             return NOT_LOADED;
         }
@@ -62,7 +62,7 @@ public sealed interface Result {
     }
 
     /** Returns the result of an operation whose first item is in a missing chunk. */
-    private static Rejected stalled(Queue queue) {
+    private static Rejected stalled(QueueView queue) {
         return new Rejected(Reason.QUEUE_EMPTY, ReadyOnDisk.describeMissing(queue));
     }
 

@@ -25,7 +25,6 @@ import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.TextSize;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
-import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
@@ -44,15 +43,13 @@ public final class ScheduledPushes {
 
     private final QueueTable queues;
     private final Handlers handlers;
-    private final Heads heads;
 
     private TreePMap<String, StoredSchedule> byName = TreePMap.empty();
     private long heldBytes;
 
-    public ScheduledPushes(QueueTable queues, Handlers handlers, Heads heads) {
+    public ScheduledPushes(QueueTable queues, Handlers handlers) {
         this.queues = queues;
         this.handlers = handlers;
-        this.heads = heads;
     }
 
     public List<Handler<?>> handlers() {
@@ -195,10 +192,7 @@ public final class ScheduledPushes {
                 .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
         PushForIds push =
                 new PushForIds(new Push(QueueRef.of(definition.queue()), List.of(definition.item()), options));
-        heads.beginCommand();
-        Result result = handlers.run(handlers.of(push), call, push);
-        heads.after(Result.isRejected(result));
-        return result;
+        return handlers.execute(handlers.of(push), call, push);
     }
 
     /** Adds or replaces a schedule, also one from a snapshot. */

@@ -13,11 +13,12 @@ import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.QueueFields;
@@ -30,13 +31,11 @@ import org.jspecify.annotations.Nullable;
 /** Delivers items under a lease. {@link Deliveries} handles what becomes of them. */
 public final class Takes {
     private final QueueTable queues;
-    private final Timers timers;
     private final Heads heads;
 
-    public Takes(QueueTable queues, Timers timers, Heads heads) {
+    public Takes(QueueTable queues, Heads heads) {
         this.heads = heads;
         this.queues = queues;
-        this.timers = timers;
     }
 
     public List<Handler<?>> handlers() {
@@ -54,9 +53,9 @@ public final class Takes {
 
     /** Leases items of the first queue that delivers any, and adds them to the answer. */
     public Result take(Handler.Call call, Take take, String worker, Answer answer) {
-        Queue first = null;
+        QueueView first = null;
         for (QueueRef ref : take.queues()) {
-            Queue queue = queues.read(ref);
+            QueueView queue = queues.read(ref);
             if (queue == null) {
                 return Result.noSuchQueue(ref);
             }
@@ -77,7 +76,7 @@ public final class Takes {
         byte[] holder = queues.isAt(Level.THIRD)
                 ? ItemCodec.holder(queues.timeOfDay().millis(), call.caller().name(), worker)
                 : StoredItem.NOBODY;
-        deliver(queues.write(first.id()), count, take.leaseMillis(), call.stampNanos(), holder, answer);
+        deliver(queues.write(first), count, take.leaseMillis(), call.stampNanos(), holder, answer);
         return answer.result();
     }
 
@@ -94,14 +93,14 @@ public final class Takes {
                     new Result.Rejected(
                             Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
         }
-        Queue queue = queues.read(refs.get(0));
+        QueueView queue = queues.read(refs.get(0));
         return Result.nothingDelivered(
                 queue,
                 stampNanos,
                 new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready"));
     }
 
-    static Result tooMany(Queue queue, String what) {
+    static Result tooMany(QueueView queue, String what) {
         return new Result.Rejected(
                 Reason.LIMIT_EXCEEDED,
                 "queue '" + queue.label() + "' has " + what + " items of at most " + QueueCommand.MAX_UNREADY);
@@ -124,24 +123,20 @@ public final class Takes {
             if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
                 break;
             }
-            queue.setUnready(first, leased);
-            queue.countDelivery(stampNanos);
+            queue.lease(first, leased, stampNanos);
             if (leaseMillis == 0) {
-                queue.settle(leased);
+                queue.remove(leased, Departure.POPPED);
             } else {
                 queues.wants().leased(queue, leased);
             }
             heads.advance(queue);
-        }
-        if (leaseMillis > 0) {
-            timers.unready().note(queue);
         }
     }
 
     /** Collects the reply of one take. */
     public interface Answer {
         /** Returns an item that follows one of its group in this answer, and is delivered next; otherwise null. */
-        default @Nullable StoredItem successor(Queue queue) {
+        default @Nullable StoredItem successor(QueueView queue) {
             return null;
         }
 
@@ -151,7 +146,7 @@ public final class Takes {
         }
 
         /** Adds an item and returns true, unless the reply is full. The first item always fits. */
-        boolean add(Queue queue, Lease lease, StoredItem item);
+        boolean add(QueueView queue, Lease lease, StoredItem item);
 
         Result result();
     }
@@ -162,7 +157,7 @@ public final class Takes {
         private long bytes;
 
         @Override
-        public boolean add(Queue queue, Lease lease, StoredItem item) {
+        public boolean add(QueueView queue, Lease lease, StoredItem item) {
             Body body = item.content();
             if (!bodies.isEmpty() && !fits(bodies.size() + 1, bytes + body.length())) {
                 return false;
@@ -194,7 +189,7 @@ public final class Takes {
         }
 
         @Override
-        public boolean add(Queue queue, Lease lease, StoredItem item) {
+        public boolean add(QueueView queue, Lease lease, StoredItem item) {
             WireWriter head = QueueFields.lease(new WireWriter(128), lease);
             return reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED);
         }

@@ -12,8 +12,8 @@ import org.ftqueue.api.QueueCommand.Settlement;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.Backlog;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 final class TransactionWants {
 
     /** The first ready items of a queue, which a step takes or pops. */
-    private record Demand(Queue queue, int count) {}
+    private record Demand(QueueView queue, int count) {}
 
     /** An item whose body is on disk, in the queue in which it is leased. */
-    private record GivenBack(Queue queue, StoredItem item) {}
+    private record GivenBack(QueueView queue, StoredItem item) {}
 
     private final QueueTable queues;
     private final long stampNanos;
@@ -61,7 +61,7 @@ final class TransactionWants {
         if (demand == null) {
             return;
         }
-        Queue queue = demand.queue();
+        QueueView queue = demand.queue();
         if (queue.tracked().firstColdReadyNumber() != ReadyOnDisk.firstNumber(queue)) {
             queues.wants().needFirst(queue, demand.count() + 2 * queue.mostSetAside());
             return;
@@ -122,7 +122,7 @@ final class TransactionWants {
             if (step instanceof Settlement settlement
                     && !(step instanceof QueueCommand.Acknowledge || step instanceof QueueCommand.Extend)) {
                 Lease lease = settlement.lease();
-                Queue queue = queues.read(lease.queueId());
+                QueueView queue = queues.read(lease.queueId());
                 StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
                 if (queue != null && item != null && item.body() instanceof ColdBody body) {
                     found.put(body, new GivenBack(queue, item));

@@ -3,11 +3,9 @@ package org.ftqueue.statemachine.queue.command;
 import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.Reason;
-import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -21,10 +19,8 @@ public final class Transactions {
 
     private final QueueTable queues;
     private final Handlers handlers;
-    private final Heads heads;
 
-    public Transactions(QueueTable queues, Handlers handlers, Heads heads) {
-        this.heads = heads;
+    public Transactions(QueueTable queues, Handlers handlers) {
         this.queues = queues;
         this.handlers = handlers;
     }
@@ -84,10 +80,7 @@ public final class Transactions {
     }
 
     private Result apply(Handler.Call call, QueueCommand step) {
-        // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
-        Handler<?> handler = handlers.of(step);
-        Result result = queues.isAt(Level.THIRD) ? handlers.run(handler, call, step) : handler.apply(call, step);
-        heads.after(Result.isRejected(result));
+        Result result = handlers.executeStep(call, step);
         boolean tookNothing = (step instanceof Take || step instanceof QueueCommand.TakeItems)
                 && result instanceof Result.Rejected refusal
                 && refusal.reason() == Reason.QUEUE_EMPTY;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Invariant: the first body is not that of a tombstone.
  */
-public final class FreshItems {
+public final class FreshItems implements FreshItemsView {
     /** Behind more tombstones in a row, a listing looks its place up: that passes up to a chunk of bodies, too. */
     private static final int MOST_BODIES_PASSED = 512;
 
@@ -81,20 +81,22 @@ public final class FreshItems {
         return bodies;
     }
 
+    @Override
     public long size() {
         return bodies.size() - tombstones.count();
     }
 
-    /** Sum of the lengths of the items, with their attributes. */
+    @Override
     public long bytes() {
         return bodies.bytes() - tombstones.bytes();
     }
 
-    /** Returns the bytes of heap that the extras of the items take. */
+    @Override
     public long extrasBytes() {
         return runs.heldBytes();
     }
 
+    @Override
     public long heldBytes() {
         return bodies.heldBytes()
                 + numbering.heldBytes()
@@ -130,27 +132,27 @@ public final class FreshItems {
 
     // ---- the head
 
-    /** Number of the first item, if there is one. */
+    @Override
     public long first() {
         return numbering.first();
     }
 
-    /** Returns the first item; its body is valid until the command ends. */
+    @Override
     public StoredItem firstItem() {
         return item(first(), bodies.first(), times.of(first()));
     }
 
-    /** Returns when the first item came. */
+    @Override
     public PushTimes.Time firstTime() {
         return times.of(first());
     }
 
-    /** Returns the body of the first item without its attributes, and makes no record. */
+    @Override
     public Body firstContent() {
         return bodies.first().after(firstAttributeBytes());
     }
 
-    /** Returns the group of the first item, or null. */
+    @Override
     public @Nullable Label firstGroup() {
         Runs.Run run = runs.of(first());
         return run == null ? null : run.extras().group();
@@ -190,7 +192,7 @@ public final class FreshItems {
         return body;
     }
 
-    /** Since when the first item has been here; the largest number if there is none, or nobody knows. */
+    @Override
     public long firstSinceNanos() {
         return times.of(first()).stampNanos();
     }
@@ -256,7 +258,7 @@ public final class FreshItems {
         numbering = numbers;
     }
 
-    /** Returns the items from this number on. Any thread may call it on a copy that is no longer changed. */
+    @Override
     public Iterator<StoredItem> from(long number) {
         long start = numbering.ceiling(number);
         return new Walk(start, bodiesFrom(start));
@@ -333,6 +335,11 @@ public final class FreshItems {
             runs.writeTo(out, format);
             tombstones.writeTo(out);
         }
+    }
+
+    @Override
+    public void writeBodiesTo(DataOutputStream out) throws IOException {
+        bodies.writeTo(out);
     }
 
     public static FreshItems read(DataInputStream in, RecordFormat format) throws IOException {

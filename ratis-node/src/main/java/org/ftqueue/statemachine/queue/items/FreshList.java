@@ -4,7 +4,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 import org.ftqueue.api.ItemId;
@@ -22,7 +21,7 @@ import org.pcollections.TreePMap;
  *
  * <p>Invariant: no part is empty, and the ranges of numbers of parts and tail do not overlap. A part's key is the end of its range.
  */
-public final class FreshList {
+public final class FreshList implements FreshListView {
 
     /** The number of an item that does not exist, after all others. It is also the key of the tail. */
     public static final long NONE = Long.MAX_VALUE;
@@ -64,35 +63,37 @@ public final class FreshList {
         return copy;
     }
 
+    @Override
     public FreshItems tail() {
         return tail;
     }
 
-    /** Returns the parts on disk. */
-    public NavigableMap<Long, ColdPart> cold() {
+    @Override
+    public TreePMap<Long, ColdPart> cold() {
         return cold;
     }
 
-    /** Returns the parts in the heap, without the tail; they must not be changed. */
-    public NavigableMap<Long, FreshItems> loaded() {
+    @Override
+    public TreePMap<Long, ? extends FreshItemsView> loaded() {
         return loaded;
     }
 
+    @Override
     public long size() {
         return partItems + tail.size();
     }
 
-    /** Returns the sum of the lengths of the items. */
+    @Override
     public long bytes() {
         return partBytes + tail.bytes();
     }
 
-    /** Returns how many items are on disk. Passes over the loaded parts. */
+    @Override
     public long coldItems() {
         return partItems - loaded.values().stream().mapToLong(FreshItems::size).sum();
     }
 
-    /** Returns the sum of their lengths. */
+    @Override
     public long coldBytes() {
         return partBytes - loaded.values().stream().mapToLong(FreshItems::bytes).sum();
     }
@@ -101,13 +102,13 @@ public final class FreshList {
         return coldHeapBytes + loadedHeapBytes + tail.heldBytes();
     }
 
-    /** Returns the bytes of heap that the items take which are not on disk. */
+    @Override
     public long movableBytes() {
         return loadedHeapBytes + (tail.size() == 0 ? 0 : tail.heldBytes());
     }
 
     /** Returns the bytes of heap that a loaded part takes. */
-    public static long heapBytesOf(FreshItems part) {
+    public static long heapBytesOf(FreshItemsView part) {
         return LOADED_PART_BYTES + part.heldBytes();
     }
 
@@ -120,34 +121,34 @@ public final class FreshList {
 
     // ---- the head
 
-    /** Returns the first part on disk, or null. */
+    @Override
     public @Nullable ColdPart firstCold() {
         return firstCold;
     }
 
-    /** Returns the first items that are in the heap; there may be parts on disk before them. */
-    public FreshItems firstInHeap() {
+    @Override
+    public FreshItemsView firstInHeap() {
         return loaded.isEmpty() ? tail : loaded.firstEntry().getValue();
     }
 
-    /** Returns the first part if it is on disk, otherwise null. */
+    @Override
     public @Nullable ColdPart coldHead() {
         return firstCold != null && (loaded.isEmpty() || firstCold.last() < loaded.firstKey()) ? firstCold : null;
     }
 
-    /** Returns the number of the first item, if there is one. */
+    @Override
     public long first() {
         ColdPart head = coldHead();
         return head == null ? firstInHeap().first() : head.first();
     }
 
-    /** Returns the group of the first item, which must exist; null if it has none, or is on disk among items of other groups. */
+    @Override
     public @Nullable Label firstGroup() {
         ColdPart head = coldHead();
         return head == null ? firstInHeap().firstGroup() : head.groups().only();
     }
 
-    /** Returns since when the first item has been here; the largest number if there is none, or nobody knows. */
+    @Override
     public long firstSinceNanos() {
         ColdPart head = coldHead();
         if (head != null) {
@@ -163,23 +164,27 @@ public final class FreshList {
 
     // ---- any item in the heap
 
-    /** Returns the key of the first loaded part that ends at or after this number; that of the tail if there is none. */
+    @Override
     public long keyFrom(long number) {
         Long key = loaded.ceilingKey(number);
         return key == null ? NONE : key;
     }
 
-    /** Returns the loaded part or the tail by its key, to look at. */
-    public FreshItems at(long key) {
+    @Override
+    public FreshItemsView at(long key) {
+        return part(key);
+    }
+
+    private FreshItems part(long key) {
         return key == NONE ? tail : Objects.requireNonNull(loaded.get(key));
     }
 
-    /** Returns the item with this number if it is in the heap, or null. */
+    @Override
     public @Nullable StoredItem get(long number) {
-        return at(keyFrom(number)).get(number);
+        return part(keyFrom(number)).get(number);
     }
 
-    /** Returns the item that came from elsewhere with this id if it is in the heap, or null. */
+    @Override
     public @Nullable StoredItem getMoved(ItemId id) {
         for (FreshItems part : loaded.values()) {
             StoredItem item = part.getMoved(id);
@@ -210,7 +215,7 @@ public final class FreshList {
         if (key == NONE) {
             return tail;
         }
-        FreshItems part = at(key);
+        FreshItems part = part(key);
         count(part, -1);
         if (part != owned) {
             part = part.copy();
@@ -268,15 +273,15 @@ public final class FreshList {
 
     // ---- snapshots
 
-    /** Writes the tail, and from level 3 on the parts. */
+    @Override
     public void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
-        tail.bodies().writeTo(out);
+        tail.writeBodiesTo(out);
         tail.writeNumbersTo(out, format);
         if (format.hasRecords()) {
             out.writeInt(loaded.size());
             for (Map.Entry<Long, FreshItems> part : loaded.entrySet()) {
                 out.writeLong(part.getKey());
-                part.getValue().bodies().writeTo(out);
+                part.getValue().writeBodiesTo(out);
                 part.getValue().writeNumbersTo(out, format);
             }
             out.writeInt(cold.size());

@@ -1,8 +1,6 @@
 package org.ftqueue.statemachine.queue.items;
 
 import java.util.Collection;
-import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -40,7 +38,7 @@ public final class Groups {
     private long referenceBytes;
     private long groupBytes;
 
-    public Groups copy() {
+    Groups copy() {
         Groups copy = new Groups();
         copy.byName = byName;
         copy.absent = absent;
@@ -79,7 +77,7 @@ public final class Groups {
     }
 
     /** Returns the parts on disk by their first numbers. */
-    public NavigableMap<Long, ColdPart> parts() {
+    public TreePMap<Long, ColdPart> parts() {
         return parts;
     }
 
@@ -89,7 +87,7 @@ public final class Groups {
     }
 
     /** Returns the first numbers of the groups that begin on disk. Nothing holds these items back. */
-    public NavigableSet<Long> firstParts() {
+    public TreePSet<Long> firstParts() {
         return firstParts;
     }
 
@@ -144,13 +142,13 @@ public final class Groups {
     }
 
     /** Its group must be {@linkplain #replace replaced} too. */
-    public void addPart(ColdPart part) {
+    void addPart(ColdPart part) {
         parts = parts.plus(part.first(), part);
         count(part, 1);
     }
 
     /** Likewise. */
-    public void removePart(ColdPart part) {
+    void removePart(ColdPart part) {
         parts = parts.minus(part.first());
         count(part, -1);
     }

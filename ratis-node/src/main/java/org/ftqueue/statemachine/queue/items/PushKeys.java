@@ -11,7 +11,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** Keys of earlier pushes to one queue, each until its time is over. */
-public final class PushKeys {
+public final class PushKeys implements PushKeysView {
     private record End(long nanos, Label key) {
         private static final Comparator<End> ORDER =
                 Comparator.comparingLong(End::nanos).thenComparing(End::key);
@@ -35,6 +35,7 @@ public final class PushKeys {
         return copy;
     }
 
+    @Override
     public int size() {
         return ends.size();
     }
@@ -43,26 +44,20 @@ public final class PushKeys {
         return heldBytes;
     }
 
-    /** Whether the key is here and has not expired. */
+    @Override
     public boolean holds(Label key, long stampNanos) {
         Long endNanos = ends.get(key);
         return endNanos != null && endNanos > stampNanos;
     }
 
-    /** When the first key expires, or {@link Deadline#NEVER}. */
+    @Override
     public long firstEndNanos() {
         return byTime.isEmpty() ? Deadline.NEVER : byTime.first().nanos();
     }
 
-    /** When the last key expires; 0 if there is none. */
+    @Override
     public long lastEndNanos() {
         return byTime.isEmpty() ? 0 : byTime.last().nanos();
-    }
-
-    public void forgetUntil(long stampNanos) {
-        while (firstEndNanos() <= stampNanos) {
-            forgetFirst();
-        }
     }
 
     public void forgetFirst() {
@@ -97,6 +92,7 @@ public final class PushKeys {
 
     // ---- snapshots
 
+    @Override
     public void writeTo(DataOutputStream out) throws IOException {
         out.writeInt(byTime.size());
         for (End end : byTime) {

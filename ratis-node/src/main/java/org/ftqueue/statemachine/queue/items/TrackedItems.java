@@ -27,7 +27,7 @@ import org.pcollections.TreePSet;
  * <p>Invariant: a ready item with a group is in {@link #ready} if it is the first of its {@link Group} and none of that is leased, and
  * otherwise in {@link #heldBack}.
  */
-public final class TrackedItems {
+public final class TrackedItems implements TrackedItemsView {
     /** Beside its body and its extras: the record and its place by number. */
     private static final long BYTES_PER_ITEM = 64 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
@@ -101,38 +101,42 @@ public final class TrackedItems {
         return copy;
     }
 
-    /** Returns how many are ready, also if their groups hold them back. */
+    @Override
     public int readyCount() {
         return ready.size() + heldBack.size();
     }
 
-    /** Returns how many are ready and not held back. */
+    @Override
     public int deliverableCount() {
         return ready.size();
     }
 
-    /** Returns how many deliverable items have a lower number. */
+    @Override
     public int readyCountBelow(long number) {
         return ready.headMap(number, false).size();
     }
 
+    @Override
     public int leasedCount() {
         return leased;
     }
 
+    @Override
     public int delayedCount() {
         return unready.size() - leased;
     }
 
+    @Override
     public int withTtlCount() {
         return withTtl;
     }
 
+    @Override
     public int size() {
         return readyCount() + unready.size();
     }
 
-    /** Sum of the lengths of the items. */
+    @Override
     public long bytes() {
         return bytes;
     }
@@ -146,39 +150,40 @@ public final class TrackedItems {
                 + moved.size() * (HeapSize.TREE_NODE + HeapSize.BOXED_LONG);
     }
 
+    @Override
     public Stream<StoredItem> all() {
         return Stream.of(ready, heldBack, unready).flatMap(items -> items.values().stream());
     }
 
-    /** Returns the ready items that their groups hold back, from this number on. */
+    @Override
     public Iterator<StoredItem> heldBackFrom(long number) {
         return heldBack.tailMap(number, true).values().iterator();
     }
 
-    /** Returns the other ready items from this number on. */
+    @Override
     public Iterator<StoredItem> readyFrom(long number) {
         return ready.tailMap(number, true).values().iterator();
     }
 
-    /** Returns the leased and delayed items from this number on. */
+    @Override
     public Iterator<StoredItem> unreadyFrom(long number) {
         return unready.tailMap(number, true).values().iterator();
     }
 
-    /** The item, or null. */
+    @Override
     public StoredItem get(long number) {
         StoredItem item = unready.get(number);
         item = item == null ? ready.get(number) : item;
         return item == null ? heldBack.get(number) : item;
     }
 
-    /** The item that came from elsewhere with this id, or null. */
+    @Override
     public StoredItem getMoved(ItemId id) {
         Long number = moved.get(id);
         return number == null ? null : get(number);
     }
 
-    /** Returns the state of any item of the queue, tracked or not. */
+    @Override
     public ItemState stateOf(StoredItem item) {
         if (!unready.containsKey(item.number())) {
             return ItemState.READY;
@@ -186,12 +191,12 @@ public final class TrackedItems {
         return item.leaseHolds() ? ItemState.LEASED : ItemState.DELAYED;
     }
 
-    /** The deliverable one with the lowest number, or null. */
+    @Override
     public StoredItem firstReady() {
         return ready.isEmpty() ? null : ready.firstEntry().getValue();
     }
 
-    /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@link FreshList#NONE}. */
+    @Override
     public long lowestReadyNumber() {
         return Math.min(Math.min(lowest(ready), lowest(heldBack)), lowest(groups.parts()));
     }
@@ -202,12 +207,12 @@ public final class TrackedItems {
 
     // ---- groups
 
-    /** Returns the groups, to look at. */
+    @Override
     public Groups groups() {
         return groups;
     }
 
-    /** Returns whether an item, as it is here, is held back and can go to disk with its record. */
+    @Override
     public boolean isWaiting(StoredItem item) {
         return canWait(item) && heldBack.containsKey(item.number());
     }
@@ -216,16 +221,17 @@ public final class TrackedItems {
         return item.deliveries() == 0 && !item.extras().expires() && !(item.body() instanceof ColdBody);
     }
 
+    @Override
     public int waitingCount() {
         return waitingCount;
     }
 
-    /** Returns the bytes of heap that the waiting items take. */
+    @Override
     public long waitingBytes() {
         return waitingBytes;
     }
 
-    /** Returns since when the first item that is held back has been ready; the largest number if there is none. */
+    @Override
     public long heldBackSinceNanos() {
         return Math.min(
                 heldBack.isEmpty()
@@ -273,25 +279,27 @@ public final class TrackedItems {
 
     // ---- bodies on disk
 
-    /** Returns the sum of the lengths of the bodies that could go to disk alone: not those of waiting items. */
+    @Override
     public long movableBytes() {
         return movableBytes;
     }
 
+    @Override
     public int coldCount() {
         return coldCount;
     }
 
+    @Override
     public long coldBytes() {
         return coldBytes;
     }
 
-    /** Returns the lowest number of a ready item whose body is on disk, or {@link FreshList#NONE}. */
+    @Override
     public long firstColdReadyNumber() {
         return coldCount == 0 || coldReady.isEmpty() ? FreshList.NONE : coldReady.first();
     }
 
-    /** Returns those items in their order, from this number on. */
+    @Override
     public Iterator<StoredItem> coldReadyFrom(long number) {
         Iterator<Long> numbers = coldReady.tailSet(number, true).iterator();
         return new Iterator<>() {
@@ -307,7 +315,7 @@ public final class TrackedItems {
         };
     }
 
-    /** Passes the number and the body of each item whose body is on disk. */
+    @Override
     public void forEachCold(BiConsumer<Long, ColdBody> action) {
         if (coldCount > 0) {
             all().forEach(item -> {
@@ -331,28 +339,32 @@ public final class TrackedItems {
 
     // ---- what is due next; each item may be asked for only if its time is not Deadline.NEVER
 
-    /** The one that replicated time makes ready next. */
+    @Override
     public StoredItem nextReady() {
         return schedule.first();
     }
 
+    @Override
     public long nextReadyNanos() {
         return schedule.isEmpty() ? Deadline.NEVER : schedule.first().readyAtNanos();
     }
 
-    /** The one that the time of day makes ready next. */
+    @Override
     public StoredItem nextByTimeOfDay() {
         return byTimeOfDay.first();
     }
 
+    @Override
     public long nextTimeOfDayNanos() {
         return byTimeOfDay.isEmpty() ? Deadline.NEVER : byTimeOfDay.first().readyAtNanos();
     }
 
+    @Override
     public StoredItem nextExpiring() {
         return expiring.first();
     }
 
+    @Override
     public long nextExpiryNanos() {
         return expiring.isEmpty() ? Deadline.NEVER : expiring.first().expiresAtNanos();
     }
@@ -478,6 +490,7 @@ public final class TrackedItems {
 
     // ---- snapshots
 
+    @Override
     public void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
         write(
                 out,

@@ -13,14 +13,14 @@ import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.ColdIds;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /** Plans spills and loads from frozen queues. Any thread. */
-record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) implements Backlog.View {
+record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunks) implements Backlog.View {
 
     /** Bounds one round of reads for ids or for single bodies. */
     private static final int MOST_READS = 1_024;
@@ -40,7 +40,7 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
 
     @Override
     public List<Backlog.Load> load(Backlog.Want want, long aheadBytes) {
-        Queue queue = queues.get(want.queueId());
+        QueueView queue = queues.get(want.queueId());
         if (queue != null && want.count() > 0 && !want.ids().isEmpty()) {
             return bodies(queue, want.ids());
         } else if (queue != null && want.count() == Backlog.Want.OF_TASK) {
@@ -77,7 +77,7 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         return loads.finish(true);
     }
 
-    private List<Backlog.Load> bodies(Queue queue, List<ItemId> ids) {
+    private List<Backlog.Load> bodies(QueueView queue, List<ItemId> ids) {
         Loads loads = new Loads(queue, store, chunks);
         for (ItemId id : ids) {
             StoredItem item = queue.find(id);
@@ -89,7 +89,7 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
     }
 
     /** Returns a load of the first ready item that is on disk. */
-    private List<Backlog.Load> first(Queue queue) {
+    private List<Backlog.Load> first(QueueView queue) {
         Loads loads = new Loads(queue, store, chunks);
         if (!new GroupLoads(queue, loads).addNeeded(ReadyOnDisk.firstNumber(queue))) {
             addFirst(loads, queue, 0, 0, 1);
@@ -100,7 +100,7 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
     /**
      * Adds the ready items on disk from a number on, apart from groups' parts: so many bytes, and so many items unless fewer fill a reply.
      */
-    private static void addFirst(Loads loads, Queue queue, long from, long bytes, long count) {
+    private static void addFirst(Loads loads, QueueView queue, long from, long bytes, long count) {
         Iterator<ColdPart> parts =
                 queue.fresh().cold().tailMap(from, true).values().iterator();
         Iterator<StoredItem> items = queue.tracked().coldReadyFrom(from);
@@ -147,7 +147,7 @@ record BacklogView(Map<Integer, Queue> queues, ItemStore store, Chunks chunks) i
         long bytes = 0;
         int stalledQueues = 0;
         List<String> stalled = new ArrayList<>();
-        for (Queue queue : queues.values()) {
+        for (QueueView queue : queues.values()) {
             items += queue.fresh().coldItems()
                     + queue.groups().partItems()
                     + queue.tracked().coldCount();

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.queue.state.Heads;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -19,11 +19,11 @@ final class GroupLoads {
     private static final int SHARED_ITEMS = Heads.MANY_WAITING / 2;
     private static final long SHARED_BYTES = 2 << 20;
 
-    private final Queue queue;
+    private final QueueView queue;
     private final Loads loads;
     private final Set<Long> added = new TreeSet<>();
 
-    GroupLoads(Queue queue, Loads loads) {
+    GroupLoads(QueueView queue, Loads loads) {
         this.queue = queue;
         this.loads = loads;
     }

@@ -18,7 +18,7 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -69,7 +69,7 @@ final class Loads {
     /** Whether the last read that failed was only slow, which says nothing about its chunk. */
     private boolean timedOut;
 
-    Loads(Queue queue, ItemStore store, Chunks chunks) {
+    Loads(QueueView queue, ItemStore store, Chunks chunks) {
         this.queueId = queue.id();
         this.ids = queue.ids();
         this.knownMissing = queue.missingChunk();

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
 import org.ftqueue.ordering.Backlog;
-import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.Heads;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /** Chooses which items of frozen queues go to disk next; see {@link Backlog.View#spills}. Used once. */
@@ -40,7 +41,7 @@ final class SpillPlan {
      *
      * @param fromKey of the first part that goes; or {@link #BODIES} of tracked items, or {@link #WAITING} items
      */
-    private record Candidate(Queue queue, long fromKey, long bytes) {}
+    private record Candidate(QueueView queue, long fromKey, long bytes) {}
 
     private final int chunkBytes;
     private final IntToLongFunction keptBytes;
@@ -53,7 +54,7 @@ final class SpillPlan {
         this.keptBytes = keptBytes;
     }
 
-    List<BacklogCommand> commands(Collection<Queue> queues, long freedBytes, long mostBytes) {
+    List<BacklogCommand> commands(Collection<QueueView> queues, long freedBytes, long mostBytes) {
         boolean manyWait = queues.stream()
                         .mapToLong(queue -> queue.tracked().waitingCount())
                         .sum()
@@ -65,12 +66,12 @@ final class SpillPlan {
             queues.stream()
                     .filter(queue -> queue.tracked().waitingCount() > 0)
                     .sorted(Comparator.comparingInt(
-                            (Queue queue) -> -queue.tracked().waitingCount()))
+                            (QueueView queue) -> -queue.tracked().waitingCount()))
                     .forEach(queue -> addWaiting(queue, mostBytes));
         }
         List<Candidate> candidates = new ArrayList<>();
-        for (Queue queue : queues) {
-            FreshItems tail = queue.fresh().tail();
+        for (QueueView queue : queues) {
+            FreshItemsView tail = queue.fresh().tail();
             long tailBytes = tail.size() == 0 ? 0 : tail.heldBytes();
             // These items wait behind chunks anyway, and every snapshot would write them again.
             boolean goesAnyway = !queue.fresh().cold().isEmpty() && tailBytes >= Math.max(chunkBytes, LEAST_BYTES);
@@ -93,12 +94,12 @@ final class SpillPlan {
     }
 
     /** Returns the loaded parts after those that the queue keeps, and its tail. */
-    private Candidate parts(Queue queue, long goneBytes) {
-        FreshList list = queue.fresh();
+    private Candidate parts(QueueView queue, long goneBytes) {
+        FreshListView list = queue.fresh();
         long keep = keptBytes.applyAsLong(queue.id());
         long kept = 0;
         long fromKey = FreshList.NONE;
-        for (Map.Entry<Long, FreshItems> part : list.loaded().entrySet()) {
+        for (Map.Entry<Long, ? extends FreshItemsView> part : list.loaded().entrySet()) {
             long withIt = kept + FreshList.heapBytesOf(part.getValue());
             boolean behindChunks = list.cold().lowerKey(part.getKey()) != null;
             if (withIt > keep || behindChunks) {
@@ -129,7 +130,7 @@ final class SpillPlan {
     }
 
     /** The groups with the most waiting items go first, since they make the longest chunks. */
-    private void addWaiting(Queue queue, long mostBytes) {
+    private void addWaiting(QueueView queue, long mostBytes) {
         if (plannedBytes >= mostBytes || commands.size() >= MOST_COMMANDS) {
             return;
         }
@@ -144,7 +145,7 @@ final class SpillPlan {
     }
 
     /** @param sharing how many groups share what the queue keeps */
-    private void addWaiting(Queue queue, Group group, int sharing, long mostBytes) {
+    private void addWaiting(QueueView queue, Group group, int sharing, long mostBytes) {
         long keep = keptBytes.applyAsLong(queue.id());
         // What was loaded for a request lies before the group's parts, or was the last of them.
         boolean keepsAll = keep == Backlog.KEEP_ALL && !group.parts().isEmpty();
@@ -172,7 +173,7 @@ final class SpillPlan {
     }
 
     /** Delayed and leased items go first, since ready ones are needed next. */
-    private void addBodies(Queue queue, long mostBytes) {
+    private void addBodies(QueueView queue, long mostBytes) {
         addBodies(queue, queue.tracked().unreadyFrom(0), 0, mostBytes);
         long keep = keptBytes.applyAsLong(queue.id());
         addBodies(
@@ -180,7 +181,7 @@ final class SpillPlan {
         addBodies(queue, queue.tracked().readyFrom(0), Math.min(keep, MOST_KEPT_BODY_BYTES), mostBytes);
     }
 
-    private void addBodies(Queue queue, Iterator<StoredItem> items, long keep, long mostBytes) {
+    private void addBodies(QueueView queue, Iterator<StoredItem> items, long keep, long mostBytes) {
         List<Long> numbers = new ArrayList<>();
         long kept = 0;
         long bytes = 0;

@@ -16,7 +16,7 @@ import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.Heads;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
@@ -34,11 +34,11 @@ final class TidyPlan {
         this.leftBytes = mostBytes;
     }
 
-    List<Backlog.Load> loads(Collection<Queue> queues, int chunkBytes, long mostParts) {
+    List<Backlog.Load> loads(Collection<QueueView> queues, int chunkBytes, long mostParts) {
         Map<ChunkName, Integer> sparse = sparseChunks(queues);
         long parts = 0;
         long referenceBytes = 0;
-        for (Queue queue : queues) {
+        for (QueueView queue : queues) {
             parts += queue.fresh().cold().size() + queue.groups().parts().size();
             referenceBytes += queue.groups().referenceBytes();
             if (!sparse.isEmpty() && leftBytes > 0) {
@@ -49,7 +49,7 @@ final class TidyPlan {
             queues.stream()
                     .filter(queue -> queue.fresh().cold().size() > 1)
                     .sorted(Comparator.comparingInt(
-                            (Queue queue) -> -queue.fresh().cold().size()))
+                            (QueueView queue) -> -queue.fresh().cold().size()))
                     .takeWhile(queue -> leftBytes > 0)
                     .forEach(queue -> merge(queue, chunkBytes));
         }
@@ -62,10 +62,10 @@ final class TidyPlan {
     }
 
     /** Returns the chunks of which less than half is needed. */
-    private static Map<ChunkName, Integer> sparseChunks(Collection<Queue> queues) {
+    private static Map<ChunkName, Integer> sparseChunks(Collection<QueueView> queues) {
         TreeMap<ChunkName, Integer> needed = new TreeMap<>();
         TreeMap<ChunkName, Integer> staying = new TreeMap<>();
-        for (Queue queue : queues) {
+        for (QueueView queue : queues) {
             ColdPart first = queue.fresh().firstCold();
             for (ColdPart part : queue.fresh().cold().values()) {
                 if (ItemPack.isAllOf(part)) {
@@ -91,7 +91,7 @@ final class TidyPlan {
         return needed;
     }
 
-    private void empty(Queue queue, Map<ChunkName, Integer> sparse) {
+    private void empty(QueueView queue, Map<ChunkName, Integer> sparse) {
         Loads loads = new Loads(queue, store, chunks);
         for (ColdPart part : queue.fresh().cold().values()) {
             if (loads.bytes() < leftBytes && sparse.containsKey(part.chunk())) {
@@ -112,13 +112,13 @@ final class TidyPlan {
     }
 
     /** Loads runs of neighbouring small parts, and spills each run as one chunk. */
-    private void merge(Queue queue, int chunkBytes) {
+    private void merge(QueueView queue, int chunkBytes) {
         forEachRun(
                 queue.fresh().cold().values(), chunkBytes, Integer.MAX_VALUE, run -> mergeRun(queue, run, chunkBytes));
     }
 
     /** The same for the parts of a group. */
-    private void merge(Queue queue, Group group, int chunkBytes) {
+    private void merge(QueueView queue, Group group, int chunkBytes) {
         List<ColdPart> parts = group.parts().stream().map(queue.groups()::part).toList();
         forEachRun(parts, chunkBytes, BacklogCommand.MOST_LOADED_OF_GROUP, run -> {
             if (run.size() > 1 && leftBytes > 0) {
@@ -155,7 +155,7 @@ final class TidyPlan {
         action.accept(run);
     }
 
-    private void mergeRun(Queue queue, List<ColdPart> run, int chunkBytes) {
+    private void mergeRun(QueueView queue, List<ColdPart> run, int chunkBytes) {
         if (run.size() < 2 || leftBytes <= 0) {
             return;
         }

@@ -25,9 +25,9 @@ import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.Retention;
 import org.ftqueue.statemachine.queue.state.SqsQueue;
-import org.ftqueue.statemachine.queue.state.Timers;
 import org.ftqueue.wire.queue.SqsCodec;
 import org.ftqueue.wire.queue.SqsOps;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +36,11 @@ import org.jspecify.annotations.Nullable;
 public final class SqsQueues {
     private final QueueTable queues;
     private final Handlers handlers;
-    private final Timers timers;
     private final SqsMemory memory;
 
-    public SqsQueues(QueueTable queues, Handlers handlers, Timers timers, SqsMemory memory) {
+    public SqsQueues(QueueTable queues, Handlers handlers, SqsMemory memory) {
         this.queues = queues;
         this.handlers = handlers;
-        this.timers = timers;
         this.memory = memory;
     }
 
@@ -82,7 +80,7 @@ public final class SqsQueues {
 
     private Result set(Handler.Call call, SqsSetQueue set) {
         QueueRef ref = QueueRef.of(set.queue());
-        Queue existing = queues.read(ref);
+        QueueView existing = queues.read(ref);
         RecentKeys.Key key = memory.keyOf(call, set, set.token());
         if (key != null && memory.changes().get(key) != null) {
             return Result.DONE;
@@ -103,7 +101,7 @@ public final class SqsQueues {
         return result;
     }
 
-    private static Result difference(Queue queue, SqsSetQueue set) {
+    private static Result difference(QueueView queue, SqsSetQueue set) {
         Definition wanted = changed(queue.sqs().definition(), set, 0);
         return Arrays.stream(SqsAttribute.values())
                 .filter(attribute ->
@@ -132,7 +130,6 @@ public final class SqsQueues {
         }
         queue.setSqs(sqs);
         set.redrive().ifPresent(queue::setOptions);
-        timers.sqs().note(queue);
         return Result.DONE;
     }
 
@@ -175,7 +172,7 @@ public final class SqsQueues {
     // ---- queries
 
     private Result describe(QueueRef ref) {
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         if (queue == null) {
             return Result.noSuchQueue(ref);
         }
@@ -194,7 +191,7 @@ public final class SqsQueues {
         if (missing.isPresent()) {
             return Result.noSuchQueue(missing.get());
         }
-        Map<Integer, Queue> all = queues.freeze();
+        Map<Integer, QueueView> all = queues.freeze();
         Map<Label, Integer> ids =
                 list.after().isPresent() ? queues.ids().tailMap(list.after().get(), false) : queues.ids();
         return new Result.Later(() -> SqsCodec.labels(ids.values().stream()
@@ -202,12 +199,12 @@ public final class SqsQueues {
                 .filter(queue -> matches(queue, list)
                         && (call.caller().isAdmin()
                                 || !call.caller().on(queue.label()).isEmpty()))
-                .map(Queue::label)
+                .map(QueueView::label)
                 .limit(list.rows())
                 .toList()));
     }
 
-    private static boolean matches(Queue queue, SqsList list) {
+    private static boolean matches(QueueView queue, SqsList list) {
         return queue.label().toString().startsWith(list.prefix())
                 && (list.sourcesOf().isEmpty()
                         || isSourceOf(queue, list.sourcesOf().get()))
@@ -216,7 +213,7 @@ public final class SqsQueues {
     }
 
     /** Returns whether the dead letters of a queue go to another one with this label. */
-    static boolean isSourceOf(Queue queue, Label deadLetters) {
+    static boolean isSourceOf(QueueView queue, Label deadLetters) {
         return !queue.label().equals(deadLetters) && queue.deadLetters().equals(Optional.of(deadLetters));
     }
 }

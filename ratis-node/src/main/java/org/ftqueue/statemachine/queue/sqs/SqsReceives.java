@@ -24,8 +24,8 @@ import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.Takes;
 import org.ftqueue.statemachine.queue.state.NextItem;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -58,7 +58,7 @@ public final class SqsReceives {
         return access.needs(Right.TAKE, QueueRef.of(command.queue()));
     }
 
-    private RecentKeys.@Nullable Key key(Handler.Call call, Queue queue, String token) {
+    private RecentKeys.@Nullable Key key(Handler.Call call, QueueView queue, String token) {
         return token.isEmpty()
                 ? null
                 : memory.key(Integer.toString(queue.id()), call.caller().name(), token);
@@ -73,7 +73,7 @@ public final class SqsReceives {
     private record Noted(Lease lease, int count, int holders) {
         static final int MOST_HOLDERS = 15;
 
-        static Noted of(Queue queue, RecentKeys.Row row) {
+        static Noted of(QueueView queue, RecentKeys.Row row) {
             return new Noted(
                     new Lease(queue.id(), row.value() >>> 8, row.detail()),
                     (int) row.value() & 15,
@@ -86,7 +86,7 @@ public final class SqsReceives {
         }
     }
 
-    private @Nullable Noted noted(Queue queue, RecentKeys.@Nullable Key key, int place) {
+    private @Nullable Noted noted(QueueView queue, RecentKeys.@Nullable Key key, int place) {
         RecentKeys.Row row = key == null ? null : memory.receives().get(key.plus(place));
         return row == null ? null : Noted.of(queue, row);
     }
@@ -96,19 +96,19 @@ public final class SqsReceives {
         memory.receives().put(key, value, noted.lease().delivery(), call.stampNanos());
     }
 
-    private static long leaseMillis(Queue queue, SqsReceive receive) {
+    private static long leaseMillis(QueueView queue, SqsReceive receive) {
         return queue.sqs().millis(receive.visibilitySeconds(), SqsAttribute.VISIBILITY_TIMEOUT);
     }
 
     /** Returns whether it would get the leases of an earlier attempt. */
     public boolean isRetry(Handler.Call call, SqsReceive receive) {
-        Queue queue = queues.read(QueueRef.of(receive.queue()));
+        QueueView queue = queues.read(QueueRef.of(receive.queue()));
         return queue != null
                 && !unchanged(queue, key(call, queue, receive.token()), receive).isEmpty();
     }
 
     private Result receive(Handler.Call call, SqsReceive receive) {
-        Queue queue = queues.read(QueueRef.of(receive.queue()));
+        QueueView queue = queues.read(QueueRef.of(receive.queue()));
         if (queue == null) {
             return Result.noSuchQueue(QueueRef.of(receive.queue()));
         }
@@ -130,7 +130,7 @@ public final class SqsReceives {
     }
 
     /** Returns the items that an earlier attempt has leased; none unless all are still leased as it left them. */
-    private List<StoredItem> unchanged(Queue queue, RecentKeys.@Nullable Key key, SqsReceive receive) {
+    private List<StoredItem> unchanged(QueueView queue, RecentKeys.@Nullable Key key, SqsReceive receive) {
         List<StoredItem> items = new ArrayList<>();
         while (items.size() < receive.count()) {
             Noted noted = noted(queue, key, items.size());
@@ -153,7 +153,7 @@ public final class SqsReceives {
     }
 
     /** Answers with the same leases, whose time begins again. */
-    private Result repeat(Handler.Call call, Queue queue, List<StoredItem> items, Batch batch) {
+    private Result repeat(Handler.Call call, QueueView queue, List<StoredItem> items, Batch batch) {
         if (queues.wants().needBodies(queue, items)) {
             return Result.NOT_LOADED;
         }
@@ -167,7 +167,7 @@ public final class SqsReceives {
     }
 
     private Result settle(Handler.Call call, SqsSettle settle) {
-        Queue queue = queues.read(QueueRef.of(settle.queue()));
+        QueueView queue = queues.read(QueueRef.of(settle.queue()));
         if (queue == null) {
             return Result.noSuchQueue(QueueRef.of(settle.queue()));
         }
@@ -189,7 +189,7 @@ public final class SqsReceives {
     }
 
     /** Returns whether no other attempt has the leases that begin with this one. If one has, counts this attempt out. */
-    private boolean isLastHolder(Handler.Call call, Queue queue, RecentKeys.Key key, Lease first) {
+    private boolean isLastHolder(Handler.Call call, QueueView queue, RecentKeys.Key key, Lease first) {
         Noted noted = noted(queue, key, 0);
         if (noted == null || !noted.lease().equals(first)) {
             return false;
@@ -233,7 +233,7 @@ public final class SqsReceives {
         }
 
         @Override
-        public @Nullable StoredItem successor(Queue queue) {
+        public @Nullable StoredItem successor(QueueView queue) {
             for (Map.Entry<Label, Long> last : groups.entrySet()) {
                 StoredItem next = NextItem.after(queue, last.getKey(), last.getValue(), stampNanos);
                 if (next != null) {
@@ -251,7 +251,7 @@ public final class SqsReceives {
         }
 
         @Override
-        public boolean add(Queue queue, Lease lease, StoredItem item) {
+        public boolean add(QueueView queue, Lease lease, StoredItem item) {
             ItemExtras extras = item.extras();
             WireWriter head = SqsCodec.beforeItem(lease, extras.firstReceivedMillis(), extras.isDead());
             if (!reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED)) {

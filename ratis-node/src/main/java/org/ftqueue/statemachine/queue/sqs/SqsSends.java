@@ -22,6 +22,7 @@ import org.ftqueue.statemachine.queue.command.Handlers;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.SqsQueue;
 import org.ftqueue.wire.queue.SqsCodec;
 import org.ftqueue.wire.queue.SqsOps;
@@ -97,7 +98,7 @@ public final class SqsSends {
         return rows;
     }
 
-    private static @Nullable Receipt earlier(Queue queue, List<RecentKeys.Row> attempts, int bit) {
+    private static @Nullable Receipt earlier(QueueView queue, List<RecentKeys.Row> attempts, int bit) {
         for (RecentKeys.Row attempt : attempts) {
             if ((attempt.detail() & bit) != 0) {
                 return done(queue, attempt.value() + Integer.bitCount(attempt.detail() & (bit - 1)));
@@ -135,7 +136,7 @@ public final class SqsSends {
         return receipt;
     }
 
-    private Receipt push(Handler.Call call, Queue queue, Message message) {
+    private Receipt push(Handler.Call call, QueueView queue, Message message) {
         String sender = call.caller().name();
         PushOptions options = new PushOptions(
                 queue.sqs().millis(message.delaySeconds(), SqsAttribute.DELAY_SECONDS),
@@ -150,7 +151,7 @@ public final class SqsSends {
         return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
     }
 
-    private static Receipt done(Queue queue, long number) {
+    private static Receipt done(QueueView queue, long number) {
         return new Receipt(Status.DONE, Optional.of(queue.ids().of(queue.id(), number)));
     }
 

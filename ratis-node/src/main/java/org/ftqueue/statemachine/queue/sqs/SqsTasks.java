@@ -23,14 +23,16 @@ import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Deadline;
-import org.ftqueue.statemachine.queue.state.Heads;
+import org.ftqueue.statemachine.queue.state.Bookkeeping;
+import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.MoveTasks;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.state.Retention;
-import org.ftqueue.statemachine.queue.state.Timers;
+import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.SqsOps;
@@ -46,18 +48,16 @@ public final class SqsTasks {
     private static final long MOST_MOVED_BYTES = 1 << 20;
 
     private final QueueTable queues;
-    private final Timers timers;
-    private final Heads heads;
+    private final Bookkeeping bookkeeping;
     private final Pushes pushes;
     private final SqsMemory memory;
 
     private int itemsLeft;
     private long bytesLeft;
 
-    public SqsTasks(QueueTable queues, Timers timers, Heads heads, Pushes pushes, SqsMemory memory) {
+    public SqsTasks(QueueTable queues, Bookkeeping bookkeeping, Pushes pushes, SqsMemory memory) {
         this.queues = queues;
-        this.timers = timers;
-        this.heads = heads;
+        this.bookkeeping = bookkeeping;
         this.pushes = pushes;
         this.memory = memory;
     }
@@ -105,7 +105,6 @@ public final class SqsTasks {
                 "");
         queue.setSqs(queue.sqs()
                 .with(moves.started(task, call.caller().identity().withoutKey(), queue.pushed(), call.stampNanos())));
-        timers.sqs().note(queue);
         if (key != null) {
             memory.changes().put(key, number, 0, call.stampNanos());
         }
@@ -156,8 +155,8 @@ public final class SqsTasks {
     public void timePasses(long stampNanos, Function<Identity, Permissions> rights) {
         itemsLeft = MOST_ITEMS;
         bytesLeft = MOST_MOVED_BYTES;
-        heads.beginCommand();
-        timers.sqs().runUntil(stampNanos, queue -> {
+        bookkeeping.beginCommand();
+        bookkeeping.runDue(Timer.SQS, stampNanos, queue -> {
             MoveTasks moves = queue.sqs().moves();
             if (moves.dueNanos() <= stampNanos) {
                 QueueAccess access =
@@ -166,7 +165,7 @@ public final class SqsTasks {
             } else {
                 queue.setSqs(queue.sqs().with(expire(queue, stampNanos)));
             }
-            heads.after(false);
+            bookkeeping.afterChange();
         });
     }
 
@@ -209,8 +208,8 @@ public final class SqsTasks {
         if (refusal == null) {
             bytesLeft -= item.body().length();
             itemsLeft--;
-            from.settle(item);
-            heads.advance(from);
+            from.remove(item, Departure.MOVED);
+            bookkeeping.heads().advance(from);
         }
         return refusal;
     }
@@ -225,19 +224,18 @@ public final class SqsTasks {
             if (item.number() >= retention.expiredBelow()) {
                 break;
             }
-            queue.delete(item);
+            queue.remove(item, Departure.EXPIRED);
         }
         // Whole parts on disk are deleted unread.
         for (ColdPart part = ReadyOnDisk.firstPart(queue);
                 part != null && part.last() < retention.expiredBelow() && itemsLeft > 0;
                 part = ReadyOnDisk.firstPart(queue)) {
-            queue.removePart(part);
-            queues.totals().add(-part.size());
+            queue.remove(part, Departure.EXPIRED);
             itemsLeft--;
         }
         for (; canRemoveFirst(queue, retention.expiredBelow()); itemsLeft--) {
-            queue.delete(queue.firstReady());
-            heads.advance(queue);
+            queue.remove(queue.firstReady(), Departure.EXPIRED);
+            bookkeeping.heads().advance(queue);
         }
         return itemsLeft == 0 || hasReadyBelow(queue, retention.expiredBelow())
                 ? retention.dueAt(stampNanos + PAUSE_NANOS)
@@ -245,13 +243,13 @@ public final class SqsTasks {
     }
 
     /** Returns whether a ready item has a lower number, also one that is on disk or that its group holds back. */
-    private static boolean hasReadyBelow(Queue queue, long number) {
+    private static boolean hasReadyBelow(QueueView queue, long number) {
         return (queue.fresh().size() > 0 && queue.fresh().first() < number)
                 || queue.tracked().lowestReadyNumber() < number;
     }
 
     /** Returns whether the next item is below this number and in the heap. If it is on disk, asks the leader to load it. */
-    private boolean canRemoveFirst(Queue queue, long below) {
+    private boolean canRemoveFirst(QueueView queue, long below) {
         if (itemsLeft == 0 || !hasReadyBelow(queue, below) || !NextItem.exists(queue) || queue.isStalled()) {
             return false;
         } else if (!queue.firstIsInHeap()) {

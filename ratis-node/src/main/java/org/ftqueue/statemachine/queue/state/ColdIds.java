@@ -14,7 +14,7 @@ public final class ColdIds {
     private ColdIds() {}
 
     /** Returns the parts by their keys. Passes over all parts of the queue once, unless all the items are in the heap. */
-    public static NavigableMap<Long, ColdPart> partsWith(Queue queue, List<ItemId> ids) {
+    public static NavigableMap<Long, ColdPart> partsWith(QueueView queue, List<ItemId> ids) {
         NavigableMap<Long, ColdPart> cold = queue.fresh().cold();
         TreeMap<Long, ColdPart> parts = new TreeMap<>();
         if (cold.isEmpty() && queue.groups().parts().isEmpty()) {

@@ -2,7 +2,6 @@ package org.ftqueue.statemachine.queue.state;
 
 import java.util.Iterator;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.ftqueue.statemachine.queue.items.FreshList;
 
 /**
@@ -28,72 +27,44 @@ public final class Heads {
     private static final long OWN_REFERENCE_BYTES = 16 << 10;
 
     private final QueueTable queues;
-    private final Timers timers;
-    private final QueueChanges changes;
 
     /** Has at least the queues whose search is not finished. Derived. */
     private final TreeSet<Integer> searching = new TreeSet<>();
 
-    /** Made once: the first-tier compiler allocates a capturing lambda slowly, and each command needs this one. */
-    private final Consumer<Queue> advanceIfNeeded = this::advanceIfNeeded;
-
     private int stepsLeft;
 
-    public Heads(QueueTable queues, Timers timers, QueueChanges changes) {
+    Heads(QueueTable queues) {
         this.queues = queues;
-        this.timers = timers;
-        this.changes = changes;
     }
 
-    /** Must be called before each command. */
-    public void beginCommand() {
+    void renewSteps() {
         stepsLeft = MOST_STEPS;
     }
 
-    /** Must be called after each operation, also within a transaction. */
-    public void after(boolean rejected) {
-        if (rejected) {
-            queues.forgetWritten();
-        } else {
-            advanceWritten();
-        }
-    }
-
-    /** Must be called last when an entry begins. */
-    public void timePasses(long stampNanos) {
-        timers.paced().runUntil(stampNanos, queue -> queue.setPace(queue.pace().woken()));
-        beginCommand();
+    /** Marks the queues as written whose search can go on. */
+    void resumeSearches() {
         for (Iterator<Integer> ids = searching.iterator(); ids.hasNext(); ) {
-            Queue queue = queues.read(ids.next());
+            QueueView queue = queues.read(ids.next());
             if (queue == null || !NextItem.isSearched(queue)) {
                 ids.remove();
             } else if (canGoOn(queue)) {
-                queues.write(queue.id());
+                queues.write(queue);
             }
         }
-        advanceWritten();
     }
 
-    private void advanceWritten() {
-        // All are counted first, so that the limits do not depend on the order.
-        queues.forEachWritten(Queue::countGroups);
-        queues.forEachWritten(advanceIfNeeded);
-        queues.forgetWritten();
-    }
-
-    private void advanceIfNeeded(Queue queue) {
-        if (queue.needsHeads()) {
+    /** Searches for the next item of a queue that was written, and asks for a load if the search reaches the disk. */
+    void update(Queue queue) {
+        if (queue.setAsideBytes() > 0 || !queue.groups().isEmpty()) {
             advance(queue);
             note(queue);
             if (NextItem.searchesOnDisk(queue) && canGoOn(queue)) {
                 queues.wants().needFirst(queue, 1);
             }
-            changes.itemsArrived(queue.id());
-            queue.headsAreDone();
         }
     }
 
-    /** Sets items aside until the next one is known, as far as the limits allow. For a queue that may be changed. */
+    /** Sets items aside until the next one is known, as far as the limits allow. A handler needs this only between the items of one batch. */
     public void advance(Queue queue) {
         while (NextItem.isBehindHead(queue)) {
             if (stepsLeft <= 0 || !canGoOn(queue)) {
@@ -107,7 +78,7 @@ public final class Heads {
         }
     }
 
-    private boolean hasSpace(Queue queue) {
+    private boolean hasSpace(QueueView queue) {
         Totals totals = queues.totals();
         return isBelow(totals.waitingItems(), MOST_WAITING, queue.tracked().waitingCount() < OWN_WAITING)
                 && isBelow(
@@ -120,15 +91,14 @@ public final class Heads {
         return amount < (queueHasLittle ? limit + limit / 2 : limit);
     }
 
-    /** Must be called for a queue that was read from a snapshot. */
-    public void note(Queue queue) {
-        timers.paced().note(queue);
+    /** Remembers the queue if its search is not finished. */
+    void note(QueueView queue) {
         if (NextItem.isSearched(queue)) {
             searching.add(queue.id());
         }
     }
 
-    private boolean canGoOn(Queue queue) {
+    private boolean canGoOn(QueueView queue) {
         if (NextItem.isBehindHead(queue)) {
             // A part on disk has its reference already.
             return queue.fresh().coldHead() != null || hasSpace(queue);

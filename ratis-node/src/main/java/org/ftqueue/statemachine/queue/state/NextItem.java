@@ -20,7 +20,7 @@ public final class NextItem {
     private NextItem() {}
 
     /** Returns whether the next item is known, in the heap or on disk. */
-    public static boolean exists(Queue queue) {
+    public static boolean exists(QueueView queue) {
         if (queue.groups().isEmpty()) {
             return queue.readyCount() > 0;
         }
@@ -29,28 +29,28 @@ public final class NextItem {
                 : firstOutsideList(queue) != FreshList.NONE;
     }
 
-    private static long firstOutsideList(Queue queue) {
+    private static long firstOutsideList(QueueView queue) {
         StoredItem tracked = queue.tracked().firstReady();
         return Math.min(
                 tracked == null ? FreshList.NONE : tracked.number(),
                 queue.groups().firstOnDisk());
     }
 
-    private static boolean isFresh(Queue queue) {
+    private static boolean isFresh(QueueView queue) {
         return queue.fresh().size() > 0 && queue.fresh().first() < firstOutsideList(queue);
     }
 
-    private static boolean freshIsHeldBack(Queue queue) {
+    private static boolean freshIsHeldBack(QueueView queue) {
         return queue.groups().holdBack(queue.fresh().firstGroup(), queue.fresh().first());
     }
 
     /** Returns whether the head of the list must be set aside before the next item is known. */
-    public static boolean isBehindHead(Queue queue) {
+    public static boolean isBehindHead(QueueView queue) {
         return !queue.groups().isEmpty() && isFresh(queue) && freshIsHeldBack(queue);
     }
 
     /** Returns whether a long search for the next item goes on with the head of the list, which is on disk. */
-    static boolean searchesOnDisk(Queue queue) {
+    static boolean searchesOnDisk(QueueView queue) {
         return queue.setAsideBytes() >= LONG_SEARCH_BYTES
                 && !queue.groups().isEmpty()
                 && isFresh(queue)
@@ -58,19 +58,19 @@ public final class NextItem {
     }
 
     /** Returns whether the search for the next item is not finished. */
-    public static boolean isSearched(Queue queue) {
+    public static boolean isSearched(QueueView queue) {
         return isBehindHead(queue) || searchesOnDisk(queue);
     }
 
     /** Returns whether only its pace or an unfinished search keeps a queue from delivering its ready items. */
-    public static boolean isThrottled(Queue queue, long stampNanos) {
+    public static boolean isThrottled(QueueView queue, long stampNanos) {
         return !queue.settings().paused()
                 && queue.readyCount() > 0
                 && (allowed(queue, stampNanos) == 0 || isSearched(queue));
     }
 
     /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */
-    public static long deliverable(Queue queue, long stampNanos) {
+    public static long deliverable(QueueView queue, long stampNanos) {
         if (queue.settings().paused() || queue.isStalled() || !exists(queue)) {
             return 0;
         }
@@ -83,7 +83,7 @@ public final class NextItem {
     }
 
     /** Returns the item of a group that follows the leased one with this number, if its taker can get it too; otherwise null. */
-    public static @Nullable StoredItem after(Queue queue, Label name, long number, long stampNanos) {
+    public static @Nullable StoredItem after(QueueView queue, Label name, long number, long stampNanos) {
         Group group = queue.groups().get(name);
         Long next = group.tracked().higher(number);
         // An earlier item of the group may be on disk, or anywhere in the list.
@@ -98,18 +98,18 @@ public final class NextItem {
     }
 
     /** Returns how many deliveries the limits on the pace allow now. */
-    public static long allowed(Queue queue, long stampNanos) {
+    public static long allowed(QueueView queue, long stampNanos) {
         return Math.min(freeLeases(queue), queue.pace().allowed(queue.settings().rate(), stampNanos));
     }
 
     /** Returns how many more items may be leased. */
-    public static long freeLeases(Queue queue) {
+    public static long freeLeases(QueueView queue) {
         int most = queue.settings().maxLeased();
         return most == 0 ? Long.MAX_VALUE : Math.max(0, most - queue.tracked().leasedCount());
     }
 
     /** Returns why a queue with ready items delivers none, if groups or the pace are the reason; otherwise null. Replicas compare it. */
-    public static @Nullable String obstacle(Queue queue, long stampNanos) {
+    public static @Nullable String obstacle(QueueView queue, long stampNanos) {
         QueueSettings settings = queue.settings();
         String subject = "queue '" + queue.label() + "' ";
         if (queue.readyCount() == 0) {
@@ -123,7 +123,7 @@ public final class NextItem {
     }
 
     /** As {@link #obstacle}, but for groups only. */
-    public static @Nullable String groupObstacle(Queue queue) {
+    public static @Nullable String groupObstacle(QueueView queue) {
         if (queue.readyCount() == 0 || exists(queue)) {
             return null;
         }

@@ -1,10 +1,8 @@
 package org.ftqueue.statemachine.queue.state;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
@@ -12,27 +10,33 @@ import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.PushKeys;
+import org.ftqueue.statemachine.queue.items.PushKeysView;
 import org.ftqueue.statemachine.queue.items.Runs;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.BodyList;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
-import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One queue: items that were never given out, and those that were or that are delayed. Ready items come in the order of their
  * numbers, which is that of the pushes, unless their groups hold them back: see {@link NextItem}.
+ *
+ * <p>Only {@code QueueTable.write} returns this type, and the result must not be kept beyond the operation. No change needs a further
+ * call: {@code Bookkeeping} follows.
  */
-public final class Queue extends CopyOnWriteTable.Row<Queue> {
+public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueView {
     /** The objects of an empty queue, and its places in the tables by id and by label. */
     private static final long EMPTY_BYTES = 1_000;
 
@@ -41,9 +45,9 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     private final int id;
     private final Label label;
-    private final Totals totals;
-    private final FreshList fresh;
-    private final TrackedItems tracked;
+    private final QueueContext context;
+    private FreshList fresh;
+    private TrackedItems tracked;
     private final PushKeys keys;
     private QueueOptions options;
     private QueueSettings settings = QueueSettings.DEFAULT;
@@ -58,9 +62,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
     private int countedWaiting;
     private long countedReferenceBytes;
 
-    /** Whether it had groups or limits on its pace when {@link Heads} last saw it. No part of the state. */
-    private boolean wasRestricted;
-
     /** The chunk that no node gave the leader when it was needed for the first ready items; otherwise null. */
     private @Nullable ChunkName missingChunk;
 
@@ -69,14 +70,15 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     private long popped;
 
-    /** @param totals of all queues; this one keeps its part of them */
-    public Queue(int id, Label label, QueueOptions options, Totals totals, BodyList empty) {
+    /** Creates an empty queue. */
+    public Queue(int id, Label label, QueueOptions options, QueueContext context) {
         this(
                 id,
                 label,
                 options,
-                totals,
-                new Content(new FreshList(new FreshItems(empty, 0)), new TrackedItems(), new PushKeys()),
+                context,
+                new Content(
+                        new FreshList(new FreshItems(context.store.newList(), 0)), new TrackedItems(), new PushKeys()),
                 0,
                 0);
     }
@@ -88,8 +90,19 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         }
     }
 
-    /** @throws IllegalArgumentException if more items are there than ever came */
-    public Queue(int id, Label label, QueueOptions options, Totals totals, Content content, long pushed, long popped) {
+    /**
+     * Creates a queue with items.
+     *
+     * @throws IllegalArgumentException if more items are there than ever came
+     */
+    public Queue(
+            int id,
+            Label label,
+            QueueOptions options,
+            QueueContext context,
+            Content content,
+            long pushed,
+            long popped) {
         if (popped < 0 || pushed - popped < content.items()) {
             throw new IllegalArgumentException("queue " + id + " holds " + content.items() + " items of " + pushed
                     + " pushed and " + popped + " popped");
@@ -97,7 +110,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         this.id = id;
         this.label = label;
         this.options = options;
-        this.totals = totals;
+        this.context = context;
         this.fresh = content.fresh();
         this.tracked = content.tracked();
         this.keys = content.keys();
@@ -107,11 +120,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     @Override
     protected Queue copy() {
-        return with(new Content(fresh.copy(), tracked.copy(), keys.copy()));
+        return copyIn(context);
     }
 
-    private Queue with(Content content) {
-        Queue queue = new Queue(id, label, options, totals, content, pushed, popped);
+    private Queue copyIn(QueueContext other) {
+        Content content = new Content(fresh.copy(), tracked.copy(), keys.copy());
+        Queue queue = new Queue(id, label, options, other, content, pushed, popped);
         queue.settings = settings;
         queue.ids = ids;
         queue.pace = pace;
@@ -119,7 +133,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         queue.setAsideBytes = setAsideBytes;
         queue.countedWaiting = countedWaiting;
         queue.countedReferenceBytes = countedReferenceBytes;
-        queue.wasRestricted = wasRestricted;
         queue.missingChunk = missingChunk;
         return queue;
     }
@@ -131,14 +144,10 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     // ---- pushes
 
-    /** Must be called before items are pushed; returns the id of the first. */
-    public ItemId nextId(int era) {
-        ids = ids.from(pushed, era);
-        return new ItemId(id, pushed, era);
-    }
-
     /** Adds ready items, each of which begins with its attributes. */
-    public void push(List<byte[]> added, ItemExtras extras) {
+    public void push(List<byte[]> added, ItemExtras extras, long stampNanos) {
+        ids = ids.from(pushed, context.idEra.tag());
+        noteArrival(stampNanos);
         long first = pushed;
         BodyList items = fresh.tail().addingFrom(first);
         for (int i = 0; i < added.size(); i++) {
@@ -153,10 +162,13 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     /** Adds an item of another queue as a ready one with no deliveries. From level 3 on, its extras have its id. */
     public void arrive(StoredItem item, long stampNanos) {
+        if (!item.extras().expires()) {
+            noteArrival(stampNanos);
+        }
         if (item.extras().expires() || item.body() instanceof ColdBody) {
             Body body = item.body().retained();
             long readyAtNanos = item.extras().expires() ? item.readyAtNanos() : stampNanos;
-            pushTracked(StoredItem.of(pushed, body, readyAtNanos, item.pushedAtMillis(), item.extras()), true);
+            addTracked(StoredItem.of(pushed, body, readyAtNanos, item.pushedAtMillis(), item.extras()), true);
             return;
         }
         fresh.tail().addingFrom(pushed).add(item.body());
@@ -166,13 +178,13 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         count(item.body().length());
     }
 
-    /** Notes when the next ready items come, to know their age. */
-    void noteTime(long stampNanos, long dayMillis) {
-        fresh.tail().noteTime(pushed, stampNanos, dayMillis);
+    /** Adds a new item that is delayed or has a time to live. Its number is {@link #pushed}. */
+    public void pushTracked(StoredItem item, boolean ready) {
+        ids = ids.from(pushed, context.idEra.tag());
+        addTracked(item, ready);
     }
 
-    /** Adds an item whose number is {@link #pushed}. */
-    public void pushTracked(StoredItem item, boolean ready) {
+    private void addTracked(StoredItem item, boolean ready) {
         fresh.tail().skip(pushed);
         if (ready) {
             tracked.addReady(item);
@@ -183,21 +195,41 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
     }
 
     private void count(int itemBytes) {
-        totals.noteLength(itemBytes);
+        context.totals.noteLength(itemBytes);
         pushed++;
-        totals.pushed(1);
+        context.totals.pushed(1);
+    }
+
+    /** Notes when the next fresh items come, to know their age. */
+    private void noteArrival(long stampNanos) {
+        if (context.level.isAtLeast(Level.SECOND)) {
+            fresh.tail().noteTime(pushed, stampNanos, context.timeOfDay.millis());
+        }
+    }
+
+    /** Remembers the key of a push until this replicated time. */
+    public void rememberKey(Label key, long endNanos) {
+        keys.add(key, endNanos);
+    }
+
+    /** Forgets a key that it has. */
+    public void forgetKey(Label key) {
+        keys.forget(key);
+    }
+
+    /** Forgets the key that expires first, which must exist. */
+    public void forgetFirstKey() {
+        keys.forgetFirst();
     }
 
     // ---- ready items
 
-    /** Returns how many items are ready, also if their groups hold them back. */
+    @Override
     public long readyCount() {
         return fresh.size() + tracked.readyCount() + groups().partItems();
     }
 
-    /**
-     * Returns whether a take or a pop gets an item now. The first one can have expired if more did at once than one entry removes.
-     */
+    @Override
     public boolean delivers(long stampNanos) {
         return !settings.paused()
                 && NextItem.exists(this)
@@ -208,14 +240,14 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
                 && !isStalled();
     }
 
-    /** Returns whether the body of any ready item is on disk, apart from those that wait with their groups. */
+    @Override
     public boolean hasReadyOnDisk() {
         return !fresh.cold().isEmpty()
                 || tracked.firstColdReadyNumber() != FreshList.NONE
                 || !groups().firstParts().isEmpty();
     }
 
-    /** Returns whether the first ready item, which must exist, is in the heap. Only then may it be looked at or removed. */
+    @Override
     public boolean firstIsInHeap() {
         return !hasReadyOnDisk() || firstNumber() < ReadyOnDisk.firstNumber(this);
     }
@@ -227,11 +259,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         return tracked.firstReady().number();
     }
 
-    /** Returns whether the first ready item is in a chunk that is missing. */
+    @Override
     public boolean isStalled() {
         return ReadyOnDisk.isMissing(this) && !firstIsInHeap();
     }
 
+    @Override
     public @Nullable ChunkName missingChunk() {
         return missingChunk;
     }
@@ -240,65 +273,41 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         missingChunk = chunk;
     }
 
+    /** Returns whether no deliverable tracked item precedes the first fresh one. */
     private boolean firstIsFresh() {
         StoredItem first = tracked.firstReady();
         return first == null || fresh.size() > 0 && fresh.first() < first.number();
     }
 
-    /** Returns whether the first so many ready items, or all if there are fewer, have records of their own. */
-    public boolean firstAreTracked(int count) {
-        return fresh.size() == 0 || tracked.readyCountBelow(fresh.first()) >= count;
-    }
-
-    /**
-     * Takes the first ready item away for good.
-     *
-     * @throws IllegalStateException if there is none
-     */
-    public Body pop() {
-        popped++;
-        if (firstIsFresh()) {
-            totals.add(-1);
-            totals.countPopped();
-            long before = fresh.bytes();
-            Body content = fresh.removeFirst();
-            totals.countUnsent(before - fresh.bytes() - content.length());
-            return content;
-        }
-        StoredItem first = tracked.firstReady();
-        delete(first);
-        totals.countPopped();
-        totals.countUnsent(first.extras().attributeBytes());
-        return first.content();
-    }
-
-    /** The first ready item with its record, left where it is. */
+    @Override
     public StoredItem firstReady() {
         return firstIsFresh() ? fresh.firstInHeap().firstItem() : tracked.firstReady();
     }
 
-    /** The body of the first ready item, left where it is. */
+    @Override
     public Body top() {
         return firstIsFresh()
                 ? fresh.firstInHeap().firstContent()
                 : tracked.firstReady().content();
     }
 
-    /** Returns a copy from which items can be popped to look at them. It has totals of its own. */
-    public Queue scratchCopy() {
-        return new Queue(
-                id, label, options, new Totals(), new Content(fresh.copy(), tracked.copy(), keys), pushed, popped);
-    }
-
-    /**
-     * Since when an item has been ready; the largest number if there is none, or nobody knows. The first one may have come back
-     * just now, before others that have waited for long; of those that came back, no other is looked at.
-     */
-    public long readySinceNanos() {
-        StoredItem cameBack = tracked.firstReady();
-        return Math.min(
-                Math.min(fresh.firstSinceNanos(), tracked.heldBackSinceNanos()),
-                cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
+    @Override
+    public boolean firstAreInts(long count, int mostSteps) {
+        if (count == 1) {
+            return top().isInt();
+        }
+        Queue look = copyIn(new QueueContext(context.store));
+        look.endSearch();
+        int steps = 0;
+        for (long i = 0; i < count && NextItem.exists(look) && look.firstIsInHeap(); i++) {
+            if (!look.pop(0).isInt()) {
+                return false;
+            }
+            while (steps++ < mostSteps && NextItem.isBehindHead(look)) {
+                look.setHeadAside();
+            }
+        }
+        return true;
     }
 
     /** The items that are here have an age from now on, if they had none. */
@@ -310,6 +319,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
 
     // ---- groups and pace
 
+    @Override
     public Groups groups() {
         return tracked.groups();
     }
@@ -321,7 +331,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
             fresh.removeCold(part);
             tracked.addPart(part);
         } else {
-            FreshItems head = fresh.firstInHeap();
+            FreshItemsView head = fresh.firstInHeap();
             StoredItem item = new ItemPack.Entry(head.firstItem(), head.firstTime(), 0).tracked();
             fresh.removeFirst();
             tracked.addReady(item);
@@ -331,11 +341,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         countGroups();
     }
 
+    @Override
     public long setAsideBytes() {
         return setAsideBytes;
     }
 
-    /** Returns a bound on how many items the search that is going on has set aside one by one. */
+    @Override
     public int mostSetAside() {
         return (int) (Math.min(setAsideBytes, NextItem.LONG_SEARCH_BYTES) / SET_ASIDE_RECORD_BYTES);
     }
@@ -349,28 +360,21 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         setAsideBytes = bytes;
     }
 
+    /** For a queue that was read from a snapshot. */
+    public void restorePartOfGroup(ColdPart part) {
+        tracked.addPart(part);
+    }
+
     /** Brings its part of the totals of groups up to date. */
     void countGroups() {
         int waiting = tracked.waitingCount();
         long referenceBytes = groups().referenceBytes();
-        totals.addOfGroups((long) waiting - countedWaiting, referenceBytes - countedReferenceBytes);
+        context.totals.addOfGroups((long) waiting - countedWaiting, referenceBytes - countedReferenceBytes);
         countedWaiting = waiting;
         countedReferenceBytes = referenceBytes;
     }
 
-    /** Returns whether a change of it can concern {@link Heads}. */
-    boolean needsHeads() {
-        return wasRestricted || setAsideBytes > 0 || isRestricted();
-    }
-
-    void headsAreDone() {
-        wasRestricted = isRestricted();
-    }
-
-    private boolean isRestricted() {
-        return !groups().isEmpty() || settings.rate().limits() || settings.maxLeased() > 0;
-    }
-
+    @Override
     public Pace pace() {
         return pace;
     }
@@ -379,58 +383,75 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         pace = next;
     }
 
-    /** Must be called for each item that a take or a pop gets. */
-    public void countDelivery(long stampNanos) {
+    // ---- single items; each is passed as it is here
+
+    /** Delivers a ready item under a lease, which counts towards the queue's rate. */
+    public void lease(StoredItem item, StoredItem leased, long stampNanos) {
+        holdUntilDue(item, leased);
         pace = pace.delivered(settings.rate(), stampNanos);
     }
 
-    // ---- single items; each is passed as it is here
-
-    public TrackedItems tracked() {
-        return tracked;
-    }
-
-    public ItemId idOf(StoredItem item) {
-        return item.extras().id() == null
-                ? ids.of(id, item.number())
-                : item.extras().id();
-    }
-
-    /** Returns the item with this id, or null; also if it is in a part on disk. */
-    public StoredItem find(ItemId wanted) {
-        StoredItem item = tracked.getMoved(wanted);
-        item = item == null ? fresh.getMoved(wanted) : item;
-        if (item == null && wanted.queueId() == id && wanted.number() < pushed) {
-            item = tracked.get(wanted.number());
-            item = item == null ? fresh.get(wanted.number()) : item;
-        }
-        return item != null && idOf(item).equals(wanted) ? item : null;
-    }
-
-    /** The item was worked on, or moved away. */
-    public void settle(StoredItem item) {
-        popped++;
-        totals.countPopped();
-        delete(item);
-    }
-
-    /** Throws the item away; it does not count as popped. */
-    public void delete(StoredItem item) {
-        remove(item);
-        totals.add(-1);
-    }
-
-    public void setReady(StoredItem before, StoredItem after) {
-        remove(before);
-        tracked.addReady(after);
-    }
-
-    public void setUnready(StoredItem before, StoredItem after) {
-        remove(before);
+    /** Keeps an item from consumers until the time in its new record: that of an extended lease, or of a delay. */
+    public void holdUntilDue(StoredItem item, StoredItem after) {
+        unlink(item);
         tracked.addUnready(after);
     }
 
-    private void remove(StoredItem item) {
+    /** Makes an item ready with a new record, at its old place in the order. */
+    public void makeReady(StoredItem item, StoredItem after) {
+        unlink(item);
+        tracked.addReady(after);
+    }
+
+    // ---- departures
+
+    /** Delivers the first ready item, which must be in the heap, without a lease. Returns its body, and makes no record. */
+    public Body pop(long stampNanos) {
+        pace = pace.delivered(settings.rate(), stampNanos);
+        if (firstIsFresh()) {
+            long before = fresh.bytes();
+            Body content = fresh.removeFirst();
+            depart(Departure.POPPED, 1);
+            context.totals.countUnsent(before - fresh.bytes() - content.length());
+            return content;
+        }
+        StoredItem first = firstReady();
+        remove(first, Departure.POPPED);
+        context.totals.countUnsent(first.extras().attributeBytes());
+        return first.content();
+    }
+
+    /** Removes an item whose record is in the heap. */
+    public void remove(StoredItem item, Departure cause) {
+        unlink(item);
+        depart(cause, 1);
+    }
+
+    /** Removes the items of one of {@link #parts}, without reading its chunk. */
+    public void remove(ColdPart part, Departure cause) {
+        unlink(part);
+        depart(cause, part.size());
+    }
+
+    /** Removes all items, also those on disk, in constant time. Returns how many they were. */
+    public long removeAll(Departure cause) {
+        long count = itemCount();
+        fresh = new FreshList(new FreshItems(context.store.newList(), pushed));
+        tracked = new TrackedItems();
+        sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
+        endSearch();
+        countGroups();
+        depart(cause, count);
+        return count;
+    }
+
+    /** Every item that leaves the queue passes here exactly once, in whichever form it was stored. */
+    private void depart(Departure cause, long count) {
+        popped += cause.countsAsPopped() ? count : 0;
+        context.totals.depart(cause, count);
+    }
+
+    private void unlink(StoredItem item) {
         if (item.deliveries() > 0 || tracked.get(item.number()) != null) {
             tracked.remove(item);
         } else {
@@ -439,19 +460,28 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         }
     }
 
+    /** Takes one of {@link #parts} out of its collection. Its items depart, or are added again in another form. */
+    void unlink(ColdPart part) {
+        if (groups().parts().containsKey(part.first())) {
+            tracked.removePart(part);
+        } else {
+            fresh.removeCold(part);
+        }
+    }
+
     /** Frees the bodies of deleted items if that pays. Not in a transaction, which would keep the old ones meanwhile. */
-    public void compact(ItemStore store) {
-        fresh.tail().compact(store, pushed);
+    public void compact() {
+        fresh.tail().compact(context.store, pushed);
     }
 
     // ---- all
 
-    /** Ready or not. */
+    @Override
     public long itemCount() {
         return fresh.size() + tracked.size() + groups().partItems();
     }
 
-    /** Sum of the lengths of all items. */
+    @Override
     public long bytes() {
         return fresh.bytes() + tracked.bytes() + groups().partBytes();
     }
@@ -471,70 +501,41 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
                 + keys.heldBytes();
     }
 
-    /** The part of {@link #heldBytes} that could go to disk. */
+    @Override
     public long movableBytes() {
         return fresh.movableBytes() + tracked.movableBytes() + tracked.waitingBytes();
     }
 
-    /** Returns the parts on disk of its list and of its groups. */
-    public Stream<ColdPart> parts() {
-        return Stream.concat(fresh.cold().values().stream(), groups().parts().values().stream());
-    }
-
-    /** Removes one of {@link #parts}. */
-    public void removePart(ColdPart part) {
-        if (groups().parts().containsKey(part.first())) {
-            tracked.removePart(part);
-        } else {
-            fresh.removeCold(part);
-        }
-    }
-
     /** Adds its part to the totals, after it was read from a snapshot. */
     void joinTotals() {
-        totals.add(itemCount());
+        context.totals.restore(itemCount());
         countGroups();
-        headsAreDone();
-        fresh.forEachLength(totals::noteLength);
-        groups().parts().values().forEach(part -> totals.noteLength(part.longestBytes()));
-        tracked.all().forEach(item -> totals.noteLength(item.body().length()));
+        fresh.forEachLength(context.totals::noteLength);
+        groups().parts().values().forEach(part -> context.totals.noteLength(part.longestBytes()));
+        tracked.all().forEach(item -> context.totals.noteLength(item.body().length()));
     }
 
-    /** Removes its part of the totals; nothing may be done to the queue afterwards. */
-    void leaveTotals() {
-        totals.add(-itemCount());
-        totals.addOfGroups(-countedWaiting, -countedReferenceBytes);
-    }
-
-    /** The queue without items. */
-    public Queue purged(BodyList empty) {
-        leaveTotals();
-        Queue purged = with(new Content(new FreshList(new FreshItems(empty, pushed)), new TrackedItems(), keys.copy()));
-        purged.sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
-        purged.setAsideBytes = 0;
-        purged.countedWaiting = 0;
-        purged.countedReferenceBytes = 0;
-        return purged;
-    }
-
-    /** Items ever pushed. */
+    @Override
     public long pushed() {
         return pushed;
     }
 
-    /** Items ever popped, acknowledged or moved away; those purged or deleted are not among them. */
+    @Override
     public long popped() {
         return popped;
     }
 
+    @Override
     public int id() {
         return id;
     }
 
+    @Override
     public Label label() {
         return label;
     }
 
+    @Override
     public QueueOptions options() {
         return options;
     }
@@ -543,6 +544,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         options = newOptions;
     }
 
+    @Override
     public QueueSettings settings() {
         return settings;
     }
@@ -551,6 +553,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         settings = newSettings.equals(QueueSettings.DEFAULT) ? QueueSettings.DEFAULT : newSettings;
     }
 
+    @Override
     public SqsQueue sqs() {
         return sqs;
     }
@@ -559,6 +562,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         sqs = next;
     }
 
+    @Override
     public ItemIds ids() {
         return ids;
     }
@@ -568,16 +572,28 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> {
         ids = stored;
     }
 
-    /** Where items go that were given out too often. */
-    public Optional<Label> deadLetters() {
-        return options.deadLettersOf(label);
-    }
-
-    public PushKeys keys() {
+    @Override
+    public PushKeysView keys() {
         return keys;
     }
 
-    public FreshList fresh() {
+    @Override
+    public FreshListView fresh() {
         return fresh;
+    }
+
+    @Override
+    public TrackedItemsView tracked() {
+        return tracked;
+    }
+
+    /** For {@code Spills}, which changes the form of items and neither adds nor removes one. */
+    FreshList freshToPage() {
+        return fresh;
+    }
+
+    /** As {@link #freshToPage}. */
+    TrackedItems trackedToPage() {
+        return tracked;
     }
 }

@@ -1,9 +1,10 @@
 package org.ftqueue.statemachine.queue.state;
 
-import java.util.Arrays;
+import java.util.Collections;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ftqueue.api.Label;
@@ -15,42 +16,35 @@ import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /** All queues, by id and by label, and the limits on them. Can return to an earlier state. */
 public final class QueueTable {
     private final CopyOnWriteTable<Integer, Queue> queues =
             new CopyOnWriteTable<>(Queue::heldBytes, Queue::movableBytes);
-    private final Totals totals = new Totals();
-    private final TimeOfDay timeOfDay = new TimeOfDay();
-    private final IdEra idEra = new IdEra();
+    private final QueueContext context;
     private final Wants wants = new Wants();
-    private final ItemStore store;
-
     /** Of {@link #queues}. */
     private TreePMap<Label, Integer> ids = TreePMap.empty();
 
     private int lastId;
     private long lastChunkNumber;
-    private Level level = Level.FIRST;
     private QueueLimits limits = QueueLimits.DEFAULT;
 
     /** Queues that were handed out to be changed during {@link #allOrNothing}. */
     private final TreeSet<Integer> changed = new TreeSet<>();
 
+    private final Totals savedTotals = new Totals();
     private boolean noteChanges;
 
-    /** The ids of the queues that were handed out to be changed since {@link #forgetWritten}; some may be there twice. */
-    private int[] written = new int[8];
-
-    private int writtenCount;
+    private final WrittenQueues written = new WrittenQueues();
 
     /** A state to return to. */
     private record Savepoint(
             TreePMap<Integer, Queue> queues,
             TreePMap<Label, Integer> ids,
             int lastId,
-            Totals totals,
             long heldBytes,
             long movableBytes) {}
 
@@ -58,52 +52,57 @@ public final class QueueTable {
     public record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra, long lastChunkNumber) {}
 
     public QueueTable(ItemStore store) {
-        this.store = store;
+        this.context = new QueueContext(store);
     }
 
     // ---- lookup
 
-    /** The queue to look at, or null. It must not be changed. */
-    public Queue read(QueueRef ref) {
+    /** The queue to look at, or null. */
+    public QueueView read(QueueRef ref) {
         Integer id = id(ref);
         return id == null ? null : queues.read(id);
     }
 
-    /** The queue to look at, or null. It must not be changed. */
-    public Queue read(int id) {
+    /** The queue to look at, or null. */
+    public QueueView read(int id) {
         return queues.read(id);
     }
 
-    /** The queue to change, or null. */
+    /** Returns the queue to change, or null. */
     public Queue write(QueueRef ref) {
         Integer id = id(ref);
-        return id == null ? null : write(id);
+        return id == null ? null : writeById(id);
     }
 
-    /** The queue to change, or null. */
+    /** Returns a queue that still exists, to change it. The view must no longer be used: it may show an earlier copy. */
+    public Queue write(QueueView queue) {
+        return write(queue.id());
+    }
+
+    /** Returns the queue with this id, which must exist, to change it. */
     public Queue write(int id) {
-        if (noteChanges) {
-            changed.add(id);
-        }
-        if (writtenCount == 0 || written[writtenCount - 1] != id) {
-            written = writtenCount == written.length ? Arrays.copyOf(written, 2 * writtenCount) : written;
-            written[writtenCount++] = id;
-        }
-        return queues.write(id);
+        return Objects.requireNonNull(writeById(id));
     }
 
-    /** Passes the queues that were handed out to be changed, to be changed further. */
-    void forEachWritten(Consumer<Queue> action) {
-        for (int i = 0; i < writtenCount; i++) {
-            Queue queue = queues.write(written[i]);
-            if (queue != null) {
-                action.accept(queue);
+    private @Nullable Queue writeById(Integer id) {
+        Queue queue = queues.write(id);
+        if (queue != null) {
+            written.add(id);
+            if (noteChanges) {
+                changed.add(id);
             }
         }
+        return queue;
     }
 
-    void forgetWritten() {
-        writtenCount = 0;
+    WrittenQueues written() {
+        return written;
+    }
+
+    /** Returns one of {@link #written()} to change it further; null if it was destroyed. */
+    @Nullable
+    Queue writeAgain(Integer id) {
+        return queues.write(id);
     }
 
     private Integer id(QueueRef ref) {
@@ -115,9 +114,14 @@ public final class QueueTable {
         return ids;
     }
 
-    /** Makes the queues that {@link #read} returns from now until the next change immutable, so that any thread may keep them. */
-    public TreePMap<Integer, Queue> freeze() {
-        return queues.freeze();
+    /** Returns all queues by id. They never change, nor does a view that is read before the next write: any thread may keep them. */
+    public NavigableMap<Integer, QueueView> freeze() {
+        return Collections.unmodifiableNavigableMap(queues.freeze());
+    }
+
+    /** Returns what a queue that is read from a snapshot shares with the others. */
+    public QueueContext context() {
+        return context;
     }
 
     public int size() {
@@ -125,15 +129,15 @@ public final class QueueTable {
     }
 
     public Totals totals() {
-        return totals;
+        return context.totals;
     }
 
     public TimeOfDay timeOfDay() {
-        return timeOfDay;
+        return context.timeOfDay;
     }
 
     public IdEra idEra() {
-        return idEra;
+        return context.idEra;
     }
 
     public QueueLimits limits() {
@@ -141,12 +145,12 @@ public final class QueueTable {
     }
 
     public Level level() {
-        return level;
+        return context.level;
     }
 
     /** Whether the cluster is at this level or above. */
     public boolean isAt(Level least) {
-        return level.isAtLeast(least);
+        return context.level.isAtLeast(least);
     }
 
     /** Bytes of heap that all queues take. */
@@ -175,7 +179,7 @@ public final class QueueTable {
     }
 
     public void setLevel(Level newLevel) {
-        level = newLevel;
+        context.level = newLevel;
     }
 
     public void setLimits(QueueLimits newLimits) {
@@ -187,39 +191,24 @@ public final class QueueTable {
         if (queues.size() >= limits.maxQueues() || lastId == Integer.MAX_VALUE) {
             return Optional.empty();
         }
-        Queue queue = new Queue(++lastId, label, options, totals, store.newList());
+        Queue queue = new Queue(++lastId, label, options, context);
         queues.put(queue.id(), queue);
         ids = ids.plus(label, queue.id());
+        written.addCreated(queue.id());
         return Optional.of(queue);
     }
 
-    public void remove(Queue queue) {
-        queue.leaveTotals();
+    /** Removes a queue with its items. */
+    public void destroy(QueueView queue) {
+        write(queue).removeAll(Departure.DESTROYED);
         queues.remove(queue.id());
         ids = ids.minus(queue.label());
-    }
-
-    /** Throws all items away. */
-    public void purge(Queue queue) {
-        queues.put(queue.id(), queue.purged(store.newList()));
-    }
-
-    /** Frees the bodies of a queue's deleted items if that pays. */
-    public void compact(int id) {
-        write(id).compact(store);
-    }
-
-    /** Must be called before ready items are added to a queue. */
-    public void noteArrival(Queue queue, long stampNanos) {
-        if (isAt(Level.SECOND)) {
-            queue.noteTime(stampNanos, timeOfDay.millis());
-        }
     }
 
     /** Gives an age to items that came before ages were noted. */
     public void noteAges(long stampNanos) {
         for (Queue queue : queues.values()) {
-            write(queue.id()).noteAge(stampNanos);
+            write(queue).noteAge(stampNanos);
         }
     }
 
@@ -228,10 +217,10 @@ public final class QueueTable {
      * from later ones, whose numbers the old cluster has used too.
      */
     public void beginIds() {
-        idEra.renewIfRestored();
-        if (idEra.tag() != 0) {
+        context.idEra.renewIfRestored();
+        if (context.idEra.tag() != 0) {
             for (Queue queue : queues.values()) {
-                write(queue.id()).restoreIds(ItemIds.FIRST.from(0, idEra.tag()));
+                write(queue).restoreIds(ItemIds.FIRST.from(0, context.idEra.tag()));
             }
         }
     }
@@ -242,8 +231,8 @@ public final class QueueTable {
     public <R> R allOrNothing(Predicate<R> rejected, Supplier<R> change) {
         changed.clear();
         noteChanges = true;
-        Savepoint savepoint =
-                new Savepoint(queues.freeze(), ids, lastId, totals.copy(), queues.heldBytes(), queues.movableBytes());
+        savedTotals.set(context.totals);
+        Savepoint savepoint = new Savepoint(queues.freeze(), ids, lastId, queues.heldBytes(), queues.movableBytes());
         R result = change.get();
         noteChanges = false;
         if (rejected.test(result)) {
@@ -256,7 +245,7 @@ public final class QueueTable {
         queues.returnTo(savepoint.queues(), savepoint.heldBytes(), savepoint.movableBytes());
         ids = savepoint.ids();
         lastId = savepoint.lastId();
-        totals.set(savepoint.totals());
+        context.totals.set(savedTotals);
         for (int id : changed) {
             Queue queue = queues.read(id);
             if (queue != null) {
@@ -267,29 +256,29 @@ public final class QueueTable {
 
     // ---- snapshots
 
-    public void clear() {
+    void clear() {
         queues.clear();
-        forgetWritten();
+        written.clear();
         ids = TreePMap.empty();
-        totals.clear();
+        context.totals.clear();
     }
 
     /** Adds a queue that was read from a snapshot. */
-    public void restore(Queue queue) {
+    void restore(Queue queue) {
         queues.put(queue.id(), queue);
         ids = ids.plus(queue.label(), queue.id());
         queue.joinTotals();
     }
 
     public Header header() {
-        return new Header(limits, lastId, timeOfDay.millis(), idEra.freeze(), lastChunkNumber);
+        return new Header(limits, lastId, context.timeOfDay.millis(), context.idEra.freeze(), lastChunkNumber);
     }
 
     public void restore(Header header) {
         limits = header.limits();
         lastId = header.lastId();
         lastChunkNumber = header.lastChunkNumber();
-        timeOfDay.restore(header.dayMillis());
-        idEra.restore(header.idEra());
+        context.timeOfDay.restore(header.dayMillis());
+        context.idEra.restore(header.idEra());
     }
 }

@@ -5,8 +5,9 @@ import java.util.Map;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.items.ColdPart;
-import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class ReadyOnDisk {
     private ReadyOnDisk() {}
 
     /** Returns the number of the first ready item whose body is on disk, or {@link FreshList#NONE}. */
-    public static long firstNumber(Queue queue) {
+    public static long firstNumber(QueueView queue) {
         ColdPart part = queue.fresh().firstCold();
         return Math.min(
                 Math.min(
@@ -27,12 +28,12 @@ public final class ReadyOnDisk {
     }
 
     /** Returns the part that begins with that item; null if that item is tracked, or there is none. */
-    public static @Nullable ColdPart firstPart(Queue queue) {
+    public static @Nullable ColdPart firstPart(QueueView queue) {
         return partAt(queue, firstNumber(queue));
     }
 
     /** Returns the part of the list or of a group that begins with this number, or null. */
-    public static @Nullable ColdPart partAt(Queue queue, long first) {
+    public static @Nullable ColdPart partAt(QueueView queue, long first) {
         Map.Entry<Long, ColdPart> ofList = queue.fresh().cold().ceilingEntry(first);
         return ofList != null && ofList.getValue().first() == first
                 ? ofList.getValue()
@@ -40,7 +41,7 @@ public final class ReadyOnDisk {
     }
 
     /** Returns the chunk of that item, or null. */
-    static @Nullable ChunkName firstChunk(Queue queue) {
+    static @Nullable ChunkName firstChunk(QueueView queue) {
         StoredItem tracked = queue.tracked().get(firstNumber(queue));
         if (tracked != null) {
             return ((ColdBody) tracked.body()).chunk();
@@ -50,20 +51,20 @@ public final class ReadyOnDisk {
     }
 
     /** Returns whether the leader has found no good copy of that chunk. */
-    public static boolean isMissing(Queue queue) {
+    public static boolean isMissing(QueueView queue) {
         ChunkName missing = queue.missingChunk();
         return missing != null && missing.equals(firstChunk(queue));
     }
 
     /** Returns one line about a queue for which {@link #isMissing} holds. Replicas compare it. */
-    public static String describeMissing(Queue queue) {
+    public static String describeMissing(QueueView queue) {
         return "queue '" + queue.label() + "' is stalled: no node that answers has a valid copy of chunk "
                 + queue.missingChunk()
                 + ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
     }
 
     /** Returns by how many the ready items before that item are fewer than this; 0 if they fill a reply. */
-    public static long lacking(Queue queue, int count) {
+    public static long lacking(QueueView queue, int count) {
         Sum sum = before(queue, count, QueueCommand.MAX_BATCH_BYTES);
         return sum.isEnough() ? 0 : count - sum.items;
     }
@@ -73,18 +74,19 @@ public final class ReadyOnDisk {
      *
      * @return {@code enoughBytes} or more if there are so many, or {@code enoughItems}
      */
-    public static long bytesBefore(Queue queue, long enoughItems, long enoughBytes) {
+    public static long bytesBefore(QueueView queue, long enoughItems, long enoughBytes) {
         Sum sum = before(queue, enoughItems, enoughBytes);
         return sum.isEnough() ? Math.max(sum.bytes, enoughBytes) : sum.bytes + sum.extrasBytes;
     }
 
-    private static Sum before(Queue queue, long enoughItems, long enoughBytes) {
+    private static Sum before(QueueView queue, long enoughItems, long enoughBytes) {
         Sum sum = new Sum(firstNumber(queue), enoughItems, enoughBytes);
-        FreshList list = queue.fresh();
-        Iterator<Map.Entry<Long, FreshItems>> parts = list.loaded().entrySet().iterator();
+        FreshListView list = queue.fresh();
+        Iterator<? extends Map.Entry<Long, ? extends FreshItemsView>> parts =
+                list.loaded().entrySet().iterator();
         boolean reachesTail = list.cold().isEmpty();
         while (parts.hasNext() && !sum.isEnough()) {
-            Map.Entry<Long, FreshItems> part = parts.next();
+            Map.Entry<Long, ? extends FreshItemsView> part = parts.next();
             if (!sum.add(part.getKey(), part.getValue())) {
                 reachesTail = false;
                 break;
@@ -119,7 +121,7 @@ public final class ReadyOnDisk {
         }
 
         /** Returns whether all of the part is below the number. */
-        boolean add(long key, FreshItems part) {
+        boolean add(long key, FreshItemsView part) {
             if (key < end) {
                 items += part.size();
                 bytes += part.bytes();

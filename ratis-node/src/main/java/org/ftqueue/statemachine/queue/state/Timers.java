@@ -1,76 +1,71 @@
 package org.ftqueue.statemachine.queue.state;
 
-import java.util.List;
+import java.util.Arrays;
+import org.ftqueue.api.Level;
 import org.ftqueue.statemachine.queue.items.Deadline;
-import org.ftqueue.statemachine.queue.items.TimeOfDay;
 
-/** Knows for each clock in which queue an item is due next. It is derived from the queues. */
-public final class Timers {
-    private final Schedule unready;
-    private final Schedule byTimeOfDay;
-    private final Schedule expiring;
-    private final Schedule paced;
-    private final Schedule sqs;
-    private final TimeOfDay timeOfDay;
+/** Knows for each {@link Timer} in which queue something is due next. It is derived from the queues. */
+final class Timers {
+    private final QueueTable queues;
+    private final TimerIndex[] indexes;
 
-    public Timers(QueueTable queues) {
-        unready = new Schedule(queues, queue -> queue.tracked().nextReadyNanos());
-        byTimeOfDay = new Schedule(queues, queue -> queue.tracked().nextTimeOfDayNanos());
-        expiring = new Schedule(queues, queue -> queue.tracked().nextExpiryNanos());
-        paced = new Schedule(queues, queue -> queue.pace().wakeAtNanos());
-        sqs = new Schedule(queues, queue -> queue.sqs().dueNanos());
-        timeOfDay = queues.timeOfDay();
+    /** No key expires later than this. */
+    private long lastKeyEndNanos;
+
+    Timers(QueueTable queues) {
+        this.queues = queues;
+        this.indexes = Arrays.stream(Timer.values())
+                .map(timer -> new TimerIndex(queues, timer))
+                .toArray(TimerIndex[]::new);
     }
 
-    /** Leases and delays, in replicated time. */
-    public Schedule unready() {
-        return unready;
+    TimerIndex of(Timer timer) {
+        return indexes[timer.ordinal()];
     }
 
-    /** Pushes for a time of day, in nanoseconds since 1970. */
-    public Schedule byTimeOfDay() {
-        return byTimeOfDay;
+    /** Notes all times of a queue. */
+    void note(Integer id, Queue queue) {
+        if (Timer.anyCanBeDue(queue)) {
+            for (TimerIndex index : indexes) {
+                index.note(id, queue);
+            }
+            lastKeyEndNanos = Math.max(lastKeyEndNanos, queue.keys().lastEndNanos());
+        }
     }
 
-    /** Times to live, in replicated time. */
-    public Schedule expiring() {
-        return expiring;
+    void remove(int queueId) {
+        for (TimerIndex index : indexes) {
+            index.remove(queueId);
+        }
     }
 
-    /** Rates that allow a delivery again, in replicated time. */
-    Schedule paced() {
-        return paced;
-    }
-
-    /** Steps of move tasks and of retention, in replicated time. */
-    public Schedule sqs() {
-        return sqs;
-    }
-
-    public List<Schedule> all() {
-        return List.of(unready, byTimeOfDay, expiring, paced, sqs);
-    }
-
-    /** Must be called after a queue got a tracked item, or one of its items changed its state. */
-    public void note(Queue queue) {
-        unready.note(queue);
-        byTimeOfDay.note(queue);
-        expiring.note(queue);
+    void clear() {
+        for (TimerIndex index : indexes) {
+            index.clear();
+        }
     }
 
     /** Returns the replicated time at which an item is due next if both clocks go on alike, or {@link Deadline#NEVER}. */
-    public long nextNanos(long nowNanos) {
-        long dayNanos = byTimeOfDay.nextNanos();
+    long nextNanos(long nowNanos) {
+        long dayNanos = of(Timer.TIME_OF_DAY).nextNanos();
         long next = Math.min(
-                Math.min(unready.nextNanos(), expiring.nextNanos()), Math.min(paced.nextNanos(), sqs.nextNanos()));
-        return dayNanos == Deadline.NEVER ? next : Math.min(next, nowNanos + (dayNanos - timeOfDay.nanos()));
+                Math.min(of(Timer.UNREADY).nextNanos(), of(Timer.EXPIRY).nextNanos()),
+                Math.min(of(Timer.PACE).nextNanos(), of(Timer.SQS).nextNanos()));
+        return dayNanos == Deadline.NEVER
+                ? next
+                : Math.min(next, nowNanos + (dayNanos - queues.timeOfDay().nanos()));
     }
 
-    public long heldBytes() {
-        return unready.heldBytes()
-                + byTimeOfDay.heldBytes()
-                + expiring.heldBytes()
-                + paced.heldBytes()
-                + sqs.heldBytes();
+    /** Returns whether a key has yet to expire, or to be removed. Below level 3, time removes none. */
+    boolean keysNeedTime(long nowNanos) {
+        return of(Timer.KEY).nextNanos() != Deadline.NEVER && (queues.isAt(Level.THIRD) || lastKeyEndNanos > nowNanos);
+    }
+
+    long heldBytes() {
+        long bytes = 0;
+        for (TimerIndex index : indexes) {
+            bytes += index.heldBytes();
+        }
+        return bytes;
     }
 }

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.Arrays;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 
@@ -13,7 +14,7 @@ public final class Totals {
     /** These two count what happened since {@link #countAnew}, and are no part of the state. */
     private long pushed;
 
-    private long popped;
+    private final long[] departed = new long[Departure.values().length];
 
     /** No part of the state either; only differences matter. */
     private long unsentBytes;
@@ -46,9 +47,9 @@ public final class Totals {
         return unsentBytes;
     }
 
-    public void add(long addedItems) {
-        items += addedItems;
-        longestBytes = items == 0 ? 0 : longestBytes;
+    /** Adds the items of a queue from a snapshot. */
+    void restore(long count) {
+        items += count;
     }
 
     public void pushed(int count) {
@@ -65,14 +66,20 @@ public final class Totals {
         return longestBytes;
     }
 
-    /** Counts an item that leaves as popped, acknowledged or moved away. */
-    void countPopped() {
-        popped++;
+    void depart(Departure cause, long count) {
+        items -= count;
+        longestBytes = items == 0 ? 0 : longestBytes;
+        departed[cause.ordinal()] += count;
+    }
+
+    /** Returns how many items have left their queues for this cause. */
+    public long departed(Departure cause) {
+        return departed[cause.ordinal()];
     }
 
     public void countAnew() {
         pushed = 0;
-        popped = 0;
+        Arrays.fill(departed, 0);
     }
 
     /** Items pushed to any queue, also to one that is gone. */
@@ -82,17 +89,14 @@ public final class Totals {
 
     /** Items popped, acknowledged or moved away. */
     public long popped() {
-        return popped;
+        return Arrays.stream(Departure.values())
+                .filter(Departure::countsAsPopped)
+                .mapToLong(this::departed)
+                .sum();
     }
 
     public long items() {
         return items;
-    }
-
-    public Totals copy() {
-        Totals copy = new Totals();
-        copy.set(this);
-        return copy;
     }
 
     public void set(Totals other) {
@@ -101,7 +105,7 @@ public final class Totals {
         referenceBytes = other.referenceBytes;
         longestBytes = other.longestBytes;
         pushed = other.pushed;
-        popped = other.popped;
+        System.arraycopy(other.departed, 0, departed, 0, departed.length);
     }
 
     /** Nothing is held any more; what happened has happened. */

@@ -24,7 +24,7 @@ public final class Wants {
     private final List<Backlog.Want> named = new ArrayList<>();
 
     /** Returns whether an operation on so many of the first ready items must wait; it ends at the first one that is on disk. */
-    public boolean needFirst(Queue queue, int count) {
+    public boolean needFirst(QueueView queue, int count) {
         if (!queue.hasReadyOnDisk()) {
             return false;
         }
@@ -39,12 +39,12 @@ public final class Wants {
     }
 
     /** Asks for the first ready item, which is on disk, for a move task or for retention. */
-    public void needForTask(Queue queue) {
+    public void needForTask(QueueView queue) {
         note(queue, Backlog.Want.OF_TASK);
     }
 
     /** Must be called for each item that is leased, so that the next one of its group is loaded meanwhile. */
-    public void leased(Queue queue, StoredItem item) {
+    public void leased(QueueView queue, StoredItem item) {
         Label group = item.extras().group();
         if (group != null
                 && queue.groups().groupsWithParts() > 0
@@ -53,14 +53,14 @@ public final class Wants {
         }
     }
 
-    private void note(Queue queue, int count) {
+    private void note(QueueView queue, int count) {
         if (heads.size() < MOST_QUEUES) {
             heads.merge(queue.id(), count, Math::max);
         }
     }
 
     /** Returns whether an item with one of these ids may be in a part on disk; the operation must wait then. */
-    public boolean needAny(Queue queue, List<ItemId> ids) {
+    public boolean needAny(QueueView queue, List<ItemId> ids) {
         if (ColdIds.partsWith(queue, ids).isEmpty()) {
             return false;
         }
@@ -71,7 +71,7 @@ public final class Wants {
     }
 
     /** Returns whether the body of one of these tracked items is on disk; the operation must wait then. */
-    public boolean needBodies(Queue queue, List<StoredItem> items) {
+    public boolean needBodies(QueueView queue, List<StoredItem> items) {
         List<ItemId> ids = items.stream()
                 .filter(item -> item.body() instanceof ColdBody)
                 .map(queue::idOf)

@@ -17,10 +17,11 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.ColdIds;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -68,7 +69,7 @@ public final class ColdReader {
     }
 
     /** Returns the item with this id, wherever it is in the queue, or null. */
-    public @Nullable StoredItem find(Queue queue, ItemId id) {
+    public @Nullable StoredItem find(QueueView queue, ItemId id) {
         for (ColdPart part : ColdIds.partsWith(queue, List.of(id)).values()) {
             for (ItemPack.Entry entry : itemsOf(part)) {
                 if (queue.idOf(entry.item()).equals(id)) {
@@ -80,7 +81,7 @@ public final class ColdReader {
     }
 
     /** Returns the ready items, the others or both, in their order from this number on. */
-    public Iterator<StoredItem> itemsFrom(Queue queue, long number, boolean ready, boolean unready) {
+    public Iterator<StoredItem> itemsFrom(QueueView queue, long number, boolean ready, boolean unready) {
         if (number >= queue.pushed()) {
             return Collections.emptyIterator();
         }
@@ -96,7 +97,7 @@ public final class ColdReader {
     }
 
     /** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
-    public Iterator<StoredItem> from(FreshList list, long number) {
+    public Iterator<StoredItem> from(FreshListView list, long number) {
         return new Iterator<>() {
             private Iterator<StoredItem> part = Collections.emptyIterator();
 

@@ -10,7 +10,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.ItemReply;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireWriter;
@@ -29,8 +29,8 @@ final class ItemListing {
     private final ItemStore store;
     private final ColdReader reader;
     private final Query.Items query;
-    private final Queue queue;
-    private final @Nullable Queue deadLetters;
+    private final QueueView queue;
+    private final @Nullable QueueView deadLetters;
     private final ItemReply reply;
     private final TextSearch search;
     private int examined;
@@ -40,8 +40,8 @@ final class ItemListing {
             ItemStore store,
             Chunks chunks,
             Query.Items query,
-            Queue queue,
-            @Nullable Queue deadLetters,
+            QueueView queue,
+            @Nullable QueueView deadLetters,
             ItemReply reply) {
         this.store = store;
         this.reader = new ColdReader(chunks, store);
@@ -75,7 +75,7 @@ final class ItemListing {
     }
 
     /** Adds items of one queue; returns where to go on in it, if the page ends before the queue does. */
-    private Optional<Cursor> list(Queue source, Optional<Cursor> from) {
+    private Optional<Cursor> list(QueueView source, Optional<Cursor> from) {
         long end = from.map(Cursor::end).orElse(source.pushed());
         Iterator<StoredItem> items = candidates(source, from.map(Cursor::number).orElse(0L));
         while (items.hasNext()) {
@@ -96,7 +96,7 @@ final class ItemListing {
         return Optional.empty();
     }
 
-    private Iterator<StoredItem> candidates(Queue source, long from) {
+    private Iterator<StoredItem> candidates(QueueView source, long from) {
         Optional<ItemId> id = query.filter().id();
         if (id.isPresent()) {
             StoredItem item = reader.find(source, id.get());
@@ -111,7 +111,7 @@ final class ItemListing {
     }
 
     /** Returns false if the item is wanted and does not fit. */
-    private boolean addIfWanted(Queue source, StoredItem item) {
+    private boolean addIfWanted(QueueView source, StoredItem item) {
         boolean dead = source.id() != queue.id();
         ItemState state = source.tracked().stateOf(item);
         ItemState shown = dead ? ItemState.DEAD : state;

@@ -16,8 +16,8 @@ import org.ftqueue.statemachine.queue.command.ItemReply;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -69,25 +69,25 @@ public final class Queries {
     }
 
     private Result id(Label label) {
-        Queue queue = queues.read(QueueRef.of(label));
+        QueueView queue = queues.read(QueueRef.of(label));
         return Result.number(queue == null ? -1 : queue.id());
     }
 
     private Result size(QueueRef ref) {
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         return queue == null ? Result.noSuchQueue(ref) : Result.number(queue.readyCount());
     }
 
     /** Is evaluated later, and so stays out of the digest: it has this node's rates, on which replicas do not agree. */
     private Result details(Handler.Call call, QueueRef ref, Function<QueueDetails, byte[]> encoding) {
         QueueListing listing = listing(call);
-        Queue queue = queues.read(ref);
+        QueueView queue = queues.read(ref);
         return queue == null ? Result.noSuchQueue(ref) : new Result.Later(() -> encoding.apply(listing.details(queue)));
     }
 
     private @Nullable String lacking(QueueAccess access, Query.Items list) {
-        Queue queue = queues.read(list.queue());
-        Queue dead = queue != null && list.filter().state().equals(Optional.of(ItemState.DEAD))
+        QueueView queue = queues.read(list.queue());
+        QueueView dead = queue != null && list.filter().state().equals(Optional.of(ItemState.DEAD))
                 ? deadLettersOf(queue)
                 : null;
         return QueueAccess.both(
@@ -97,12 +97,12 @@ public final class Queries {
 
     private Result items(Handler.Call call, Query.Items list) {
         queues.freeze();
-        Queue queue = queues.read(list.queue());
+        QueueView queue = queues.read(list.queue());
         if (queue == null) {
             return Result.noSuchQueue(list.queue());
         }
-        Queue dead = deadLettersOf(queue);
-        Queue visible = dead != null && call.caller().has(Right.READ, dead.label()) ? dead : null;
+        QueueView dead = deadLettersOf(queue);
+        QueueView visible = dead != null && call.caller().has(Right.READ, dead.label()) ? dead : null;
         long dayMillis = queues.timeOfDay().millis();
         return new Result.Scan(() -> new ItemListing(
                         store,
@@ -114,7 +114,7 @@ public final class Queries {
                 .page());
     }
 
-    private @Nullable Queue deadLettersOf(Queue queue) {
+    private @Nullable QueueView deadLettersOf(QueueView queue) {
         return DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
     }
 

@@ -2,7 +2,7 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.Arrays;
 import java.util.Collection;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 
 /** How many items each queue, and all of them, had seen at one moment. Immutable. */
 public final class QueueCounts {
@@ -14,14 +14,14 @@ public final class QueueCounts {
     private final long allPushed;
     private final long allPopped;
 
-    public QueueCounts(Collection<Queue> queues, long allPushed, long allPopped) {
+    public QueueCounts(Collection<QueueView> queues, long allPushed, long allPopped) {
         this.ids = new int[queues.size()];
         this.pushed = new long[ids.length];
         this.popped = new long[ids.length];
         this.allPushed = allPushed;
         this.allPopped = allPopped;
         int at = 0;
-        for (Queue queue : queues) {
+        for (QueueView queue : queues) {
             ids[at] = queue.id();
             pushed[at] = queue.pushed();
             popped[at] = queue.popped();

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
@@ -12,13 +13,13 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
-import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.pcollections.TreePMap;
 
 /** Lists queues of a frozen state, a page at a time. */
 public record QueueListing(
-        TreePMap<Integer, Queue> queues,
+        NavigableMap<Integer, QueueView> queues,
         TreePMap<Label, Integer> ids,
         long stampNanos,
         Traffic traffic,
@@ -43,7 +44,7 @@ public record QueueListing(
 
     private record Found<T>(List<T> rows, int lastId, boolean more) {}
 
-    private <T> Found<T> find(ListQueues list, Function<Queue, T> row) {
+    private <T> Found<T> find(ListQueues list, Function<QueueView, T> row) {
         Glob glob = new Glob(list.glob());
         List<T> rows = new ArrayList<>();
         int examined = 0;
@@ -52,7 +53,7 @@ public record QueueListing(
         if (list.afterId() == Integer.MAX_VALUE) {
             return new Found<>(rows, lastId, false);
         }
-        for (Queue queue : queues.tailMap(list.afterId() + 1).values()) {
+        for (QueueView queue : queues.tailMap(list.afterId() + 1).values()) {
             if (rows.size() == list.rows() || examined == MAX_EXAMINED) {
                 return new Found<>(rows, lastId, true);
             }
@@ -65,12 +66,12 @@ public record QueueListing(
         return new Found<>(rows, lastId, false);
     }
 
-    private static QueueSummary summary(Queue queue) {
+    private static QueueSummary summary(QueueView queue) {
         return new QueueSummary(
                 queue.id(), queue.label(), queue.readyCount(), queue.bytes(), queue.pushed(), queue.popped());
     }
 
-    QueueDetails details(Queue queue) {
+    QueueDetails details(QueueView queue) {
         return new QueueDetails(
                 summary(queue),
                 queue.tracked().leasedCount(),
@@ -83,7 +84,7 @@ public record QueueListing(
     }
 
     /** Items in its dead-letter queue. */
-    public long dead(Queue queue) {
+    public long dead(QueueView queue) {
         return queue.deadLetters()
                 .filter(label -> !label.equals(queue.label()))
                 .map(ids::get)
@@ -91,7 +92,7 @@ public record QueueListing(
                 .orElse(0L);
     }
 
-    /** @param sinceNanos as in {@link Queue#readySinceNanos} */
+    /** @param sinceNanos as in {@link QueueView#readySinceNanos} */
     long readyMillis(long sinceNanos) {
         return sinceNanos == Long.MAX_VALUE
                 ? 0

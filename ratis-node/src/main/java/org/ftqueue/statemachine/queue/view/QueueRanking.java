@@ -9,7 +9,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueTraffic;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 
 /**
  * Tells the queues apart that matter most: half of them for what they hold, half for how long an item has been ready. Passes over
@@ -34,16 +34,16 @@ public record QueueRanking(QueueListing listing, int most) {
             return new TreeSet<>(listing.queues().keySet());
         }
         TreeSet<Integer> chosen = new TreeSet<>();
-        addFirst(most - most / 2, Comparator.comparingLong(Queue::itemCount), chosen);
+        addFirst(most - most / 2, Comparator.comparingLong(QueueView::itemCount), chosen);
         addFirst(most / 2, Comparator.comparingLong(QueueRanking::sinceNanos).reversed(), chosen);
         return chosen;
     }
 
     /** Of equal queues the earlier ones, so that those that are shown stay the same while little happens. */
-    private void addFirst(int count, Comparator<Queue> order, TreeSet<Integer> chosen) {
-        PriorityQueue<Queue> kept = new PriorityQueue<>(
-                order.thenComparing(Comparator.comparingInt(Queue::id).reversed()));
-        for (Queue queue : listing.queues().values()) {
+    private void addFirst(int count, Comparator<QueueView> order, TreeSet<Integer> chosen) {
+        PriorityQueue<QueueView> kept = new PriorityQueue<>(
+                order.thenComparing(Comparator.comparingInt(QueueView::id).reversed()));
+        for (QueueView queue : listing.queues().values()) {
             kept.add(queue);
             if (kept.size() > count) {
                 kept.poll();
@@ -53,7 +53,7 @@ public record QueueRanking(QueueListing listing, int most) {
     }
 
     /** Dead letters wait for a person; for long, as a rule. */
-    private static long sinceNanos(Queue queue) {
+    private static long sinceNanos(QueueView queue) {
         boolean forDeadLetters = queue.options().deadLetters().equals(Optional.of(queue.label()));
         return forDeadLetters ? Long.MAX_VALUE : queue.readySinceNanos();
     }
@@ -65,7 +65,7 @@ public record QueueRanking(QueueListing listing, int most) {
         long delayed = 0;
         long dead = 0;
         long sinceNanos = Long.MAX_VALUE;
-        for (Queue queue : listing.queues().values()) {
+        for (QueueView queue : listing.queues().values()) {
             if (!chosen.contains(queue.id())) {
                 count++;
                 ready += queue.readyCount();

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
-import org.ftqueue.statemachine.queue.state.Queue;
+import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -36,7 +36,7 @@ public final class StaleTops {
     }
 
     /** Returns the body of the first ready item, which is on disk, without its attributes; null if it has not been read yet. */
-    public @Nullable Body of(Queue queue) {
+    public @Nullable Body of(QueueView queue) {
         Place place = new Place(queue.id(), ReadyOnDisk.firstNumber(queue));
         CompletableFuture<Body> read = reads.computeIfAbsent(place, absent -> read(queue, place.number()));
         if (read.isDone()) {
@@ -49,7 +49,7 @@ public final class StaleTops {
         return null;
     }
 
-    private CompletableFuture<Body> read(Queue queue, long number) {
+    private CompletableFuture<Body> read(QueueView queue, long number) {
         StoredItem tracked = queue.tracked().get(number);
         if (tracked != null) {
             ColdBody cold = (ColdBody) tracked.body();

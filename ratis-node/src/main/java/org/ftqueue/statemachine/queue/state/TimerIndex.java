@@ -3,7 +3,6 @@ package org.ftqueue.statemachine.queue.state;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.items.Deadline;
 
@@ -13,7 +12,7 @@ import org.ftqueue.statemachine.queue.items.Deadline;
  * <p>Invariant: the time noted for a queue is never later than its real one. So only a change that makes something due earlier
  * must be told. A time that is too early is corrected when it comes first, and has no effect on the state.
  */
-public final class Schedule {
+final class TimerIndex {
 
     /** Most steps for one log entry. The rest follows with the next entries. */
     static final int MAX_STEPS = 10_000;
@@ -21,7 +20,7 @@ public final class Schedule {
     private static final long BYTES_PER_QUEUE = 2 * HeapSize.TREE_NODE + 24 + HeapSize.WRAPPER;
 
     private final QueueTable queues;
-    private final ToLongFunction<Queue> dueNanos;
+    private final Timer timer;
     private final TreeSet<Due> byTime = new TreeSet<>();
     private final TreeMap<Integer, Due> byQueue = new TreeMap<>();
 
@@ -33,39 +32,40 @@ public final class Schedule {
         }
     }
 
-    /** Takes a function that returns when something in a queue is due next, or {@link Deadline#NEVER} */
-    public Schedule(QueueTable queues, ToLongFunction<Queue> dueNanos) {
+    TimerIndex(QueueTable queues, Timer timer) {
         this.queues = queues;
-        this.dueNanos = dueNanos;
+        this.timer = timer;
     }
 
-    /** Must be called after each change that can make something in the queue due earlier. */
-    public void note(Queue queue) {
-        long atNanos = dueNanos.applyAsLong(queue);
-        Due known = byQueue.get(queue.id());
-        if (atNanos < (known == null ? Deadline.NEVER : known.atNanos())) {
-            remove(queue.id());
-            Due due = new Due(atNanos, queue.id());
+    /** Notes the time of a queue if it is earlier than before. */
+    void note(Integer id, QueueView queue) {
+        long atNanos = timer.dueNanos(queue);
+        if (atNanos == Deadline.NEVER) {
+            return;
+        }
+        Due known = byQueue.get(id);
+        if (known == null || atNanos < known.atNanos()) {
+            remove(id);
+            Due due = new Due(atNanos, id);
             byTime.add(due);
-            byQueue.put(queue.id(), due);
+            byQueue.put(id, due);
         }
     }
 
-    /** Must be called when a queue is destroyed. */
-    public void remove(int queueId) {
+    void remove(int queueId) {
         Due known = byQueue.remove(queueId);
         if (known != null) {
             byTime.remove(known);
         }
     }
 
-    public void clear() {
+    void clear() {
         byTime.clear();
         byQueue.clear();
     }
 
     /** Returns the replicated time at which something is due next, or {@link Deadline#NEVER}. Must not be called in a transaction. */
-    public long nextNanos() {
+    long nextNanos() {
         return nextNanos(Deadline.NEVER);
     }
 
@@ -76,13 +76,13 @@ public final class Schedule {
             if (first.atNanos() > limitNanos) {
                 return first.atNanos();
             }
-            Queue queue = queues.read(first.queueId());
-            if (queue != null && dueNanos.applyAsLong(queue) == first.atNanos()) {
+            QueueView queue = queues.read(first.queueId());
+            if (queue != null && timer.dueNanos(queue) == first.atNanos()) {
                 return first.atNanos();
             }
             remove(first.queueId());
             if (queue != null) {
-                note(queue);
+                note(queue.id(), queue);
             }
         }
         return Deadline.NEVER;
@@ -92,14 +92,17 @@ public final class Schedule {
      * Does what is due, in the order of time and queue id, which is the same on every replica.
      *
      * @param step handles the one thing that is due first in the queue, which it may change
+     * @return the number of steps
      */
-    public void runUntil(long stampNanos, Consumer<Queue> step) {
-        for (int steps = 0; steps < MAX_STEPS && nextNanos(stampNanos) <= stampNanos; steps++) {
+    int runUntil(long stampNanos, Consumer<Queue> step) {
+        int steps = 0;
+        for (; steps < MAX_STEPS && nextNanos(stampNanos) <= stampNanos; steps++) {
             step.accept(queues.write(byTime.first().queueId()));
         }
+        return steps;
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return byQueue.size() * BYTES_PER_QUEUE;
     }
 }

@@ -1,4 +1,4 @@
-package org.ftqueue.statemachine.queue.command;
+package org.ftqueue.statemachine.queue.state;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,18 +7,15 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
+import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
-import org.ftqueue.statemachine.queue.state.BacklogCommand;
-import org.ftqueue.statemachine.queue.state.Queue;
-import org.ftqueue.statemachine.queue.state.QueueChanges;
-import org.ftqueue.statemachine.queue.state.QueueTable;
-import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -32,13 +29,11 @@ public final class Spills {
     private final QueueTable queues;
     private final ItemStore store;
     private final Chunks chunks;
-    private final QueueChanges changes;
 
-    public Spills(QueueTable queues, ItemStore store, Chunks chunks, QueueChanges changes) {
+    public Spills(QueueTable queues, ItemStore store, Chunks chunks) {
         this.queues = queues;
         this.store = store;
         this.chunks = chunks;
-        this.changes = changes;
     }
 
     /**
@@ -48,16 +43,16 @@ public final class Spills {
      */
     public void apply(byte[] bytes) throws IOException {
         BacklogCommand command = BacklogCommand.decode(bytes, store);
-        Queue queue = queues.write(command.queueId());
+        Queue queue = queues.write(QueueRef.of(command.queueId()));
         if (queue == null) {
             return;
         }
         if (command instanceof BacklogCommand.Spill spill) {
-            spill(queue.fresh(), spill);
+            spill(queue.freshToPage(), spill);
         } else if (command instanceof BacklogCommand.SpillBodies spill) {
-            spillBodies(queue.tracked(), spill.numbers());
+            spillBodies(queue.trackedToPage(), spill.numbers());
         } else if (command instanceof BacklogCommand.SpillGroup spill) {
-            spillGroup(queue.tracked(), spill);
+            spillGroup(queue.trackedToPage(), spill);
         } else if (command instanceof BacklogCommand.Load load) {
             load(queue, load);
         } else if (command instanceof BacklogCommand.LoadBodies load) {
@@ -89,7 +84,7 @@ public final class Spills {
         Long nextCold = list.cold().higherKey(key);
         long lastKey = nextCold == null ? spill.toKey() : Math.min(nextCold, spill.toKey());
         while (key <= lastKey) {
-            FreshItems part = list.at(key);
+            FreshItemsView part = list.at(key);
             if (part.size() == 0 || !pack.add(part.firstItem(), part.firstTime(), chunkBytes)) {
                 break;
             }
@@ -162,7 +157,7 @@ public final class Spills {
     // ---- back into the heap
 
     private void load(Queue queue, BacklogCommand.Load load) throws IOException {
-        FreshList list = queue.fresh();
+        FreshList list = queue.freshToPage();
         ColdPart part = ReadyOnDisk.partAt(queue, load.first());
         if (part == null || !part.chunk().equals(load.chunk()) || part.last() != load.last()) {
             return;
@@ -174,14 +169,14 @@ public final class Spills {
             // It was planned while the part was in the list.
             return;
         }
-        queue.removePart(part);
+        queue.unlink(part);
         if (ofGroup) {
-            front.forEach(entry -> queue.tracked().addReady(entry.tracked()));
+            front.forEach(entry -> queue.trackedToPage().addReady(entry.tracked()));
         } else if (!front.isEmpty()) {
             list.addLoaded(front.get(front.size() - 1).item().number(), FreshItems.of(front, store));
         }
-        load.picked().forEach(queue.tracked()::addReady);
-        load.rest().forEach(ofGroup ? queue.tracked()::addPart : list::addCold);
+        load.picked().forEach(queue.trackedToPage()::addReady);
+        load.rest().forEach(ofGroup ? queue.trackedToPage()::addPart : list::addCold);
         loaded(queue, part.chunk());
     }
 
@@ -213,19 +208,18 @@ public final class Spills {
 
     private void loadBodies(Queue queue, BacklogCommand.LoadBodies load) {
         for (int i = 0; i < Math.min(load.numbers().size(), load.bodies().size()); i++) {
-            StoredItem item = queue.tracked().get(load.numbers().get(i));
+            StoredItem item = queue.trackedToPage().get(load.numbers().get(i));
             byte[] body = load.bodies().get(i);
             if (item != null && item.body() instanceof ColdBody cold && cold.matches(body)) {
-                queue.tracked().setBody(item, store.add(body));
+                queue.trackedToPage().setBody(item, store.add(body));
                 loaded(queue, cold.chunk());
             }
         }
     }
 
-    private void loaded(Queue queue, ChunkName chunk) {
+    private static void loaded(Queue queue, ChunkName chunk) {
         if (chunk.equals(queue.missingChunk())) {
             queue.setMissingChunk(null);
-            changes.itemsArrived(queue.id());
         }
     }
 }

@@ -1,0 +1,127 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.function.Consumer;
+import org.ftqueue.statemachine.queue.items.Deadline;
+
+/**
+ * Keeps all that follows from the queues up to date: their heads, their timers, and the wake-ups of waiting consumers. One step,
+ * {@link #afterChange}, does that for each queue that was written, from its state alone. So a handler only changes queues. For the
+ * thread that applies entries.
+ */
+public final class Bookkeeping {
+    private final QueueTable queues;
+    private final WrittenQueues written;
+    private final QueueChanges changes;
+    private final Timers timers;
+    private final Heads heads;
+
+    public Bookkeeping(QueueTable queues, QueueChanges changes) {
+        this.queues = queues;
+        this.written = queues.written();
+        this.changes = changes;
+        this.timers = new Timers(queues);
+        this.heads = new Heads(queues);
+    }
+
+    public Heads heads() {
+        return heads;
+    }
+
+    /** Begins a command, whose operations share {@link Heads#MOST_STEPS}. */
+    public void beginCommand() {
+        heads.renewSteps();
+    }
+
+    /** Ends an operation that was applied, also one within a transaction. */
+    public void afterChange() {
+        // All are counted before the first head moves, so that the limits do not depend on the order.
+        for (int i = 1; i < written.size(); i++) {
+            Queue queue = queues.writeAgain(written.get(i));
+            if (queue != null) {
+                queue.countGroups();
+            }
+        }
+        for (int i = 0; i < written.size(); i++) {
+            update(written.get(i));
+        }
+        written.clear();
+    }
+
+    private void update(Integer id) {
+        Queue queue = queues.writeAgain(id);
+        if (queue == null) {
+            timers.remove(id);
+            changes.queueDestroyed(id);
+            return;
+        }
+        queue.countGroups();
+        heads.update(queue);
+        timers.note(id, queue);
+        if (queue.readyCount() > 0) {
+            changes.itemsArrived(id);
+        }
+    }
+
+    /** Ends an operation that was rejected. No head moves, since a rejection changes nothing. */
+    public void afterRejection() {
+        written.clear();
+    }
+
+    // ---- time
+
+    /**
+     * Does what is due until this time, in an order that is the same on every replica. A timer that runs later in the same entry sees
+     * what the steps have made due.
+     *
+     * @param step handles the one thing of this kind that is due first in the queue
+     */
+    public void runDue(Timer timer, long untilNanos, Consumer<Queue> step) {
+        if (timers.of(timer).runUntil(untilNanos, step) > 0) {
+            for (int i = 0; i < written.size(); i++) {
+                Queue queue = queues.writeAgain(written.get(i));
+                if (queue != null) {
+                    timers.note(written.get(i), queue);
+                }
+            }
+        }
+    }
+
+    /** Ends the passing of time with which an entry begins: rates allow deliveries again, and searches go on. */
+    public void afterTimePassed(long stampNanos) {
+        runDue(Timer.PACE, stampNanos, queue -> queue.setPace(queue.pace().woken()));
+        beginCommand();
+        heads.resumeSearches();
+        afterChange();
+    }
+
+    /** Returns the replicated time at which an entry would change an item or carry a search on, or {@link Deadline#NEVER}. */
+    public long nextDueNanos(long nowNanos) {
+        return heads.needEntry() ? nowNanos : timers.nextNanos(nowNanos);
+    }
+
+    /** Returns whether an item or a key waits for replicated time to pass. */
+    public boolean needsTime(long nowNanos) {
+        return nextDueNanos(nowNanos) != Deadline.NEVER || timers.keysNeedTime(nowNanos);
+    }
+
+    /** Returns the bytes of heap that the timers take. */
+    public long heldBytes() {
+        return timers.heldBytes();
+    }
+
+    // ---- snapshots
+
+    /** Removes all queues, and all that follows from them. */
+    public void clear() {
+        queues.clear();
+        timers.clear();
+        heads.clear();
+    }
+
+    /** Adds a queue from a snapshot. Its head stays where it was, as on the replicas that did not restart. */
+    public void restore(Queue queue) {
+        queues.restore(queue);
+        timers.note(queue.id(), queue);
+        heads.note(queue);
+    }
+}

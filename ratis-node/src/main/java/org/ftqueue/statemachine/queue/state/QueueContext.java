@@ -1,0 +1,18 @@
+package org.ftqueue.statemachine.queue.state;
+
+import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+
+/** The objects that all queues of one table share. Only the thread that applies entries may use them. */
+public final class QueueContext {
+    final ItemStore store;
+    final Totals totals = new Totals();
+    final TimeOfDay timeOfDay = new TimeOfDay();
+    final IdEra idEra = new IdEra();
+    Level level = Level.FIRST;
+
+    QueueContext(ItemStore store) {
+        this.store = store;
+    }
+}

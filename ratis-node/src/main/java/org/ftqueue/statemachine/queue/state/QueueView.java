@@ -1,0 +1,138 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueSettings;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.FreshListView;
+import org.ftqueue.statemachine.queue.items.Groups;
+import org.ftqueue.statemachine.queue.items.ItemIds;
+import org.ftqueue.statemachine.queue.items.PushKeysView;
+import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Read-only access to one queue and to all that it holds. A view from a frozen table never changes, and any thread may use it. Any
+ * other view is valid until its queue is written.
+ */
+public interface QueueView {
+    /** Returns how many items are ready, also if their groups hold them back. */
+    long readyCount();
+
+    /**
+     * Returns whether a take or a pop gets an item now. The first one can have expired if more did at once than one entry removes.
+     */
+    boolean delivers(long stampNanos);
+
+    /** Returns whether the body of any ready item is on disk, apart from those that wait with their groups. */
+    boolean hasReadyOnDisk();
+
+    /** Returns whether the first ready item, which must exist, is in the heap. Only then may it be looked at or removed. */
+    boolean firstIsInHeap();
+
+    /** Returns whether the first ready item is in a chunk that is missing. */
+    boolean isStalled();
+
+    @Nullable
+    ChunkName missingChunk();
+
+    /** Returns whether the first so many ready items, or all if there are fewer, have records of their own. */
+    default boolean firstAreTracked(int count) {
+        return fresh().size() == 0 || tracked().readyCountBelow(fresh().first()) >= count;
+    }
+
+    /** The first ready item with its record, left where it is. */
+    StoredItem firstReady();
+
+    /** The body of the first ready item, left where it is. */
+    Body top();
+
+    /** Returns whether so many pops in a row would get only ints, as far as the heap and so many steps of a search can tell. */
+    boolean firstAreInts(long count, int mostSteps);
+
+    /**
+     * Since when an item has been ready; the largest number if there is none, or nobody knows. The first one may have come back
+     * just now, before others that have waited for long; of those that came back, no other is looked at.
+     */
+    default long readySinceNanos() {
+        StoredItem cameBack = tracked().firstReady();
+        return Math.min(
+                Math.min(fresh().firstSinceNanos(), tracked().heldBackSinceNanos()),
+                cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
+    }
+
+    Groups groups();
+
+    long setAsideBytes();
+
+    /** Returns a bound on how many items the search that is going on has set aside one by one. */
+    int mostSetAside();
+
+    Pace pace();
+
+    default ItemId idOf(StoredItem item) {
+        return item.extras().id() == null
+                ? ids().of(id(), item.number())
+                : item.extras().id();
+    }
+
+    /** Returns the item with this id, or null; also if it is in a part on disk. */
+    default @Nullable StoredItem find(ItemId wanted) {
+        StoredItem item = tracked().getMoved(wanted);
+        item = item == null ? fresh().getMoved(wanted) : item;
+        if (item == null && wanted.queueId() == id() && wanted.number() < pushed()) {
+            item = tracked().get(wanted.number());
+            item = item == null ? fresh().get(wanted.number()) : item;
+        }
+        return item != null && idOf(item).equals(wanted) ? item : null;
+    }
+
+    /** Ready or not. */
+    long itemCount();
+
+    /** Sum of the lengths of all items. */
+    long bytes();
+
+    /** Returns the bytes of heap that could go to disk. */
+    long movableBytes();
+
+    /** Returns the parts on disk of its list and of its groups. */
+    default Stream<ColdPart> parts() {
+        return Stream.concat(fresh().cold().values().stream(), groups().parts().values().stream());
+    }
+
+    /** Items ever pushed. */
+    long pushed();
+
+    /** Items ever popped, acknowledged or moved away; those purged or deleted are not among them. */
+    long popped();
+
+    int id();
+
+    Label label();
+
+    QueueOptions options();
+
+    QueueSettings settings();
+
+    SqsQueue sqs();
+
+    ItemIds ids();
+
+    /** Where items go that were given out too often. */
+    default Optional<Label> deadLetters() {
+        return options().deadLettersOf(label());
+    }
+
+    PushKeysView keys();
+
+    FreshListView fresh();
+
+    TrackedItemsView tracked();
+}

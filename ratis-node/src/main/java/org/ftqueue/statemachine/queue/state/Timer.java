@@ -1,0 +1,39 @@
+package org.ftqueue.statemachine.queue.state;
+
+import org.ftqueue.statemachine.queue.items.Deadline;
+
+/** The kinds of things that become due in a queue. All but {@link #TIME_OF_DAY} go by replicated time. */
+public enum Timer {
+    /** A lease or a delay ends. */
+    UNREADY,
+    /** An item that was pushed for a time of day becomes ready; in nanoseconds since 1970. */
+    TIME_OF_DAY,
+    /** The time to live of a ready item ends. */
+    EXPIRY,
+    /** The key of a push expires. */
+    KEY,
+    /** The queue's rate allows a delivery again. */
+    PACE,
+    /** An SQS move task or retention period has its next step. */
+    SQS;
+
+    /** Returns when the next thing of this kind is due in the queue, or {@link Deadline#NEVER}. */
+    long dueNanos(QueueView queue) {
+        return switch (this) {
+            case UNREADY -> queue.tracked().nextReadyNanos();
+            case TIME_OF_DAY -> queue.tracked().nextTimeOfDayNanos();
+            case EXPIRY -> queue.tracked().nextExpiryNanos();
+            case KEY -> queue.keys().firstEndNanos();
+            case PACE -> queue.pace().wakeAtNanos();
+            case SQS -> queue.sqs().dueNanos();
+        };
+    }
+
+    /** Returns false if no kind can be due in the queue. Each command asks, and this is faster than asking every kind. */
+    static boolean anyCanBeDue(Queue queue) {
+        return queue.tracked().size() > 0
+                || queue.keys().size() > 0
+                || queue.pace().wakeAtNanos() != Deadline.NEVER
+                || queue.sqs().isUsed();
+    }
+}
