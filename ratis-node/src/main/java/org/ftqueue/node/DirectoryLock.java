@@ -11,8 +11,8 @@ import org.ftqueue.env.FileAccess;
 import org.ftqueue.env.FileErrors;
 
 /** Keeps a data directory for one process; the system ends the lock with the process. */
-final class DirectoryLock implements AutoCloseable {
-    static final String FILE = "in_use.lock";
+public final class DirectoryLock implements AutoCloseable {
+    public static final String FILE = "in_use.lock";
 
     private final FileChannel channel;
 
@@ -25,7 +25,7 @@ final class DirectoryLock implements AutoCloseable {
      *
      * @throws NodeStartException if another process has it
      */
-    static DirectoryLock take(Path directory) {
+    public static DirectoryLock take(Path directory) {
         try {
             FileAccess.createDirectory(directory);
         } catch (IOException e) {
@@ -55,7 +55,7 @@ final class DirectoryLock implements AutoCloseable {
      *
      * @throws NodeStartException if a node runs on it
      */
-    static DirectoryLock share(Path directory) throws IOException {
+    public static DirectoryLock share(Path directory) throws IOException {
         FileChannel channel = FileChannel.open(directory.resolve(FILE), StandardOpenOption.READ);
         try {
             if (channel.tryLock(0, Long.MAX_VALUE, true) != null) {

@@ -51,6 +51,7 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Health;
 import org.ftqueue.observe.NodeMetrics;
 import org.ftqueue.ordering.NewerVersionException;
+import org.ftqueue.ordering.leader.ScheduleRunner;
 import org.ftqueue.ordering.raft.RaftEngine;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.statemachine.Replica;

@@ -44,7 +44,7 @@ import org.ftqueue.ordering.raft.RaftMember;
  * @param guarded     access control is on, as far as this node has heard
  * @param revoked     serial numbers of the revoked certificates, as far as this node has heard
  */
-record NodeIdentity(
+public record NodeIdentity(
         String cluster,
         NodeId id,
         int incarnation,
@@ -62,7 +62,7 @@ record NodeIdentity(
     /** Nodes of the first release refuse a directory with it, and so they do not start behind the cluster's level. */
     private static final int LEVEL_FORMAT = 4;
 
-    static final String FILE = "node.json";
+    public static final String FILE = "node.json";
 
     private static final String CHECKSUM = "crc32c";
 
@@ -73,7 +73,7 @@ record NodeIdentity(
     private static final String BETWEEN_IDS = " ";
     private static final JsonFactory JSON = new JsonFactory();
 
-    NodeIdentity {
+    public NodeIdentity {
         awaited = Collections.unmodifiableSet(new TreeSet<>(awaited));
         revoked = Collections.unmodifiableSet(new TreeSet<>(revoked));
     }
@@ -123,7 +123,7 @@ record NodeIdentity(
      * A member of a cluster that begins with a state, and with a list of members beside it. None of them may come late on an
      * empty directory: it would not have the state.
      */
-    static NodeIdentity heir(String cluster, NodeId id, UUID clusterId, Level level) {
+    public static NodeIdentity heir(String cluster, NodeId id, UUID clusterId, Level level) {
         UUID group =
                 UUID.nameUUIDFromBytes(("ftqueue group 0 of cluster " + clusterId).getBytes(StandardCharsets.UTF_8));
         return new NodeIdentity(
@@ -202,7 +202,7 @@ record NodeIdentity(
     }
 
     /** Its place in the Raft group, if these are the nodes that the group began with. */
-    RaftMember raftMember(List<NodeConfig> founders) {
+    public RaftMember raftMember(List<NodeConfig> founders) {
         return new RaftMember(
                 id,
                 incarnation,
@@ -219,7 +219,7 @@ record NodeIdentity(
      *
      * @throws NodeStartException if it is somebody else's
      */
-    static Optional<NodeIdentity> find(Path directory, String cluster, NodeId id) {
+    public static Optional<NodeIdentity> find(Path directory, String cluster, NodeId id) {
         if (!Files.exists(directory.resolve(FILE))) {
             if (Files.exists(directory.resolve("raft"))) {
                 throw new NodeStartException(directory + " holds Raft state but no " + FILE
@@ -244,7 +244,7 @@ record NodeIdentity(
         return new NodeStartException("the data directory " + directory + " cannot be used: " + reason(e), e);
     }
 
-    void write(Path directory) throws IOException {
+    public void write(Path directory) throws IOException {
         DurableFiles.replace(directory.resolve(FILE + ".new"), directory.resolve(FILE), out -> {
             JsonGenerator json = JSON.createGenerator(out).useDefaultPrettyPrinter();
             json.writeStartObject();
@@ -289,7 +289,7 @@ record NodeIdentity(
     }
 
     /** @throws NodeStartException if it is damaged or of another version */
-    static NodeIdentity read(Path directory) throws IOException {
+    public static NodeIdentity read(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         Map<String, String> fields = new TreeMap<>();
         try (JsonParser json = JSON.createParser(file.toFile())) {

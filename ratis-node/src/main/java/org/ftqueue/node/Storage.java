@@ -21,13 +21,13 @@ import org.ftqueue.ordering.raft.disk.VerifyResult;
 import org.ftqueue.text.ShellWord;
 
 /** What a node has stored, before anything runs on it and after everything has stopped. */
-final class Storage implements AutoCloseable {
+public final class Storage implements AutoCloseable {
     private final Path data;
     private final RaftDirectory directory;
     private final NodeIdentity identity;
     private volatile MetadataChecksumWriter keeper;
 
-    Storage(Path directory, NodeIdentity identity) {
+    public Storage(Path directory, NodeIdentity identity) {
         this.data = directory;
         this.directory = RaftDirectory.of(directory.resolve("raft"), identity.group());
         this.identity = identity;
@@ -38,7 +38,7 @@ final class Storage implements AutoCloseable {
      *
      * @throws NodeStartException if something is damaged; naming the file, the byte and what to do
      */
-    VerifyResult examineOrRefuse() throws IOException {
+    public VerifyResult examineOrRefuse() throws IOException {
         try {
             return StorageVerifier.examine(directory, tookPart());
         } catch (DamagedFileException e) {
@@ -51,7 +51,7 @@ final class Storage implements AutoCloseable {
     }
 
     /** Returns the damaged tail of the log, if it is the only reason why the node cannot start. */
-    Optional<DamagedTail> repairableTail() throws IOException {
+    public Optional<DamagedTail> repairableTail() throws IOException {
         Optional<DamagedTail> tail = DamagedTail.in(directory);
         try {
             if (tail.isPresent()) {
@@ -67,7 +67,7 @@ final class Storage implements AutoCloseable {
         return identity.clusterId().isPresent() && identity.member();
     }
 
-    RaftDirectory raftDirectory() {
+    public RaftDirectory raftDirectory() {
         return directory;
     }
 
@@ -81,13 +81,13 @@ final class Storage implements AutoCloseable {
             leftover.clearing().run();
             events.clearedAway(leftover.what());
         }
-        Recovery.clearAway(data, directory, events);
+        RecoveryLeftovers.clearAway(data, directory, events);
         directory.force();
         keeper = new MetadataChecksumWriter(directory);
     }
 
     /** The log from the file on that holds this entry; others may come before it. */
-    LogReader log(long from) throws IOException {
+    public LogReader log(long from) throws IOException {
         return new LogReader(directory.segments().stream()
                 .filter(segment -> segment.last().orElse(Long.MAX_VALUE) >= from)
                 .toList());

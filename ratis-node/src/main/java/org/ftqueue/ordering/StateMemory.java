@@ -38,8 +38,8 @@ public interface StateMemory {
     /** Returns whether the session of this command has used its number, so that it cannot be executed again. */
     boolean wasExecuted(Envelope command);
 
-    /** Returns whether a command repeats one of an SQS program that was executed, so that only its answer takes memory. */
-    default boolean isSqsRetry(Envelope command) {
+    /** Returns whether a command has the token of one that was executed, so that only its answer takes memory. */
+    default boolean isRetryByToken(Envelope command) {
         return false;
     }
 

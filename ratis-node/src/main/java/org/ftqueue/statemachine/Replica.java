@@ -198,8 +198,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public synchronized boolean isSqsRetry(Envelope command) {
-        return host.isSqsRetry(command);
+    public synchronized boolean isRetryByToken(Envelope command) {
+        return host.isRetryByToken(command);
     }
 
     @Override

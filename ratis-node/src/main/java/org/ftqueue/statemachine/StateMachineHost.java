@@ -436,7 +436,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
-    public boolean isSqsRetry(Envelope command) {
+    public boolean isRetryByToken(Envelope command) {
         return command.machine() == Machine.QUEUE
                 && queues.isSqsRetry(command.command(), access.permissions(command.caller()));
     }

@@ -34,6 +34,7 @@ import org.ftqueue.client.ClusterAdmin;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.env.Randomness;
+import org.ftqueue.offline.Recovery;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.AfterEach;

@@ -28,6 +28,7 @@ import org.ftqueue.client.FtqClient;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
+import org.ftqueue.offline.StoppedNode;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;

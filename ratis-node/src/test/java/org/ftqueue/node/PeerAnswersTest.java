@@ -29,6 +29,7 @@ import org.ftqueue.client.NodeInfo;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.ServerSockets;
+import org.ftqueue.offline.Recovery;
 import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
 import org.junit.jupiter.api.AfterEach;

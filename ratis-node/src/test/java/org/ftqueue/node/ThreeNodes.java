@@ -23,17 +23,17 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
 
 /** A cluster of three nodes in this JVM, on free ports. */
-final class ThreeNodes implements AutoCloseable {
-    static final NodeId N1 = new NodeId("n1");
-    static final NodeId N2 = new NodeId("n2");
-    static final NodeId N3 = new NodeId("n3");
+public final class ThreeNodes implements AutoCloseable {
+    public static final NodeId N1 = new NodeId("n1");
+    public static final NodeId N2 = new NodeId("n2");
+    public static final NodeId N3 = new NodeId("n3");
 
     private final ClusterConfig config;
     private final Map<NodeId, FtqNode> running = new ConcurrentSkipListMap<>();
     private final Map<NodeId, Clock> clocks = new ConcurrentSkipListMap<>();
     private final List<FtqClient> clients = new ArrayList<>();
 
-    ThreeNodes(Path data, int snapshotEveryEntries) {
+    public ThreeNodes(Path data, int snapshotEveryEntries) {
         List<Integer> ports = FreePorts.take(15);
         List<NodeConfig> nodes = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -48,7 +48,7 @@ final class ThreeNodes implements AutoCloseable {
         config = new ClusterConfig("test", data, nodes, raft, QueueLimits.DEFAULT);
     }
 
-    ThreeNodes(ClusterConfig config) {
+    public ThreeNodes(ClusterConfig config) {
         this.config = config;
     }
 
@@ -68,14 +68,14 @@ final class ThreeNodes implements AutoCloseable {
     }
 
     /** Those that do not run; at the same time, since a node does not begin a cluster alone. */
-    ThreeNodes startAll() {
+    public ThreeNodes startAll() {
         return startAll(config.nodes().stream()
                 .map(NodeConfig::id)
                 .filter(node -> !running.containsKey(node))
                 .toList());
     }
 
-    ThreeNodes startAll(List<NodeId> nodes) {
+    public ThreeNodes startAll(List<NodeId> nodes) {
         List<CompletableFuture<FtqNode>> starting = nodes.stream()
                 .map(node -> CompletableFuture.supplyAsync(
                         () -> start(node), task -> new Thread(task, "start-" + node).start()))
@@ -99,19 +99,19 @@ final class ThreeNodes implements AutoCloseable {
         return node;
     }
 
-    void stop(NodeId id) {
+    public void stop(NodeId id) {
         running.remove(id).close();
     }
 
-    void stopAll() {
+    public void stopAll() {
         List.copyOf(running.keySet()).forEach(this::stop);
     }
 
-    NodeStatus status(NodeId id) {
+    public NodeStatus status(NodeId id) {
         return NodeProbe.status(address(id), Duration.ofSeconds(5)).join();
     }
 
-    ClusterConfig config() {
+    public ClusterConfig config() {
         return config;
     }
 
@@ -129,7 +129,7 @@ final class ThreeNodes implements AutoCloseable {
     }
 
     /** Waits for nodes that start with much to do. */
-    FtqClient patientClient() {
+    public FtqClient patientClient() {
         return client(ClientOptions.of(addresses()).withDeadline(Duration.ofSeconds(40)));
     }
 

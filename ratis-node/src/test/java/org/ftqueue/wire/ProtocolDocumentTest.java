@@ -31,6 +31,9 @@ class ProtocolDocumentTest {
             "env.",
             "edge.",
             "edge.binary.",
+            "ordering.leader.",
+            "ordering.space.",
+            "wire.demand.",
             "ordering.raft.");
 
     private static List<String> lines;

@@ -12,8 +12,8 @@ public enum Mutant {
     ACKNOWLEDGES_EARLY(
             "the leader answers when the entry is in its own log, before a majority has it",
             List.of(FaultKind.ISOLATE_LEADER, FaultKind.PAUSE_LEADER, FaultKind.ISOLATE_LEADER),
-            new Patch("ordering/raft/RaftEngine.java", "parked,\n                submission);", """
-                            parked, batch -> {
+            new Patch("ordering/raft/RaftEngine.java", "submission.submit(batch);", """
+                            {
                                 submission.submit(batch);
                                 long last = division().orElseThrow().getRaftLog().getLastEntryTermIndex().getIndex();
                                 synchronized (stateMachine) {
@@ -29,8 +29,12 @@ public enum Mutant {
                                                 batch);
                                     }
                                 }
-                                batch.handOut(background, parked);
-                            });"""),
+                                batcher.answer(batch);
+                            }"""),
+            new Patch(
+                    "ordering/leader/EntryBatcher.java",
+                    "private void turnAway() {",
+                    "public void answer(Batch batch) { batch.handOut(background, parked); } private void turnAway() {"),
             new Patch(
                     "ordering/raft/RatisStateMachine.java",
                     "        stateMachine.deliver(\n",
@@ -153,7 +157,7 @@ public enum Mutant {
             "leases and delays go on while nobody leads",
             List.of(FaultKind.PAUSE_ALL, FaultKind.PAUSE_ALL),
             new Patch(
-                    "ordering/raft/EntryClock.java",
+                    "ordering/leader/EntryClock.java",
                     "stampNanos += Math.min(now - readNanos, pauseNanos)",
                     "stampNanos = Math.max(stampNanos, now)")),
 

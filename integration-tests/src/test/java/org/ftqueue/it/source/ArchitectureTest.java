@@ -49,7 +49,37 @@ class ArchitectureTest {
             Map.entry("config", List.of("api", "text", "tls")),
             Map.entry("observe", List.of("api", "text")),
             Map.entry("ordering", List.of("api")),
-            Map.entry("ordering.raft", List.of("ordering", "api", "wire", "config", "env", "observe", "tls")),
+            Map.entry("ordering.space", List.of("ordering", "api", "config", "env")),
+            Map.entry(
+                    "ordering.leader",
+                    List.of("ordering", "ordering.space", "schedule", "api", "wire", "config", "env", "observe")),
+            Map.entry(
+                    "offline",
+                    List.of(
+                            "node",
+                            "edge",
+                            "ordering",
+                            "ordering.raft",
+                            "statemachine",
+                            "schedule",
+                            "api",
+                            "wire",
+                            "config",
+                            "env",
+                            "observe",
+                            "text")),
+            Map.entry(
+                    "ordering.raft",
+                    List.of(
+                            "ordering",
+                            "ordering.leader",
+                            "ordering.space",
+                            "api",
+                            "wire",
+                            "config",
+                            "env",
+                            "observe",
+                            "tls")),
             Map.entry("ordering.sequencer", List.of("ordering", "api", "wire", "env", "observe")),
             Map.entry("schedule", List.of("api", "wire")),
             Map.entry("statemachine", List.of("ordering", "schedule", "api", "wire")),
@@ -98,6 +128,7 @@ class ArchitectureTest {
                             "config",
                             "observe",
                             "ordering",
+                            "ordering.leader",
                             "ordering.raft",
                             "ordering.sequencer",
                             "schedule",
@@ -239,6 +270,28 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.ratis.."));
+    }
+
+    @Test
+    void orderingKnowsNothingOfSqs() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("org.ftqueue.ordering..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("(?i).*sqs.*")
+                .orShould()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "names SQS", access -> access.getName().matches("(?i).*sqs.*"))));
+    }
+
+    @Test
+    void onlyOfflineToolsWriteTheFirstSnapshotOfACluster() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages("org.ftqueue.offline", "org.ftqueue.ordering.raft..")
+                .should()
+                .dependOnClassesThat(isOneOf(ROOT + "ordering.raft.InitialSnapshot")));
     }
 
     @Test

@@ -21,14 +21,15 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
-import org.ftqueue.ordering.raft.chunk.SearchResult;
 import org.ftqueue.ordering.raft.rpc.LogPins;
 import org.ftqueue.ordering.raft.rpc.PeerMessages;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
 import org.ftqueue.ordering.raft.transfer.BacklogCopy;
 import org.ftqueue.ordering.raft.transfer.ChunkExchange;
 import org.ftqueue.ordering.raft.transfer.SpaceReport;
+import org.ftqueue.ordering.space.DiskSpace;
 
 /** Connects a node's {@link ChunkExchange} with its Raft server, its disk and its store. Thread-safe; no method blocks. */
 final class ChunkTransfers implements AutoCloseable {

@@ -4,7 +4,7 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Notices that Ratis has closed its part of this node by itself, as it does after an entry that it cannot read back, while its
- * server and the process live on and look healthy. To be looked at every {@link StallDetector#LOOK_MILLIS}, by one thread.
+ * server and the process live on and look healthy. To be looked at every {@code StallDetector#LOOK_MILLIS}, by one thread.
  */
 final class ClosedDivision {
     /** It is told a moment after the end if this node was removed. */

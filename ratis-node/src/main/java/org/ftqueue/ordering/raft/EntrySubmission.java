@@ -13,12 +13,13 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.leader.Batch;
 
 /**
  * Hands entries to Ratis, in process, and answers the requests of those that fail. What never reached the log of this node is
  * refused for certain; of anything else the outcome is open.
  */
-final class EntrySubmission implements EntryBatcher.Submission {
+final class EntrySubmission {
     private final ClientId ownClient;
     private final RaftPeerId server;
     private final RaftGroupId group;
@@ -50,8 +51,7 @@ final class EntrySubmission implements EntryBatcher.Submission {
         return log != null;
     }
 
-    @Override
-    public void submit(Batch batch) {
+    void submit(Batch batch) {
         RaftClientRequest request = RaftClientRequest.newBuilder()
                 .setClientId(ownClient)
                 .setServerId(server)

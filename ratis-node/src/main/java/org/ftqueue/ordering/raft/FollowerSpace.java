@@ -12,6 +12,7 @@ import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.raft.rpc.LogSpace;
+import org.ftqueue.ordering.space.DiskSpace;
 
 /**
  * Keeps a follower from filling its disk, which would end the node. Entries count with the chunks that applying them may write.

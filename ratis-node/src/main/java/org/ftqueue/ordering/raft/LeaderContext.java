@@ -2,6 +2,7 @@ package org.ftqueue.ordering.raft;
 
 import java.util.function.Supplier;
 import org.ftqueue.api.Membership;
+import org.ftqueue.ordering.leader.EntryBatcher;
 
 /**
  * What the engine does as long as its node leads: it orders requests. Any thread.

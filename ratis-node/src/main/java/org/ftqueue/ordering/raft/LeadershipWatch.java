@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.DivisionInfo;
 import org.ftqueue.api.Leadership;
 import org.ftqueue.observe.RaftMetrics;
+import org.ftqueue.ordering.leader.EntryClock;
 
 /** Who leads, and whether requests are ordered here. Any thread asks; one looks. */
 final class LeadershipWatch {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -13,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,7 +37,6 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.Reason;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.Clock;
@@ -45,8 +46,16 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.Progress;
 import org.ftqueue.observe.RaftFigures;
 import org.ftqueue.observe.RaftMetrics;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.OrderingEngine;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.SearchResult;
+import org.ftqueue.ordering.leader.Batch;
+import org.ftqueue.ordering.leader.EntryBatcher;
+import org.ftqueue.ordering.leader.FullLeader;
+import org.ftqueue.ordering.leader.LeaderLog;
+import org.ftqueue.ordering.leader.LeaderRuntime;
+import org.ftqueue.ordering.leader.LeaderServices;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
@@ -58,11 +67,8 @@ import org.ftqueue.tls.Tls;
  * when they are applied here. A request that was on its way when the leader lost its leadership is answered as unknown.
  */
 public final class RaftEngine implements OrderingEngine, AutoCloseable {
-    /** How often reads look for room; a network takes longer for what there is room for. */
-    private static final long READ_LOOK_MILLIS = 5;
 
     private static final long DISK_LOOK_MILLIS = 1_000;
-    private static final long EXPIRY_LOOK_MILLIS = 1_000;
     private static final long HEARD_WITHIN_TIMEOUTS = 3;
 
     /** Ratis' copy of gRPC tells java.util.logging about missing native metrics at each start; held, or it is collected. */
@@ -90,8 +96,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ExecutorService submitter = Executors.newSingleThreadExecutor(DaemonThreads.named("raft-submit"));
     private final ExecutorService paging = Executors.newSingleThreadExecutor(DaemonThreads.named("pager"));
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final EntryClock stamps;
-    private final ScanPacer scans;
     private final LeadershipWatch watch;
     private final EntrySubmission submission;
     private final LeaderStepDown stepDown;
@@ -99,12 +103,10 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private final ProgressWatch progress;
     private final ChunkTransfers transfers;
     private final GroupChanges changes;
-    private final SessionExpiry expiry;
-    private final Pager pager;
+    private final LeaderServices services;
+    private final RoundTrips roundTrips = new RoundTrips();
 
-    /** Timer thread only, as the two below. */
-    private final StallDetector stallDetector;
-
+    /** Timer thread only, as the next. */
     private final FullLeader fullLeader;
 
     private final ClosedDivision closed = new ClosedDivision();
@@ -151,33 +153,29 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         this.stateMachine = stateMachine;
         this.fatal = fatal;
         this.metrics = metrics;
-        this.stamps = new EntryClock(clock, config.electionTimeoutMaxMillis());
-        this.scans =
-                new ScanPacer(background, (task, nanos) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS), clock);
-        this.stallDetector = new StallDetector(config.electionTimeoutMaxMillis());
         this.fullLeader = new FullLeader(clock);
         this.events = events;
         this.disk = new StorageMaintenance(
                 directory, config, self.id(), stateMachine, chunks, clock, metrics, events, this::halt);
+        LeaderRuntime runtime = new LeaderRuntime(
+                clock,
+                submitter,
+                paging,
+                background,
+                (task, nanos) -> timer.schedule(task, nanos, TimeUnit.NANOSECONDS),
+                LockSupport::parkNanos,
+                this::halt);
+        this.services = new LeaderServices(
+                self.id(), config, stateMachine, disk.room(), OutputBudget.ofProcess(), this, new Log(), runtime);
+        this.batcher = services.batcher();
         this.watch = new LeadershipWatch(
-                () -> division().map(RaftServer.Division::getInfo), metrics, stamps, stateMachine::stampNanos);
+                () -> division().map(RaftServer.Division::getInfo),
+                metrics,
+                services.stamps(),
+                stateMachine::stampNanos);
         this.group = RatisSettings.group(raftMember);
         RaftPeerId ownId = RaftPeers.id(raftMember.node(), raftMember.incarnation());
         this.submission = new EntrySubmission(ownClient, ownId, group.getGroupId(), new Failures());
-        Executor soon = task -> timer.schedule(task, READ_LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        ReadTurns reads = new ReadTurns(OutputBudget.ofProcess(), clock, soon);
-        ParkedRequests parked = new ParkedRequests(clock);
-        RoundTrips roundTrips = new RoundTrips();
-        this.batcher = new EntryBatcher(
-                new EntryPace(config.entriesInFlight(), roundTrips::toMajorityNanos, clock),
-                submitter,
-                scans,
-                new EntryTimes(stamps, stateMachine, clock),
-                this::accepting,
-                guardedAdmission(clock),
-                reads,
-                parked,
-                submission);
         Parameters parameters = new RecipientCheck(ownId, clusterId, signature, events).parameters();
         new PeerSecurity(tls).addTo(parameters);
         roundTrips.addTo(parameters);
@@ -192,17 +190,6 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 stateMachine::deliveredIndex,
                 clock,
                 events);
-        this.pager = new Pager(
-                stateMachine,
-                new ItemMemory(1024L * config.itemMemoryKibibytes(), HeapBudget.ofProcess()),
-                transfers::spareBytes,
-                parked,
-                () -> accepting() && stateMachine.takesTimeOfDay(),
-                batcher::addUrgent,
-                paging,
-                clock,
-                fault -> halt("it cannot move items between heap and disk", fault));
-        disk.room().relyOn(pager::makesRoom);
         this.machine = new RatisStateMachine(ownClient, stateMachine, disk.snapshots(), batcher, new Events());
         this.server = RaftServer.newBuilder()
                 .setServerId(ownId)
@@ -222,19 +209,30 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                 new NewcomerCopy(transfers),
                 timer,
                 HEARD_WITHIN_TIMEOUTS * config.electionTimeoutMaxMillis());
-        this.expiry = new SessionExpiry(self.id(), HeapBudget.ofProcess(), stateMachine, this, background);
         watch.onChange(batcher::sendSoon);
         watch.onChange(this::askFollowers);
     }
 
-    private EntryBatcher.Admission guardedAdmission(Clock clock) {
-        // Lambdas, since the constructor makes the transfers and the pager later.
-        return new SkipLostGuard(
-                disk.room(),
-                stateMachine::skippedBy,
-                chunk -> transfers.search(chunk),
-                () -> pager.retryStalled(),
-                clock);
+    private final class Log implements LeaderLog {
+        @Override
+        public void submit(Batch batch) {
+            submission.submit(batch);
+        }
+
+        @Override
+        public long roundTripNanos() {
+            return roundTrips.toMajorityNanos();
+        }
+
+        @Override
+        public OptionalLong spareDiskBytes() {
+            return transfers.spareBytes();
+        }
+
+        @Override
+        public CompletableFuture<SearchResult> search(ChunkName chunk) {
+            return transfers.search(chunk);
+        }
     }
 
     /** Opens the log, loads the newest snapshot and joins the group. */
@@ -243,14 +241,14 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         server.start();
         submission.open((RaftClientAsynchronousProtocol) server.getDivision(group.getGroupId()));
         disk.begin(machine, this::purgeLog, () -> timer.execute(this::lookAfterPause));
-        timer.scheduleWithFixedDelay(this::lookOrHalt, 0, StallDetector.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::lookOrHalt, 0, LeaderServices.LOG_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         new PeriodicTask("check its disk", disk::look, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
         new PeriodicTask("hand over its leadership", this::handOverIfFull, events::warning)
                 .start(timer, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS);
-        timer.scheduleWithFixedDelay(pager::tick, 0, Pager.TICK_MILLIS, TimeUnit.MILLISECONDS);
-        new PeriodicTask("close idle sessions", expiry::look, events::warning)
-                .start(timer, EXPIRY_LOOK_MILLIS, EXPIRY_LOOK_MILLIS);
+        timer.scheduleWithFixedDelay(services::page, 0, LeaderServices.PAGE_MILLIS, TimeUnit.MILLISECONDS);
+        new PeriodicTask("close idle sessions", services::expireSessions, events::warning)
+                .start(timer, LeaderServices.EXPIRY_MILLIS, LeaderServices.EXPIRY_MILLIS);
         transfers.begin(timer, this::leadsAtLevelThree);
         watchDisk(server.getDivision(group.getGroupId()));
     }
@@ -286,11 +284,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
 
     @Override
     public void submit(Envelope envelope, Consumer<Outcome> answer) {
-        if (watch.accepting()) {
-            batcher.add(envelope, answer);
-        } else {
-            answer.accept(Outcome.rejected(Reason.NO_LEADER, "this node does not lead"));
-        }
+        services.submit(envelope, answer);
     }
 
     @Override
@@ -356,18 +350,10 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         division().map(RaftServer.Division::getInfo).ifPresent(this::requireOpen);
         watch.refresh();
         stepDown.look();
-        boolean needsTime = watch.accepting() && (stateMachine.needsTime() || changes.needEntries());
-        boolean awaited = watch.leads() && batcher.busy();
         // With a slow disk StalledLeader decides, which knows whether an election would help.
         boolean begins = watch.begins() && !progress.isDiskSlow();
-        switch (stallDetector.look(stateMachine.deliveredIndex(), needsTime, awaited, begins)) {
-            case NONE -> {
-                if (!awaited && needsTime && stateMachine.nextDueNanos() <= stamps.next()) {
-                    addEmptyEntry();
-                }
-            }
-            case ENTRY -> addEmptyEntry();
-            case ELECTION -> stepDown.because("its first entry is not committed");
+        if (!services.keepLogMoving(changes.needEntries(), watch.leads(), begins)) {
+            stepDown.because("its first entry is not committed");
         }
     }
 
@@ -397,13 +383,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     private void lookAfterPause() {
         watch.refresh();
         if (watch.accepting()) {
-            addEmptyEntry();
-        }
-    }
-
-    private void addEmptyEntry() {
-        if (disk.room().forTime()) {
-            batcher.addEmpty();
+            services.addEmptyEntry();
         }
     }
 
@@ -420,8 +400,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         public void applied(int requests, int entryBytes) {
             metrics.entryApplied(requests, entryBytes);
             disk.applied(entryBytes);
-            scans.applied(requests);
-            pager.applied();
+            services.applied(requests);
         }
 
         @Override

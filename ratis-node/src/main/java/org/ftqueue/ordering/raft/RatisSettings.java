@@ -14,6 +14,7 @@ import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.raft.rpc.GrpcRpc;
 import org.ftqueue.ordering.raft.rpc.TcpRpcType;
+import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.wire.LogEntryCodec;
 
 /** Translates the configuration of a cluster into the vocabulary and the knobs of Ratis. */

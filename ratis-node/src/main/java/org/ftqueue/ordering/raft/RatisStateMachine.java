@@ -24,8 +24,11 @@ import org.apache.ratis.util.LifeCycle;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.leader.Batch;
+import org.ftqueue.ordering.leader.EntryBatcher;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.rpc.ElectionGuard;
+import org.ftqueue.ordering.space.SnapshotWriter;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -141,7 +144,8 @@ final class RatisStateMachine extends BaseStateMachine {
     /** The state as it is now, and where that is in the log. Any thread; waits for one entry at most. */
     SnapshotWriter.Cut freeze() {
         synchronized (cut) {
-            return new SnapshotWriter.Cut(getLastAppliedTermIndex(), stateMachine.freeze());
+            TermIndex at = getLastAppliedTermIndex();
+            return new SnapshotWriter.Cut(at.getTerm(), at.getIndex(), stateMachine.freeze());
         }
     }
 

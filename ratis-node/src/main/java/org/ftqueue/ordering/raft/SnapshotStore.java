@@ -31,6 +31,11 @@ import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.MembersFile;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
+import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.LogStillNeededException;
+import org.ftqueue.ordering.space.OutOfSpaceException;
+import org.ftqueue.ordering.space.SnapshotWriter;
+import org.ftqueue.ordering.space.Snapshots;
 
 /**
  * Snapshots as files where Ratis looks for them: {@code sm/snapshot.TERM_INDEX} and its MD5 beside it. Both are on
@@ -38,7 +43,7 @@ import org.ftqueue.ordering.raft.disk.SnapshotFile;
  * since a follower may be receiving the older one; while there is little room, one. Its chunks are on disk before a
  * snapshot is, and stay as long as it does.
  */
-final class SnapshotStore {
+final class SnapshotStore implements Snapshots {
     private static final int KEPT = 2;
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -78,6 +83,11 @@ final class SnapshotStore {
     /** Returns the file that has the members in place of the purged log. After {@link #open}. */
     MembersFile members() {
         return members;
+    }
+
+    @Override
+    public void write(SnapshotWriter.Cut cut) throws IOException {
+        write(TermIndex.valueOf(cut.term(), cut.index()), cut.state());
     }
 
     /**
@@ -151,7 +161,8 @@ final class SnapshotStore {
      * Returns whether the newest snapshot can replace the older one and the log, which may be the only other copy of the state. True if
      * there is none. Reads each snapshot once. Writer's thread.
      */
-    boolean isLatestIntact() {
+    @Override
+    public boolean isLatestIntact() {
         SingleFileSnapshotInfo latest = latest();
         if (latest != null && latest.getIndex() != verifiedIndex) {
             intact = new SnapshotFile(latest.getFile().getPath(), latest.getTerm(), latest.getIndex()).isIntact();
@@ -161,16 +172,19 @@ final class SnapshotStore {
     }
 
     /** Keeps only the newest snapshot, and only its chunks. Ask {@link #isLatestIntact} first. */
-    void dropOlder() throws IOException {
+    @Override
+    public void dropOlder() throws IOException {
         keep(1);
     }
 
-    boolean hasChunks() {
+    @Override
+    public boolean hasChunks() {
         return !chunks.isEmpty();
     }
 
     /** Returns the length of the chunks that this state needs no more and that snapshots keep. */
-    long chunkBytesBehind(ReplicatedStateMachine.Frozen state) {
+    @Override
+    public long chunkBytesBehind(ReplicatedStateMachine.Frozen state) {
         return chunks.bytesBehind(state.chunks());
     }
 
@@ -236,7 +250,8 @@ final class SnapshotStore {
     }
 
     /** Its index, -1 if there is none. */
-    long latestIndex() {
+    @Override
+    public long latestIndex() {
         SingleFileSnapshotInfo latest = latest();
         return latest == null ? -1 : latest.getIndex();
     }
@@ -251,7 +266,8 @@ final class SnapshotStore {
      * The log is needed behind this index only: a node that was down for a while catches up from the log rather than from
      * a snapshot if it missed no more than what came since the older one. -1 if the whole log is needed.
      */
-    long oldestIndex() throws IOException {
+    @Override
+    public long oldestIndex() throws IOException {
         SingleFileSnapshotInfo latest = latest();
         if (latest == null) {
             return -1;

@@ -18,8 +18,13 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.observe.RaftMetrics;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.leader.AdmissionControl;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.AppliedMarkWriter;
+import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.HeapBudget;
+import org.ftqueue.ordering.space.SnapshotSchedule;
+import org.ftqueue.ordering.space.SnapshotWriter;
 
 /**
  * What a running node does for its disk: watches how much room there is, writes snapshots when they are due, has the log

@@ -23,6 +23,7 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.ftqueue.ordering.leader.NumberedQueue;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;

@@ -18,6 +18,7 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.leader.Batch;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
 

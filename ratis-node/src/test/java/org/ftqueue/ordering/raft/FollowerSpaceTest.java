@@ -1,7 +1,7 @@
 package org.ftqueue.ordering.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.ftqueue.ordering.raft.DiskSpace.MEBIBYTE;
+import static org.ftqueue.ordering.space.DiskSpace.MEBIBYTE;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +14,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.space.DiskSpace;
 import org.junit.jupiter.api.Test;
 
 /** The disk has a reserve of 32 MiB, and a floor of 8 MiB. A push may take 1 MiB of the log. */

@@ -19,13 +19,17 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
-import org.ftqueue.ordering.raft.chunk.ChunkRoom;
+import org.ftqueue.ordering.leader.PagingLeader;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.chunk.SimulatedChunkDisk;
 import org.ftqueue.ordering.raft.disk.CrashLeftover;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
+import org.ftqueue.ordering.space.ChunkRoom;
+import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.SnapshotSchedule;
+import org.ftqueue.ordering.space.SnapshotWriter;
 
 /**
  * A {@link PagingLeader} with real snapshot files, and chunks on a simulated disk. It starts as a node does: the verifier judges its
@@ -173,7 +177,7 @@ public final class PlayedNode implements AutoCloseable {
         @Override
         public SnapshotWriter.Cut freeze() {
             ReplicatedStateMachine.Frozen state = leader.replica.freeze();
-            return new SnapshotWriter.Cut(TermIndex.valueOf(CrashImage.TERM, state.index()), state);
+            return new SnapshotWriter.Cut(CrashImage.TERM, state.index(), state);
         }
 
         /** No chunk file changes while the snapshot's files do, so the steps between them are put together afterwards. */

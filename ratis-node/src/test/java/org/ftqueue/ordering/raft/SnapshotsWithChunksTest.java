@@ -29,6 +29,10 @@ import org.ftqueue.ordering.raft.chunk.SimulatedChunkDisk;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
+import org.ftqueue.ordering.space.ChunkRelease;
+import org.ftqueue.ordering.space.DiskSpace;
+import org.ftqueue.ordering.space.SnapshotSchedule;
+import org.ftqueue.ordering.space.SnapshotWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,7 +153,7 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
 
         freeBytes = 60L << 20;
         SnapshotWriter.Cut cut = freeze();
-        snapshots.write(cut.at(), cut.state());
+        snapshots.write(TermIndex.valueOf(cut.term(), cut.index()), cut.state());
         assertThat(snapshots.latestIndex()).isEqualTo(applied);
         wrong.clear();
     }
@@ -375,7 +379,7 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     public SnapshotWriter.Cut freeze() {
         ChunkList list = needed;
         long index = applied;
-        return new SnapshotWriter.Cut(TermIndex.valueOf(1, index), new ReplicatedStateMachine.Frozen() {
+        return new SnapshotWriter.Cut(1, index, new ReplicatedStateMachine.Frozen() {
             @Override
             public long index() {
                 return index;

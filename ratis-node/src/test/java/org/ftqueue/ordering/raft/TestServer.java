@@ -35,6 +35,7 @@ import org.ftqueue.config.RaftConfig;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.raft.rpc.PeerServices;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
+import org.ftqueue.ordering.space.DiskSpace;
 
 /** A Raft server with the settings of a node, and a state machine of the test. */
 record TestServer(RaftServer ratis) implements AutoCloseable {

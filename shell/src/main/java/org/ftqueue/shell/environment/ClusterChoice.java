@@ -15,7 +15,7 @@ import org.ftqueue.config.GroupConfig;
 import org.ftqueue.config.GroupConfigFile;
 import org.ftqueue.config.HomePath;
 import org.ftqueue.config.TlsConfig;
-import org.ftqueue.node.StoredClusterId;
+import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.PemSource;

@@ -18,7 +18,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.TlsConfig;
 import org.ftqueue.env.DurableFiles;
-import org.ftqueue.node.StoredClusterId;
+import org.ftqueue.offline.StoredClusterId;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.Environment;

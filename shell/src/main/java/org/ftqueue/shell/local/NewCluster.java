@@ -15,7 +15,7 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.node.backup.OpenBackup;
-import org.ftqueue.node.backup.Restore;
+import org.ftqueue.offline.Restore;
 
 /**
  * A local cluster that does not exist yet.

@@ -13,7 +13,7 @@ import org.ftqueue.ordering.ChunkName;
  * chunks were forced, so a file with a table is durable. The checksums of headers and table cover their offset: an item that holds a
  * chunk file is not mistaken for a part of this one.
  */
-final class ChunkFormat {
+public final class ChunkFormat {
     /** Magic number, name, CRC32C. */
     static final int HEADER_BYTES = Integer.BYTES + ChunkName.STORED_BYTES + Integer.BYTES;
 
@@ -24,7 +24,7 @@ final class ChunkFormat {
     static final int FOOTER_BYTES = 3 * Integer.BYTES;
 
     /** A file is closed when it has reached this length, so it can be longer by one chunk and the table. */
-    static final int FULL_BYTES = 32 << 20;
+    public static final int FULL_BYTES = 32 << 20;
 
     /** {@code FTC1}. */
     private static final int HEADER_MAGIC = 0x46544331;

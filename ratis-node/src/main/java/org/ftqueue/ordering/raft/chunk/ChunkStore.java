@@ -17,6 +17,8 @@ import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.ordering.SearchResult;
+import org.ftqueue.ordering.space.ChunkRoom;
 
 /**
  * The chunks on one node's disk. The directory is made for the first chunk. No byte is given out unchecked, and a chunk that is

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.space.ChunkRoom;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.SearchResult;
 
 /** Finds out whether this node has a chunk, by reading its bytes, whatever the index or an earlier read says. Thread-safe. */
 record LocalSearch(

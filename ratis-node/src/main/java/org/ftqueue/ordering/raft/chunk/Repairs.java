@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.space.ChunkRoom;
 
 /** Fetches chunks from other nodes, checks them and keeps them; tries the missing ones again until they are here. Thread-safe. */
 final class Repairs {

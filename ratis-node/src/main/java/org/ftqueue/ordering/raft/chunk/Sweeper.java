@@ -16,6 +16,7 @@ import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkIndex.FileUse;
 import org.ftqueue.ordering.raft.chunk.ChunkIndex.Place;
+import org.ftqueue.ordering.space.ChunkRoom;
 
 /**
  * Gives disk space back: forgets the chunks that neither a kept snapshot nor a hold needs, deletes the files that are left without

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.conf.Parameters;
+import org.ftqueue.ordering.leader.EntryPace;
 
 /** The network's round trips from a leader to its followers, as its appenders measure them. Thread-safe; no method blocks. */
 public final class RoundTrips {
     /** Below this round trip, one more entry in flight costs more CPU time than it saves in waiting. */
-    public static final long FAR_NANOS = 500_000;
+    public static final long FAR_NANOS = EntryPace.FAR_NANOS;
 
     private static final String KEY = "ftq.roundTrips";
 

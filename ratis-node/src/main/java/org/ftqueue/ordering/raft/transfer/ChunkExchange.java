@@ -22,10 +22,11 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
-import org.ftqueue.ordering.raft.chunk.SearchResult;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.ordering.raft.rpc.SnapshotChunks;
+import org.ftqueue.ordering.space.MajoritySpace;
 
 /** One node's part in moving chunks between nodes: it decides who may ask for what, and passes each request on. Thread-safe. */
 public final class ChunkExchange implements SnapshotChunks, AutoCloseable {

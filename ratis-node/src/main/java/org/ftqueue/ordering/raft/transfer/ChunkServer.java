@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
-import org.ftqueue.ordering.raft.chunk.SearchResult;
 
 /** Gives other nodes chunks from this node's own disk. It never asks a third node, so requests cannot go in circles. Thread-safe. */
 final class ChunkServer {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
-import org.ftqueue.ordering.raft.chunk.SearchResult;
 
 /** Has every member look for a chunk now. The chunk is absent only if each of them says so. Thread-safe. */
 record ClusterSearch(Peers peers, ChunkStore store) {

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.ToLongFunction;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.ftqueue.ordering.space.MajoritySpace;
 
 /**
  * Asks the followers, on the leader, how much free disk space they have. A follower whose disk is full accepts no entries, so pushes must stop while a

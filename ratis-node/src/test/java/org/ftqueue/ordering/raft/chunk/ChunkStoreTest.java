@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.space.ChunkRoom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
-import org.ftqueue.ordering.raft.chunk.SearchResult;
+import org.ftqueue.ordering.SearchResult;
 import org.ftqueue.ordering.raft.chunk.SimulatedChunkDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

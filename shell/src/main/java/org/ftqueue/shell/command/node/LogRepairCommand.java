@@ -3,7 +3,7 @@ package org.ftqueue.shell.command.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ftqueue.node.LogRepair;
+import org.ftqueue.offline.LogRepair;
 import org.ftqueue.ordering.raft.disk.DamagedTail;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.ClusterConfig;
-import org.ftqueue.node.AddressMigration;
+import org.ftqueue.offline.AddressMigration;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.SetOption;

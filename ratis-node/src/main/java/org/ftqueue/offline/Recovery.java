@@ -1,0 +1,347 @@
+package org.ftqueue.offline;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.ftqueue.api.Member;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.env.DurableFiles;
+import org.ftqueue.env.FileAccess;
+import org.ftqueue.env.FileErrors;
+import org.ftqueue.env.FileTree;
+import org.ftqueue.node.DirectoryLock;
+import org.ftqueue.node.NodeIdentity;
+import org.ftqueue.node.NodeStartException;
+import org.ftqueue.node.RecoveryLeftovers;
+import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.ordering.raft.StoppedLog;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.StorageVerifier;
+import org.ftqueue.statemachine.Replica;
+import org.ftqueue.text.ShellWord;
+
+/**
+ * What can be done when a majority of a cluster is lost for good: one of the survivors becomes a new cluster. Holds the
+ * survivors' directories until it is closed, so that none of them starts meanwhile.
+ */
+public final class Recovery implements AutoCloseable {
+    private static final String KEPT = "before-recovery-";
+    private static final String RAFT = "raft";
+
+    private final List<DirectoryLock> locks = new ArrayList<>();
+    private final List<Survivor> survivors = new ArrayList<>();
+    private final List<Path> chunkSources = new ArrayList<>();
+
+    /**
+     * A directory that is there, and how far its node had come.
+     *
+     * @param damage one line on why the node would refuse to start; empty if it would start
+     */
+    public record Survivor(
+            Path directory,
+            String cluster,
+            NodeId id,
+            int incarnation,
+            UUID clusterId,
+            StoppedLog log,
+            Optional<String> damage) {}
+
+    /**
+     * A cluster that was made out of a survivor.
+     *
+     * @param kept       holds what the directory held
+     * @param lostChunks that it needs, and of which no survivor has a good copy
+     */
+    public record Recovered(UUID clusterId, long index, Path kept, List<ChunkName> lostChunks) {}
+
+    private Recovery() {}
+
+    /**
+     * Looks at data directories of one cluster, and changes nothing.
+     *
+     * @throws NodeStartException if one is in use, or not a node's, or of another cluster than the others
+     * @throws IOException if one is damaged, with the place
+     */
+    public static Recovery of(List<Path> directories) throws IOException {
+        return of(directories, List.of());
+    }
+
+    /**
+     * As {@link #of(List)}.
+     *
+     * @param chunksFrom data directories or directories of chunk files, of which only chunks are read
+     */
+    public static Recovery of(List<Path> directories, List<Path> chunksFrom) throws IOException {
+        Recovery recovery = new Recovery();
+        try {
+            for (Path directory : chunksFrom) {
+                recovery.chunkSources.addAll(ChunkSources.in(directory));
+            }
+            for (Path directory : directories) {
+                recovery.add(directory);
+            }
+            return recovery;
+        } catch (IOException | RuntimeException e) {
+            recovery.close();
+            throw e;
+        }
+    }
+
+    private void add(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve("node.json"))) {
+            throw new NodeStartException(directory + " is not the data directory of a node: it has no node.json");
+        }
+        NodeIdentity identity = NodeIdentity.read(directory);
+        UUID clusterId = identity.clusterId()
+                .orElseThrow(() -> new NodeStartException(
+                        directory + " belongs to a cluster that was never founded; there is nothing to recover"));
+        locks.add(DirectoryLock.take(directory));
+        StoppedLog log;
+        try {
+            log = StoppedLog.of(directory.resolve(RAFT), identity.group());
+        } catch (IOException e) {
+            throw unusable(directory, e);
+        }
+        Survivor survivor = new Survivor(
+                directory,
+                identity.cluster(),
+                identity.id(),
+                identity.incarnation(),
+                clusterId,
+                log,
+                damageOf(log, identity));
+        for (Survivor other : survivors) {
+            if (!other.clusterId().equals(clusterId)) {
+                throw new NodeStartException(directory + " belongs to cluster " + clusterId + ", and "
+                        + other.directory() + " to cluster " + other.clusterId());
+            }
+            if (other.id().equals(identity.id())) {
+                throw new NodeStartException(directory + " and " + other.directory() + " both belong to "
+                        + identity.id() + "; give the one that was used last, and the other with --chunks-from");
+            }
+        }
+        survivors.add(survivor);
+    }
+
+    private static Optional<String> damageOf(StoppedLog log, NodeIdentity identity) {
+        try {
+            StorageVerifier.examine(log.directory(), identity.member());
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(FileErrors.line(e));
+        }
+    }
+
+    private static IOException unusable(Path directory, IOException cause) {
+        return new IOException(
+                FileErrors.line(cause) + "; recover from another node and add '--chunks-from " + ShellWord.of(directory)
+                        + "', which loses the entries that only this log has",
+                cause);
+    }
+
+    /** In the order in which they were given. */
+    public List<Survivor> survivors() {
+        return List.copyOf(survivors);
+    }
+
+    /** The one to go on with. By Raft's rule no other one can have an acknowledged entry that this one lacks. */
+    public Survivor newest() {
+        return survivors.stream()
+                .max(Comparator.comparingLong(
+                                (Survivor survivor) -> survivor.log().term())
+                        .thenComparingLong(survivor -> survivor.log().index())
+                        .thenComparing(survivor -> survivor.damage().isEmpty()))
+                .orElseThrow();
+    }
+
+    /** Who belonged to the cluster, as the newest survivor knows it. */
+    private List<NodeId> members() {
+        return newest().log().members().stream().map(Member::id).toList();
+    }
+
+    /** Returns whether the newest survivor knows this one as a member; one that was removed or replaced is none. */
+    public boolean isMember(Survivor survivor) {
+        return newest().log().members().stream()
+                .anyMatch(
+                        member -> member.id().equals(survivor.id()) && member.incarnation() == survivor.incarnation());
+    }
+
+    /** Returns the members that can be started as they are. */
+    public List<NodeId> startable() {
+        return survivors.stream()
+                .filter(survivor -> isMember(survivor) && survivor.damage().isEmpty())
+                .map(Survivor::id)
+                .toList();
+    }
+
+    /** Members of whom no directory was given. */
+    public List<NodeId> lost() {
+        TreeSet<NodeId> lost = new TreeSet<>(members());
+        survivors.stream().filter(this::isMember).forEach(survivor -> lost.remove(survivor.id()));
+        return List.copyOf(lost);
+    }
+
+    /** Returns the members that the new cluster will not have. */
+    public List<NodeId> abandoned() {
+        return members().stream().filter(id -> !id.equals(newest().id())).toList();
+    }
+
+    /** Whether the survivors can decide without those that are lost. Then they only have to be started. */
+    public boolean majority() {
+        return startable().size() > members().size() / 2;
+    }
+
+    /**
+     * Returns the chunks that {@link #apply} would lack. Replays the log and reads the whole backlog, but changes nothing.
+     *
+     * @throws IOException one line, if the state cannot be rebuilt
+     */
+    public List<ChunkName> findLostChunks() throws IOException {
+        ReplayedChunks replayed = new ReplayedChunks();
+        List<ChunkName> stored = replay(replayed).freeze().chunks().names().stream()
+                .filter(name -> !replayed.contains(name))
+                .toList();
+        List<Path> directories = new ArrayList<>(List.of(chunksOf(newest())));
+        directories.addAll(otherChunks());
+        return ChunkSources.copy(stored, directories, (name, bytes) -> {});
+    }
+
+    private Replica replay(Chunks chunks) throws IOException {
+        Replica state = new Replica(task -> {}, () -> 0, chunks);
+        try {
+            newest().log().replay(state, others().map(Survivor::log).toList());
+        } catch (IOException e) {
+            throw newest().damage().isPresent() ? unusable(newest().directory(), e) : e;
+        }
+        return state;
+    }
+
+    private Stream<Survivor> others() {
+        return survivors.stream().filter(other -> !other.equals(newest()));
+    }
+
+    private List<Path> otherChunks() {
+        return Stream.concat(others().map(Recovery::chunksOf), chunkSources.stream())
+                .toList();
+    }
+
+    /** Up to here every entry was committed. What stands behind was perhaps acknowledged and perhaps not. */
+    public long committedIndex() {
+        return survivors.stream()
+                .mapToLong(survivor -> survivor.log().committedIndex())
+                .max()
+                .orElseThrow();
+    }
+
+    /**
+     * Makes the newest survivor the only member of a new cluster with everything that it has. What its directory held is kept
+     * inside.
+     *
+     * @param origin random
+     * @throws LostChunksException if the new cluster would lack chunks
+     */
+    public Recovered apply(UUID origin) throws IOException {
+        return apply(origin, false);
+    }
+
+    /** As {@link #apply(UUID)}, but goes on without the chunks of which no survivor has a good copy. */
+    public Recovered applyDespiteLostChunks(UUID origin) throws IOException {
+        return apply(origin, true);
+    }
+
+    private Recovered apply(UUID origin, boolean mayLoseChunks) throws IOException {
+        Survivor survivor = newest();
+        Member self = survivor.log().members().stream()
+                .filter(member -> member.id().equals(survivor.id()))
+                .findFirst()
+                .map(member -> new Member(member.id(), 1, member.endpoints()))
+                .orElseThrow(() -> new NodeStartException(survivor.directory() + " does not record the address of "
+                        + survivor.id() + ", which never took part in the cluster"));
+        Path work = survivor.directory().toRealPath().resolve(RecoveryLeftovers.PREPARED);
+        if (Files.exists(work)) {
+            ClusterSeed.clear(work);
+        }
+        FileAccess.createDirectory(work);
+        Path collected = work.resolve("chunks");
+        Path prepared = work.resolve("node");
+        ClusterSeed cluster;
+        List<ChunkName> lostChunks;
+        try (RecoveredChunks chunks = new RecoveredChunks(chunksOf(survivor), collected)) {
+            Replica state = replay(chunks);
+            lostChunks = chunks.complete(state.freeze().chunks(), otherChunks(), state.heldBytes());
+            cluster = new ClusterSeed(
+                    survivor.cluster(), origin, List.of(self), state, only -> move(collected, only.get(0)));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        if (!lostChunks.isEmpty() && !mayLoseChunks) {
+            FileTree.delete(work);
+            throw new LostChunksException(lostChunks);
+        }
+        cluster.writeTo(prepared, survivor.id());
+        Path kept = exchange(survivor, prepared);
+        FileTree.delete(work);
+        return new Recovered(cluster.clusterId(), cluster.index(), kept, lostChunks);
+    }
+
+    private static Path chunksOf(Survivor survivor) {
+        return survivor.log().directory().chunks();
+    }
+
+    private static void move(Path chunks, Path target) throws IOException {
+        if (Files.exists(chunks)) {
+            Files.move(chunks, target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.forceDirectory(target.getParent());
+        }
+    }
+
+    /**
+     * Puts the new cluster in the place of the old one, within the directory, which may be a disk of its own. Whose log counts is
+     * what {@code node.json} says, so that one file decides it; a node puts aside at its start what an interruption has left of
+     * the other.
+     */
+    private static Path exchange(Survivor survivor, Path prepared) throws IOException {
+        Path directory = survivor.directory().toRealPath();
+        Path identity = directory.resolve(NodeIdentity.FILE);
+        Path kept = unused(directory, KEPT);
+        Path keptLogs = kept.resolve(RAFT);
+        Files.createDirectories(keptLogs);
+        Files.createLink(kept.resolve(NodeIdentity.FILE), identity);
+        FileAccess.give(kept, directory);
+        DurableFiles.forceDirectory(kept);
+        for (RaftDirectory log : RaftDirectory.in(prepared.resolve(RAFT))) {
+            log.moveInto(directory.resolve(RAFT));
+        }
+        Files.move(prepared.resolve(NodeIdentity.FILE), identity, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.forceDirectory(directory);
+        survivor.log().directory().moveInto(keptLogs);
+        return kept;
+    }
+
+    /** Returns the first name of the form prefix and number that the directory does not have. */
+    static Path unused(Path directory, String prefix) {
+        int number = 1;
+        while (Files.exists(directory.resolve(prefix + number))) {
+            number++;
+        }
+        return directory.resolve(prefix + number);
+    }
+
+    /** Lets go of the directories. */
+    @Override
+    public void close() {
+        for (DirectoryLock lock : locks) {
+            lock.close();
+        }
+    }
+}

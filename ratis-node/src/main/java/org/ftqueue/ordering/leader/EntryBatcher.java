@@ -1,0 +1,387 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+import org.ftqueue.wire.LogEntryCodec;
+
+/**
+ * Natural batching: whatever waits when the pipe is free becomes one log entry. No timer; under load the entries grow
+ * by themselves. With Ratis the cost is per entry, so this is most of the throughput. With distant followers, {@link EntryPace} lets
+ * further entries leave during the round trip.
+ *
+ * <p>Invariant: envelopes leave in the order in which they came, because only one {@link #sendWhileRoom} runs at a time,
+ * and it submits each entry before it fills the next.
+ */
+public final class EntryBatcher {
+    private static final int MAX_WAITING = 1 << 16;
+    private static final long MAX_WAITING_BYTES = 64L << 20;
+    private static final long GATHER_NANOS = 500_000;
+
+    /** While one is written to disks, the next is on the network. */
+    private static final int MOST_LARGE_ENTRIES = 3;
+
+    /** So much is worth an entry while others are on the way. */
+    private static final int LARGE_ENTRY_BYTES = LogEntryCodec.SOFT_LIMIT_BYTES / 2;
+
+    /** Paced entries take no more memory than large ones do. */
+    private static final long MOST_PACED_BYTES = (long) MOST_LARGE_ENTRIES * LogEntryCodec.SOFT_LIMIT_BYTES;
+
+    /** Hands an entry to Ratis; must assign its place in the log before it returns. */
+    interface Submission {
+        void submit(Batch batch);
+    }
+
+    /** Says what may go into the log. Called on the thread that fills entries. */
+    interface Admission {
+        /** Looks how things stand; called before each entry is filled. */
+        EntryAdmission begin();
+    }
+
+    /** Tells the times of the next entry. Called on the thread that fills entries. */
+    @FunctionalInterface
+    interface Times {
+        /** Returns replicated time. */
+        long stampNanos();
+
+        /** Returns the time of day in milliseconds since 1970; 0 if the entry is to have none. */
+        default long dayMillis() {
+            return 0;
+        }
+    }
+
+    record Waiting(Envelope envelope, Consumer<Outcome> answer) {}
+
+    private record InFlight(Batch batch, long sentNanos, Runnable finished) {}
+
+    private final EntryPace pace;
+    private final Executor submitter;
+    private final LongConsumer parkNanos;
+    private final Executor background;
+    private final Submission submission;
+    private final Times times;
+    private final BooleanSupplier accepting;
+    private final Admission admission;
+    private final ReadTurns reads;
+
+    private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    /** They go before all others: the leader's own commands, and requests that have waited for these. */
+    private final ConcurrentLinkedDeque<Waiting> urgent = new ConcurrentLinkedDeque<>();
+
+    private final ParkedRequests parked;
+    private final AtomicInteger waitingCount = new AtomicInteger();
+    private final AtomicLong waitingBytes = new AtomicLong();
+
+    /** Calls of {@link #sendSoon} that were not looked into yet; the one that finds 0 starts the submitter. */
+    private final AtomicInteger sendRequests = new AtomicInteger();
+
+    private final AtomicInteger inFlight = new AtomicInteger();
+    private final AtomicLong inFlightBytes = new AtomicLong();
+    private final AtomicLong lastCallId = new AtomicLong();
+    private final Map<Long, InFlight> batches = new ConcurrentHashMap<>();
+    private final LogEntryCodec.Builder builder = new LogEntryCodec.Builder();
+
+    /** The oldest request that waits, if admission has deferred it; otherwise null. Submitter only. */
+    private Waiting deferred;
+
+    /** How many requests the next entry waits for. */
+    private volatile int expected;
+
+    /** The submitter while it waits for them, otherwise null. */
+    private volatile Thread gatherer;
+
+    /** The submitter while it waits until a paced entry is due, otherwise null. */
+    private volatile Thread pacing;
+
+    /**
+     * @param submitter fills and submits entries. On a thread of its own it never blocks those who add, and while it wakes up more
+     *     requests come together than the first one of a burst
+     * @param background evaluates answers that take a while
+     * @param reads says which reads an entry has room for
+     */
+    EntryBatcher(
+            EntryPace pace,
+            Executor submitter,
+            LongConsumer parkNanos,
+            Executor background,
+            Times times,
+            BooleanSupplier accepting,
+            Admission admission,
+            ReadTurns reads,
+            ParkedRequests parked,
+            Submission submission) {
+        this.parked = parked;
+        this.pace = pace;
+        this.submitter = submitter;
+        this.parkNanos = parkNanos;
+        this.background = background;
+        this.times = times;
+        this.accepting = accepting;
+        this.admission = admission;
+        this.reads = reads;
+        this.submission = submission;
+    }
+
+    /** @param answer called once; on the caller's thread if the envelope is turned away at once */
+    void add(Envelope envelope, Consumer<Outcome> answer) {
+        if (waitingCount.get() >= MAX_WAITING || waitingBytes.get() >= MAX_WAITING_BYTES) {
+            answer.accept(Outcome.rejected(
+                    Reason.BUSY, "the leader has " + waitingCount.get() + " requests waiting; send it again later"));
+            return;
+        }
+        waitingBytes.addAndGet(envelope.command().length);
+        waiting.add(new Waiting(envelope, answer));
+        if (waitingCount.incrementAndGet() >= expected) {
+            LockSupport.unpark(gatherer);
+        }
+        // If there is no room in the pipe, whoever makes some will see what was just added.
+        if (hasRoom()) {
+            sendSoon();
+        }
+    }
+
+    /** As {@link #add}, but before all that wait there, and without a limit: the caller bounds what it adds. */
+    void addUrgent(Envelope envelope, Consumer<Outcome> answer) {
+        waitingBytes.addAndGet(envelope.command().length);
+        urgent.add(new Waiting(envelope, answer));
+        waitingCount.incrementAndGet();
+        LockSupport.unpark(gatherer);
+        sendSoon();
+    }
+
+    /** Appends an entry without envelopes, however many are on the way; never on the caller's thread, since Ratis may block. */
+    void addEmpty() {
+        if (sendRequests.compareAndSet(0, 1)) {
+            submitter.execute(() -> {
+                builder.start(times.stampNanos(), times.dayMillis());
+                submit(List.of(), () -> {});
+                sendWhileRoom();
+            });
+        }
+    }
+
+    /** Whether anything that was accepted is not yet answered. */
+    public boolean busy() {
+        return inFlight.get() > 0 || waitingCount.get() > 0;
+    }
+
+    public int pending() {
+        return waitingCount.get();
+    }
+
+    private boolean hasRoom() {
+        return hasRoomAtOnce() || inFlight.get() < pace.paced() && inFlightBytes.get() < MOST_PACED_BYTES;
+    }
+
+    /** Several on the way make entries smaller, unless there is enough for a large one already. */
+    private boolean hasRoomAtOnce() {
+        int onTheWay = inFlight.get();
+        return onTheWay < pace.configured() || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES;
+    }
+
+    /** Has the submitter send what waits while there is room in the pipe. Any thread. */
+    public void sendSoon() {
+        if (sendRequests.getAndIncrement() == 0) {
+            submitter.execute(this::sendWhileRoom);
+        } else if (pacing != null && hasRoomAtOnce()) {
+            LockSupport.unpark(pacing);
+        }
+    }
+
+    private void sendWhileRoom() {
+        int seen = sendRequests.get();
+        do {
+            while (!(deferred == null && urgent.isEmpty() && waiting.isEmpty() && reads.isEmpty()) && hasRoom()) {
+                if (!accepting.getAsBoolean()) {
+                    turnAway();
+                    break;
+                }
+                awaitPace();
+                gather();
+                if (!send()) {
+                    reads.lookAgain(this::sendSoon);
+                    break;
+                }
+            }
+            seen = sendRequests.addAndGet(-seen);
+        } while (seen != 0);
+    }
+
+    /** Waits until a paced entry is due, or until the entry may go at once. */
+    private void awaitPace() {
+        pacing = Thread.currentThread();
+        if (!hasRoomAtOnce()) {
+            parkNanos.accept(pace.waitNanos());
+        }
+        pacing = null;
+    }
+
+    /**
+     * Waits for a moment for those who were just answered, since most of them ask again at once. Otherwise two halves of the
+     * clients would take turns, and each request would wait for the entry of the other half.
+     */
+    private void gather() {
+        if (inFlight.get() == 0 && isExpectingMore()) {
+            gatherer = Thread.currentThread();
+            if (isExpectingMore()) {
+                parkNanos.accept(GATHER_NANOS);
+            }
+            gatherer = null;
+        }
+        expected = 0;
+    }
+
+    private boolean isExpectingMore() {
+        return waitingCount.get() < expected && waitingBytes.get() < LARGE_ENTRY_BYTES;
+    }
+
+    /**
+     * Fills an entry with what waits and may go in, measured as it is encoded, and submits it unless it is empty.
+     *
+     * @return whether any request was taken, into the entry or to be refused
+     */
+    private boolean send() {
+        EntryAdmission entry = admission.begin();
+        reads.begin();
+        builder.start(times.stampNanos(), times.dayMillis());
+        List<Consumer<Outcome>> answers = new ArrayList<>(waitingCount.get());
+        int taken = 0;
+        long takenBytes = 0;
+        Waiting next;
+        while ((next = reads.expired()) != null) {
+            taken++;
+            takenBytes += next.envelope().command().length;
+            next.answer().accept(ReadTurns.TOO_MUCH);
+        }
+        while (!builder.full()) {
+            Waiting first = urgent.poll();
+            next = first == null ? next() : first;
+            if (next == null) {
+                break;
+            } else if (first != null && !reads.admits(first)) {
+                continue;
+            }
+            EntryAdmission.Decision decision = entry.decide(next.envelope());
+            if (decision instanceof EntryAdmission.Admit admit) {
+                builder.add(admit.envelope());
+                answers.add(next.answer());
+            } else if (decision instanceof EntryAdmission.Instead instead) {
+                Consumer<Outcome> answer = next.answer();
+                builder.add(instead.envelope());
+                answers.add(ignored -> answer.accept(instead.outcome()));
+            } else if (decision instanceof EntryAdmission.Refuse refuse) {
+                if (!parked.keeps(next.envelope(), refuse.outcome(), next.answer())) {
+                    next.answer().accept(refuse.outcome());
+                }
+            } else {
+                // Whoever finishes the entry that it waits for has the submitter look again.
+                if (first == null) {
+                    deferred = next;
+                } else {
+                    urgent.addFirst(first);
+                }
+                break;
+            }
+            taken++;
+            takenBytes += next.envelope().command().length;
+        }
+        waitingCount.addAndGet(-taken);
+        waitingBytes.addAndGet(-takenBytes);
+        if (!answers.isEmpty()) {
+            // Requests may have arrived since the entry began; a lease must not start before its take.
+            builder.setTimes(times.stampNanos(), times.dayMillis());
+            Runnable reserved = reads.reserve();
+            submit(answers, () -> {
+                entry.release();
+                reserved.run();
+            });
+        }
+        return taken > 0;
+    }
+
+    private Waiting next() {
+        Waiting next = reads.next();
+        while (next == null && (next = pollWaiting()) != null && !reads.admits(next)) {
+            next = null;
+        }
+        return next;
+    }
+
+    private Waiting pollWaiting() {
+        Waiting next = deferred == null ? waiting.poll() : deferred;
+        deferred = null;
+        return next;
+    }
+
+    /**
+     * Submits what was filled.
+     *
+     * @param finished run once when the entry was applied or has failed
+     */
+    private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
+        inFlight.incrementAndGet();
+        Batch batch = new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes);
+        inFlightBytes.addAndGet(batch.bytes().length);
+        batches.put(batch.callId(), new InFlight(batch, pace.sent(), finished));
+        submission.submit(batch);
+    }
+
+    /** The batch was applied: answers its requests. */
+    public void applied(Batch batch) {
+        InFlight entry = batches.get(batch.callId());
+        if (entry != null) {
+            pace.applied(entry.sentNanos());
+        }
+        if (batch.reads() > 0) {
+            reads.learn(batch.reads(), batch.readBytes());
+        }
+        batch.handOut(background, parked);
+        finished(batch);
+    }
+
+    /** The batch is off the way, one way or the other. */
+    public void finished(Batch batch) {
+        InFlight entry = batches.remove(batch.callId());
+        if (entry != null) {
+            entry.finished().run();
+            // For gather(): not all of them, or one client that has stopped would make all others wait the whole time.
+            int requests = batch.size() + waitingCount.get();
+            expected = requests - requests / 8;
+            inFlightBytes.addAndGet(-batch.bytes().length);
+            inFlight.decrementAndGet();
+            // Whoever adds a request after this look sees the room.
+            if (waitingCount.get() > 0) {
+                sendSoon();
+            }
+        }
+    }
+
+    /** The batch with this call id, if it is still on the way. */
+    public Optional<Batch> batch(long callId) {
+        return Optional.ofNullable(batches.get(callId)).map(InFlight::batch);
+    }
+
+    private void turnAway() {
+        Outcome outcome = Outcome.rejected(Reason.NO_LEADER, "this node does not lead");
+        Waiting next;
+        while ((next = urgent.poll()) != null || (next = reads.poll()) != null || (next = pollWaiting()) != null) {
+            waitingCount.decrementAndGet();
+            waitingBytes.addAndGet(-next.envelope().command().length);
+            next.answer().accept(outcome);
+        }
+    }
+}

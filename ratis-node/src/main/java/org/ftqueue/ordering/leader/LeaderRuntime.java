@@ -1,0 +1,26 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
+import org.ftqueue.env.Clock;
+
+/**
+ * The time and the threads of the leader's services.
+ *
+ * @param submitter  fills and submits entries, one task at a time
+ * @param pager      runs the pager, one task at a time
+ * @param background evaluates answers that take a while
+ * @param afterNanos runs a task that does not block after a delay
+ * @param parkNanos  pauses the submitter until it is unparked, at most so long; may return at once
+ * @param fatal      told of a bug after which the node cannot go on
+ */
+public record LeaderRuntime(
+        Clock clock,
+        Executor submitter,
+        Executor pager,
+        Executor background,
+        ObjLongConsumer<Runnable> afterNanos,
+        LongConsumer parkNanos,
+        BiConsumer<String, Throwable> fatal) {}

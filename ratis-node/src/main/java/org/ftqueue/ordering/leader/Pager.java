@@ -1,0 +1,400 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ReplicatedStateMachine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * While this node leads, orders that items go to disk when they take too much heap, and that they come back before consumers need
+ * them. This is policy: a command that comes late or twice does no harm, and a new leader begins with nothing. Its fields belong to
+ * one thread.
+ */
+final class Pager {
+
+    /** {@link #tick} must be called about this often. */
+    static final long TICK_MILLIS = 100;
+
+    /** What was loaded for a request stays at least so long, so that the request finds it. */
+    private static final long NEEDED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** A queue that nobody has read for so long is no longer loaded ahead. */
+    private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** After a chunk was not to be had. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long TIDY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MOST_LOADING_BYTES = ItemMemory.ROUND_BYTES / 2;
+
+    /** What is known of a queue that was read lately. */
+    private static final class Use {
+        private long usedNanos;
+        private long neededUntilNanos;
+        private long retryAtNanos;
+        private int loads;
+
+        Use(long nowNanos) {
+            neededUntilNanos = nowNanos;
+            retryAtNanos = nowNanos;
+        }
+    }
+
+    /** A load in flight. One that hangs counts no longer, so that it holds up its own queue only. */
+    private record Flight(long bytes, long sinceNanos) {}
+
+    private final ReplicatedStateMachine state;
+    private final ItemMemory budget;
+    private final Supplier<OptionalLong> spareDiskBytes;
+    private final ParkedRequests parked;
+    private final BooleanSupplier leading;
+    private final BiConsumer<Envelope, Consumer<Outcome>> submission;
+    private final Executor thread;
+    private final Clock clock;
+    private final Consumer<Throwable> fault;
+    private final AtomicBoolean lookPending = new AtomicBoolean();
+
+    private final Map<Integer, Use> uses = new HashMap<>();
+
+    /** By queue id, oldest first. */
+    private final Map<Integer, Backlog.Want> wants = new LinkedHashMap<>();
+
+    private final List<Flight> flights = new ArrayList<>();
+
+    /** Loads that nobody waits for, and that have not begun. */
+    private final Queue<Backlog.Load> chores = new ArrayDeque<>();
+
+    private boolean spilling;
+
+    /** Whether a spill was due at the last look, and the disk had no space for it. */
+    private boolean diskFull;
+
+    private int tidying;
+    private long tidyAtNanos;
+    private long windowEndNanos;
+    private long windowBytes;
+
+    /** Below this size of the items in the heap, there is nothing to spill. */
+    private volatile long lookAtBytes;
+
+    private volatile boolean exhausted;
+
+    /** Whether the last look could spill no waiting items although there were many; only ticks look again then. */
+    private volatile boolean exhaustedWaiting;
+
+    /**
+     * @param spareDiskBytes how much further chunks may take of the disks; empty while a new leader waits for its followers' reports
+     * @param leading    whether this node orders requests, in a cluster at level 3 or above
+     * @param submission orders an envelope before those of clients
+     * @param thread     runs one task after the other
+     * @param fault      told of a fault in the program, after which the node cannot go on
+     */
+    Pager(
+            ReplicatedStateMachine state,
+            ItemMemory budget,
+            Supplier<OptionalLong> spareDiskBytes,
+            ParkedRequests parked,
+            BooleanSupplier leading,
+            BiConsumer<Envelope, Consumer<Outcome>> submission,
+            Executor thread,
+            Clock clock,
+            Consumer<Throwable> fault) {
+        this.state = state;
+        this.budget = budget;
+        this.spareDiskBytes = spareDiskBytes;
+        this.parked = parked;
+        this.leading = leading;
+        this.submission = submission;
+        this.thread = thread;
+        this.clock = clock;
+        this.fault = fault;
+        this.tidyAtNanos = clock.monotonicNanos();
+        this.windowEndNanos = tidyAtNanos;
+    }
+
+    /** Must be called after each entry that was applied and answered. Does not block. */
+    void applied() {
+        if (leading.getAsBoolean()) {
+            Backlog.Memory memory = state.backlog().memory();
+            boolean due =
+                    memory.anyWant() || (memory.manyWait() && !exhaustedWaiting) || memory.movableBytes() > lookAtBytes;
+            if (due && budget.isUsed(memory) && !lookPending.getAndSet(true)) {
+                run(this::look);
+            }
+        }
+    }
+
+    /** Any thread. Parked requests are submitted again, so that none depends on one notice. */
+    void tick() {
+        run(() -> {
+            parked.release(submission);
+            look();
+            long nowNanos = clock.monotonicNanos();
+            uses.values().removeIf(use -> use.loads == 0 && nowNanos - use.usedNanos > USED_NANOS);
+        });
+    }
+
+    /** Has the stalled queues read their chunks again without the usual pause. Any thread. */
+    void retryStalled() {
+        run(() -> {
+            tidyAtNanos = clock.monotonicNanos();
+            look();
+        });
+    }
+
+    /** Returns whether the heap will soon hold less, since items are on their way to disk. Any thread. */
+    boolean makesRoom() {
+        if (exhausted || !leading.getAsBoolean()) {
+            return false;
+        }
+        Backlog.Memory memory = state.backlog().memory();
+        return budget.isUsed(memory)
+                && memory.movableBytes() > budget.limitBytes(state.heldBytes(), memory.movableBytes());
+    }
+
+    private void run(Runnable task) {
+        try {
+            thread.execute(() -> {
+                try {
+                    task.run();
+                } catch (RuntimeException | Error e) {
+                    fault.accept(e);
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            // The node closes its connections, so nobody waits.
+        }
+    }
+
+    private void look() {
+        lookPending.set(false);
+        Backlog backlog = state.backlog();
+        List<Backlog.Want> wanted = backlog.takeWants();
+        Backlog.Memory memory = backlog.memory();
+        if (!leading.getAsBoolean() || !budget.isUsed(memory)) {
+            wants.clear();
+            chores.clear();
+            return;
+        }
+        long nowNanos = clock.monotonicNanos();
+        wanted.forEach(want -> note(want, nowNanos));
+        long movable = memory.movableBytes();
+        long limit = budget.limitBytes(state.heldBytes(), movable);
+        if (!spilling) {
+            spill(memory, limit, nowNanos);
+        }
+        load(movable, limit, nowNanos);
+        if (memory.anyChunk()) {
+            tidy(movable, limit, nowNanos);
+        }
+    }
+
+    private void note(Backlog.Want want, long nowNanos) {
+        Use use = uses.computeIfAbsent(want.queueId(), id -> new Use(nowNanos));
+        use.usedNanos = nowNanos;
+        // A request that waits for ids is not pushed aside by consumers.
+        wants.merge(
+                want.queueId(),
+                want,
+                (old, next) -> old.ids().isEmpty()
+                                && (!next.ids().isEmpty() || next.count() > old.count() || next.place() > old.place())
+                        ? next
+                        : old);
+    }
+
+    // ---- to disk
+
+    private void spill(Backlog.Memory memory, long limit, long nowNanos) {
+        long movable = memory.movableBytes();
+        boolean tight = movable > limit;
+        long step = Math.max(2L * budget.chunkBytes(), 1);
+        List<byte[]> commands = List.of();
+        boolean due = tight || memory.manyWait() || (memory.anyChunk() && movable > lookAtBytes);
+        OptionalLong spare = due ? spareDiskBytes.get() : OptionalLong.of(Long.MAX_VALUE);
+        if (spare.isEmpty()) {
+            // A spill that the quorum cannot store would block the log. The next tick looks again.
+            return;
+        }
+        // All or nothing: no snapshot fits such a disk either, and a part of the items would take the space that the
+        // log needs to drain them.
+        diskFull = spare.getAsLong() < movable;
+        if (diskFull) {
+            lookAtBytes = movable + step;
+        } else if (due) {
+            long ahead = budget.aheadBytes(limit, uses.size());
+            commands = state.backlog()
+                    .view()
+                    .spills(
+                            tight ? movable - limit * 3 / 4 : 0,
+                            ItemMemory.ROUND_BYTES,
+                            budget.chunkBytes(),
+                            queueId -> keptBytes(uses.get(queueId), ahead, nowNanos));
+            lookAtBytes = movable + step;
+        } else {
+            lookAtBytes = memory.anyChunk() ? Math.min(lookAtBytes, movable + step) : limit;
+        }
+        lookAtBytes = tight ? lookAtBytes : Math.min(lookAtBytes, limit);
+        exhausted = tight
+                && commands.isEmpty()
+                && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
+        exhaustedWaiting = memory.manyWait() && commands.isEmpty();
+        if (!commands.isEmpty()) {
+            spilling = true;
+            order(commands, applied -> {
+                spilling = false;
+                if (applied) {
+                    // Until a round finds nothing: a tail that is left would keep the arrays of all that follows it.
+                    lookAtBytes = 0;
+                    look();
+                }
+            });
+        }
+    }
+
+    private static boolean isNeeded(Use use, long nowNanos) {
+        return use.loads > 0 || nowNanos - use.neededUntilNanos < 0;
+    }
+
+    private static long keptBytes(@Nullable Use use, long aheadBytes, long nowNanos) {
+        if (use == null) {
+            return 0;
+        }
+        return nowNanos - use.neededUntilNanos < 0 ? Backlog.KEEP_ALL : 2 * aheadBytes;
+    }
+
+    // ---- back into the heap
+
+    private void load(long movable, long limit, long nowNanos) {
+        // Without spills, only consumers free the heap. They can, since what has filled it is at the heads of queues.
+        if (wants.isEmpty() || (diskFull && state.heldBytes() >= budget.heap().secondLimitBytes())) {
+            return;
+        }
+        if (nowNanos - windowEndNanos >= 0) {
+            windowEndNanos = nowNanos + NEEDED_NANOS;
+            windowBytes = 0;
+        }
+        // A heap that is too full gets no more in a while than can go back to disk meanwhile.
+        boolean crowded = isCrowded(movable, limit);
+        long ahead = movable > limit ? 0 : budget.aheadBytes(limit, uses.size());
+        Backlog.View view = state.backlog().view();
+        for (Backlog.Want want : List.copyOf(wants.values())) {
+            if (loadingBytes(nowNanos) >= MOST_LOADING_BYTES || (crowded && windowBytes >= MOST_LOADING_BYTES)) {
+                return;
+            }
+            wants.remove(want.queueId());
+            if (want.count() == Backlog.Want.OF_TASK && movable > limit) {
+                continue;
+            }
+            Use use = uses.computeIfAbsent(want.queueId(), id -> new Use(nowNanos));
+            if (use.loads == 0 && nowNanos - use.retryAtNanos >= 0) {
+                view.load(want, ahead).forEach(load -> start(load, use, want.isUrgent(), nowNanos));
+            }
+        }
+    }
+
+    private long loadingBytes(long nowNanos) {
+        long bytes = 0;
+        for (Flight flight : flights) {
+            bytes += nowNanos - flight.sinceNanos() < RETRY_NANOS ? flight.bytes() : 0;
+        }
+        return bytes;
+    }
+
+    private void start(Backlog.Load load, Use use, boolean urgent, long nowNanos) {
+        Flight flight = new Flight(load.bytes(), nowNanos);
+        flights.add(flight);
+        windowBytes += load.bytes();
+        use.loads++;
+        read(load, loaded -> {
+            long readNanos = clock.monotonicNanos();
+            use.retryAtNanos = loaded.whole() ? readNanos : readNanos + RETRY_NANOS;
+            use.neededUntilNanos = urgent ? readNanos + NEEDED_NANOS : use.neededUntilNanos;
+            order(loaded.commands(), applied -> {
+                flights.remove(flight);
+                use.loads--;
+                use.neededUntilNanos = urgent ? clock.monotonicNanos() + NEEDED_NANOS : use.neededUntilNanos;
+                parked.release(submission);
+                look();
+            });
+        });
+    }
+
+    private void tidy(long movable, long limit, long nowNanos) {
+        if (chores.isEmpty() && tidying == 0 && nowNanos - tidyAtNanos >= 0) {
+            tidyAtNanos = nowNanos + TIDY_NANOS;
+            long mostBytes = movable <= limit ? Math.min(MOST_LOADING_BYTES, limit / 4) : 0;
+            chores.addAll(state.backlog().view().tidy(mostBytes, budget.chunkBytes(), budget.mostReferences()));
+        }
+        while (!chores.isEmpty() && !isCrowded(movable, limit) && loadingBytes(nowNanos) < MOST_LOADING_BYTES / 2) {
+            Backlog.Load load = chores.remove();
+            Flight flight = new Flight(load.bytes(), nowNanos);
+            flights.add(flight);
+            tidying++;
+            read(
+                    load,
+                    loaded -> order(loaded.commands(), applied -> {
+                        flights.remove(flight);
+                        tidying--;
+                        // There may be more; the next tick sees to it.
+                        tidyAtNanos = applied && loaded.whole() ? nowNanos : tidyAtNanos;
+                    }));
+        }
+    }
+
+    private static boolean isCrowded(long movable, long limit) {
+        return movable > limit + ItemMemory.ROUND_BYTES;
+    }
+
+    /** Calls {@code then} on this thread. */
+    private void read(Backlog.Load load, Consumer<Backlog.Loaded> then) {
+        var unused = load.read().get().whenComplete((loaded, failure) -> {
+            if (failure == null) {
+                run(() -> then.accept(loaded));
+            } else {
+                fault.accept(failure);
+            }
+        });
+    }
+
+    /** Orders commands, and tells on this thread whether all were applied. */
+    private void order(List<byte[]> commands, Consumer<Boolean> then) {
+        AtomicInteger open = new AtomicInteger(commands.size());
+        AtomicBoolean allApplied = new AtomicBoolean(true);
+        for (byte[] command : commands) {
+            submission.accept(Envelope.backlog(command), outcome -> {
+                if (!(outcome instanceof Outcome.Applied)) {
+                    allApplied.set(false);
+                }
+                if (outcome instanceof Outcome.Rejected refusal
+                        && refusal.position().isPresent()) {
+                    fault.accept(new IllegalStateException(refusal.hint()));
+                }
+                if (open.decrementAndGet() == 0) {
+                    run(() -> then.accept(allApplied.get()));
+                }
+            });
+        }
+        if (commands.isEmpty()) {
+            run(() -> then.accept(false));
+        }
+    }
+}

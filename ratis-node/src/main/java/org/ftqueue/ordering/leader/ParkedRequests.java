@@ -1,0 +1,87 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.SessionId;
+import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.Backlog;
+
+/**
+ * Keeps requests whose items are being loaded, and the later requests of their sessions, so that they are submitted again without
+ * their clients. None of them was executed. Thread-safe.
+ */
+final class ParkedRequests {
+
+    /** Well before a client takes the node for silent, it hears BUSY and asks again by itself. */
+    static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
+    private static final int MOST_REQUESTS = 10_000;
+    private static final long MOST_BYTES = 4 << 20;
+
+    /** Stands in for the client's callback from then on, so that the time of the first attempt is kept. */
+    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos) implements Consumer<Outcome> {
+        @Override
+        public void accept(Outcome outcome) {
+            client.accept(outcome);
+        }
+    }
+
+    private final Clock clock;
+
+    // Guarded by this.
+    private List<Parked> parked = new ArrayList<>();
+    private final Set<SessionId> sessions = new HashSet<>();
+    private long bytes;
+
+    ParkedRequests(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Parks a request and returns true if its outcome says that it came too early. Otherwise the caller must answer it. */
+    boolean keeps(Envelope envelope, Outcome outcome, Consumer<Outcome> answer) {
+        if (!(outcome instanceof Outcome.Rejected refusal)) {
+            return false;
+        }
+        boolean notLoaded = refusal.equals(Backlog.NOT_LOADED);
+        return (notLoaded || refusal.reason() == Reason.OUT_OF_ORDER) && park(envelope, answer, notLoaded);
+    }
+
+    private synchronized boolean park(Envelope envelope, Consumer<Outcome> answer, boolean notLoaded) {
+        long nowNanos = clock.monotonicNanos();
+        Parked request = answer instanceof Parked again ? again : new Parked(envelope, answer, nowNanos);
+        // Those that only follow another one leave room for the requests of other sessions.
+        int share = notLoaded ? 1 : 2;
+        if (!(notLoaded || sessions.contains(envelope.session()))
+                || nowNanos - request.sinceNanos() >= PATIENCE_NANOS
+                || parked.size() >= MOST_REQUESTS / share
+                || bytes >= MOST_BYTES / share) {
+            return false;
+        }
+        sessions.add(envelope.session());
+        bytes += envelope.command().length;
+        return parked.add(request);
+    }
+
+    /** Passes all parked requests on, in their order. One that comes back after its time is not parked again. */
+    void release(BiConsumer<Envelope, Consumer<Outcome>> submission) {
+        List<Parked> released;
+        synchronized (this) {
+            if (parked.isEmpty()) {
+                return;
+            }
+            released = parked;
+            parked = new ArrayList<>();
+            sessions.clear();
+            bytes = 0;
+        }
+        released.forEach(request -> submission.accept(request.envelope(), request));
+    }
+}

@@ -1,0 +1,95 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.ordering.OrderingEngine;
+import org.ftqueue.schedule.Planner;
+import org.ftqueue.schedule.Step;
+import org.ftqueue.schedule.StoredSchedule;
+import org.ftqueue.wire.queue.QueueReplies;
+
+/**
+ * Orders the steps of schedules while this node leads. It writes nothing to the log between due times. A step that is lost or refused
+ * is planned again, since the state has not changed.
+ */
+public final class ScheduleRunner implements AutoCloseable {
+    private static final long LOOK_MILLIS = 100;
+
+    private final OrderingEngine engine;
+    private final Supplier<Collection<StoredSchedule>> schedules;
+    private final Clock clock;
+    private final Consumer<String> warnings;
+    private final Planner planner;
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("schedules"));
+
+    /** The steps that have no outcome yet. */
+    private final AtomicInteger unanswered = new AtomicInteger();
+
+    /**
+     * Creates a runner; {@link #start} starts it.
+     *
+     * @param schedules returns those of the applied state
+     * @param warnings  gets lines for the operator, on any thread; must not block
+     */
+    public ScheduleRunner(
+            OrderingEngine engine,
+            Supplier<Collection<StoredSchedule>> schedules,
+            Clock clock,
+            Consumer<String> warnings) {
+        this.engine = engine;
+        this.schedules = schedules;
+        this.clock = clock;
+        this.warnings = warnings;
+        this.planner = new Planner(warnings);
+    }
+
+    /** Starts its thread. {@code fatal} hears of a bug here, after which no schedule would run. */
+    public void start(BiConsumer<String, Throwable> fatal) {
+        Runnable look = () -> {
+            try {
+                look();
+            } catch (RuntimeException e) {
+                if (!thread.isShutdown()) {
+                    fatal.accept("it cannot run schedules", e);
+                }
+            }
+        };
+        var unused = thread.scheduleWithFixedDelay(look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Orders what is due, unless the previous round is unfinished. For one thread. */
+    void look() {
+        if (engine.accepting() && unanswered.get() == 0) {
+            List<Step> steps = planner.steps(schedules.get(), clock.timeOfDayMillis());
+            unanswered.set(steps.size());
+            steps.forEach(step -> engine.submit(Envelope.schedule(step.encode()), outcome -> answered(step, outcome)));
+        }
+    }
+
+    private void answered(Step step, Outcome outcome) {
+        unanswered.decrementAndGet();
+        if (outcome instanceof Outcome.Applied applied) {
+            Reason.ofCode((int) QueueReplies.decodeNumber(applied.reply()))
+                    .ifPresent(reason -> warnings.accept("schedule '" + step.name() + "' cannot push its item ("
+                            + reason + "); 'ftq schedule list' says why"));
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,190 @@
+package org.ftqueue.ordering.space;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * How much room the disk of a node's log has. A part of it is kept free, so that a node that has to refuse something can
+ * still write its log: a log that cannot be written ends the node. Thread-safe; looks at the disk each time.
+ *
+ * <p>A node with chunks keeps more free: what its heap may still spill, and room for draining. Items return from their chunks through
+ * the log, and a chunk is deleted only after the next snapshot, so draining takes room before it gives any.
+ */
+public final class DiskSpace {
+    public static final long MEBIBYTE = 1 << 20;
+
+    private static final int SMALLEST_KEPT_SHARE = 8;
+    private static final int SEGMENTS_ON_A_DISK = 32;
+    private static final int LOGS_ON_A_DISK = 16;
+    private static final long LARGEST_SEGMENT_BYTES = 8 * MEBIBYTE;
+
+    private static final long MOST_FOR_DRAINING_BYTES = 448 * MEBIBYTE;
+    private static final int CHUNK_FILES_ON_A_DISK = 64;
+
+    private final long sizeBytes;
+    private final long keptBytes;
+    private final LongSupplier freeBytes;
+    private final LongSupplier unwrittenBytes;
+    private final Supplier<OptionalLong> spillableBytes;
+
+    /** What the free space is enough for. */
+    public enum Level {
+        /** Everything. */
+        ENOUGH,
+        /** What takes away from the state, and a snapshot if it is small. */
+        LITTLE,
+        /** What Raft itself has to write. */
+        NONE
+    }
+
+    /** Of a node without chunks. */
+    public DiskSpace(long sizeBytes, long keepFreeBytes, LongSupplier freeBytes) {
+        this(sizeBytes, keepFreeBytes, freeBytes, () -> 0, OptionalLong::empty);
+    }
+
+    /**
+     * @param keepFreeBytes how much is to stay free, where that is less than an eighth of the disk
+     * @param freeBytes     asked each time, as the next two
+     * @param unwrittenBytes of chunks that wait for the disk
+     * @param spillableBytes the most that spills may add to them; empty while the node has no chunks
+     */
+    public DiskSpace(
+            long sizeBytes,
+            long keepFreeBytes,
+            LongSupplier freeBytes,
+            LongSupplier unwrittenBytes,
+            Supplier<OptionalLong> spillableBytes) {
+        this.unwrittenBytes = unwrittenBytes;
+        this.spillableBytes = spillableBytes;
+        this.sizeBytes = sizeBytes;
+        this.keptBytes = Math.min(keepFreeBytes, sizeBytes / SMALLEST_KEPT_SHARE);
+        this.freeBytes = freeBytes;
+    }
+
+    /** @param directory must exist */
+    public static DiskSpace of(Path directory, int keepFreeMebibytes) {
+        return of(directory, keepFreeMebibytes, () -> 0, OptionalLong::empty);
+    }
+
+    public static DiskSpace of(
+            Path directory, int keepFreeMebibytes, LongSupplier unwrittenBytes, Supplier<OptionalLong> spillableBytes) {
+        File file = directory.toFile();
+        return new DiskSpace(
+                file.getTotalSpace(),
+                keepFreeMebibytes * MEBIBYTE,
+                file::getUsableSpace,
+                unwrittenBytes,
+                spillableBytes);
+    }
+
+    public Level level() {
+        long free = freeBytes();
+        return free >= keptFromPushes() ? Level.ENOUGH : free >= lastBytes() ? Level.LITTLE : Level.NONE;
+    }
+
+    /** Returns how much may be written until pushes are refused; negative while they are. */
+    public long pushableBytes() {
+        return freeBytes() - keptFromPushes();
+    }
+
+    /** Returns whether pushes are refused, or soon will be. */
+    public boolean isNearLimit() {
+        return pushableBytes() < keptBytes;
+    }
+
+    private long keptFromPushes() {
+        long forDraining = Math.min(MOST_FOR_DRAINING_BYTES, sizeBytes / SMALLEST_KEPT_SHARE);
+        OptionalLong spillable = spillableBytes.get();
+        return spillable.isEmpty()
+                ? keptBytes
+                : keptBytes + forDraining + unwrittenBytes.getAsLong() + spillable.getAsLong();
+    }
+
+    /** Returns how much further chunks may take: all but what the log needs until the next snapshot. May be negative. */
+    public long spareBytes() {
+        return unclaimedBytes() - lastBytes() - logBytesInNeed();
+    }
+
+    /** Returns what is free once the waiting chunks are written. Takes no lock of the state. */
+    public long unclaimedBytes() {
+        // In this order, so that a chunk that is written in between is counted twice rather than not at all.
+        long unwritten = unwrittenBytes.getAsLong();
+        return freeBytes() - unwritten;
+    }
+
+    /**
+     * Returns the limits of the chunks. Their space comes back by whole files, so those of a small disk are small.
+     *
+     * @param promisedBytes how much entries that are accepted and not applied may still write
+     */
+    public ChunkRoom forChunks(LongSupplier promisedBytes) {
+        long fileBytes =
+                Math.max(MEBIBYTE, Math.min(ChunkRoom.UNLIMITED.fileBytes(), sizeBytes / CHUNK_FILES_ON_A_DISK));
+        return new ChunkRoom(
+                fileBytes,
+                () -> level() != Level.ENOUGH,
+                this::spareBytes,
+                () -> aboveFloor(promisedBytes.getAsLong()));
+    }
+
+    private long aboveFloor(long promisedBytes) {
+        return unclaimedBytes() - promisedBytes - floorBytes();
+    }
+
+    /**
+     * How much a snapshot that begins now has to leave free: what is kept, or else what belongs to the log. Where that is
+     * touched already it may take half of what there is, since without a snapshot the log can only grow. It may never take
+     * less than on a fuller disk: just above a reserve not even a small one would fit, and the disk would stay that full.
+     */
+    public long leftBySnapshot() {
+        long free = freeBytes();
+        return switch (level()) {
+            case ENOUGH -> Math.min(keptBytes, free - (keptBytes - lastBytes()));
+            case LITTLE -> Math.min(lastBytes(), free - lastBytes() / 2);
+            case NONE -> free / 2;
+        };
+    }
+
+    public long freeBytes() {
+        return freeBytes.getAsLong();
+    }
+
+    /** What belongs to the log alone: a few entries, and the next piece of a segment. */
+    public long lastBytes() {
+        return keptBytes / 2;
+    }
+
+    /** Returns what no entry may take. It is for votes, the tables of chunk files and a small snapshot. */
+    public long floorBytes() {
+        return lastBytes() / 4;
+    }
+
+    /** One line that says how little there is. */
+    public String describe() {
+        return freeBytes() / MEBIBYTE + " MiB of free disk space and needs a reserve of " + keptFromPushes() / MEBIBYTE
+                + " MiB";
+    }
+
+    /** The log is purged by whole segments, so those of a small disk are small. */
+    public long segmentBytes() {
+        return Math.max(MEBIBYTE, Math.min(LARGEST_SEGMENT_BYTES, sizeBytes / SEGMENTS_ON_A_DISK));
+    }
+
+    /** While there is little room, a snapshot comes after this much log, before that has taken what is left. */
+    public long logBytesInNeed() {
+        return lastBytes() / 2;
+    }
+
+    /** The log reaches back over two snapshots; on a small disk these come after less than the file says. */
+    long logBytesBetweenSnapshots(int everyMebibytes) {
+        return Math.min(everyMebibytes * MEBIBYTE, mostLogBytes());
+    }
+
+    /** Between two snapshots, whatever else speaks for fewer of them. */
+    long mostLogBytes() {
+        return Math.max(MEBIBYTE, sizeBytes / LOGS_ON_A_DISK);
+    }
+}

@@ -1,0 +1,64 @@
+package org.ftqueue.ordering.space;
+
+/**
+ * How much of its heap a node gives to the state. A node whose heap is full ends, and with it every other one, since
+ * all have the same state. What the state holds is counted and compared with a share of the heap: the collector knows what is
+ * really in use only after a full collection, and that stops a node for longer than an election takes.
+ *
+ * @param maxHeapBytes what the JVM makes of {@code -Xmx}
+ */
+public record HeapBudget(long maxHeapBytes) {
+    /** The serial collector keeps two thirds for what lives long; there the newest part of the log lies, too. */
+    private static final double LARGEST_SHARE = 0.45;
+
+    /** In a small heap the newest part of the log, and entries on their way to other nodes, take more than the rest. */
+    private static final long LEAST_BESIDE_BYTES = 192 * DiskSpace.MEBIBYTE;
+
+    private static final double SMALLEST_SHARE = 0.125;
+
+    public static HeapBudget ofProcess() {
+        return new HeapBudget(Runtime.getRuntime().maxMemory());
+    }
+
+    /** Returns the size of the state from which nothing is added to it. */
+    public long firstLimitBytes() {
+        double most = Math.min(LARGEST_SHARE * maxHeapBytes, maxHeapBytes - LEAST_BESIDE_BYTES);
+        return (long) Math.max(SMALLEST_SHARE * maxHeapBytes, most);
+    }
+
+    /** Returns the size of the state from which no further item is leased, and sessions are held to the limits below. */
+    public long secondLimitBytes() {
+        return firstLimitBytes() + maxHeapBytes / 16;
+    }
+
+    /** Returns the size of all sessions from which, above the second limit, each may leave only one answer unacknowledged. */
+    public long smallAnswerBytes() {
+        return maxHeapBytes / 16;
+    }
+
+    /** Returns the size of all sessions from which, above the second limit, no answer may carry items. */
+    public long itemAnswerBytes() {
+        return maxHeapBytes / 32;
+    }
+
+    /** Returns the size of one identity's sessions from which they may not grow, whatever the size of the state is. */
+    public long identityBytes() {
+        return firstLimitBytes() / 4;
+    }
+
+    /** Returns the size to which the expiry of idle sessions brings all sessions above the first limit. */
+    public long keptSessionBytes() {
+        return maxHeapBytes / 64;
+    }
+
+    /** Returns the number of sessions that may be open however large the state is: one for each 64 KiB of heap. */
+    public long leastSessions() {
+        return maxHeapBytes >> 16;
+    }
+
+    /** One line that says how little there is. */
+    public String describe(long heldBytes) {
+        return heldBytes / DiskSpace.MEBIBYTE + " MiB of items, messages and answers in a heap of "
+                + maxHeapBytes / DiskSpace.MEBIBYTE;
+    }
+}

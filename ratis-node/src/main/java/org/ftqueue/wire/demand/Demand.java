@@ -1,0 +1,127 @@
+package org.ftqueue.wire.demand;
+
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what a request may ask of the heap, judged by its bytes alone.
+ *
+ * @param mostBytes upper bound of the bytes by which the state grows
+ * @param onlyTake  the take, if all other operations of the request are acknowledgements; otherwise null. Any other operation
+ *                  can change which items the take gets
+ */
+public record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
+    /** Upper bound for a remembered answer that carries no items, such as a rejection that quotes a label. */
+    public static final int SMALL_ANSWER_BYTES = 1 << 10;
+
+    /** Upper bound for the record of a leased, delayed or moved item, with a holder of the usual length. */
+    private static final int ITEM_RECORD_BYTES = 512;
+
+    /** Upper bound for a new session, the key of a push, a queue or an account. */
+    private static final int RECORD_BYTES = 2 << 10;
+
+    /** The answer to a longer transaction is not small: it has four bytes for each operation. */
+    private static final int FEW_OPERATIONS = 128;
+
+    private static final Demand NOTHING = new Demand(Kind.NOTHING, 0, null);
+    private static final Demand SESSION = new Demand(Kind.SESSION, RECORD_BYTES, null);
+    private static final Demand SMALL = new Demand(Kind.SMALL_ANSWER, SMALL_ANSWER_BYTES, null);
+
+    /** A request is of the last kind that applies to it. */
+    public enum Kind {
+        /** Leaves nothing in the state. */
+        NOTHING,
+        /** Opens a session. */
+        SESSION,
+        /** Leaves a small answer, and frees memory or keeps it as it is. */
+        SMALL_ANSWER,
+        /** Leaves an answer that may be large: as a rule, with items that it removed. */
+        LARGE_ANSWER,
+        /** Leaves records of leased, moved or deleted items, and copies of the items in its answer. */
+        LEASES,
+        /** Adds items, messages, queues or accounts. */
+        ADDITION
+    }
+
+    /** Returns the demand of a request that gets no item longer than {@code largestItemBytes}. */
+    public static Demand of(Envelope envelope, int largestItemBytes) {
+        if (envelope.kind() == Envelope.Kind.SCHEDULE) {
+            // The item is in the state, not in the envelope.
+            return addition(ScheduleDefinition.MAX_ITEM_BYTES + RECORD_BYTES);
+        } else if (envelope.kind() != Envelope.Kind.COMMAND) {
+            return envelope.kind() == Envelope.Kind.OPEN ? SESSION : NOTHING;
+        }
+        byte[] command = envelope.command();
+        return switch (envelope.machine()) {
+            case QUEUE -> ofQueue(command, largestItemBytes);
+            // A text may take two bytes for each character.
+            case CHAT -> ChatCodec.adds(command) ? addition(2L * command.length + RECORD_BYTES) : SMALL;
+            // Grants and keys are few, and an admin must never be locked out.
+            case ACCESS -> SMALL;
+        };
+    }
+
+    private static Demand ofQueue(byte[] bytes, int largestItemBytes) {
+        if (QueueOps.PUSH.begins(bytes)) {
+            // The most frequent command is not decoded twice.
+            return addition(bytes.length);
+        }
+        List<QueueCommand> operations;
+        try {
+            operations = QueueOps.steps(QueueOps.decodeCommand(bytes));
+        } catch (WireException malformed) {
+            return SMALL;
+        }
+        long recordBytes = 0;
+        long otherBytes = 0;
+        long items = 0;
+        int acknowledgements = 0;
+        boolean adds = false;
+        QueueCommand leasing = null;
+        for (QueueCommand operation : operations) {
+            Growth growth = QueueOps.growth(operation);
+            items += growth.answerItems();
+            recordBytes += (long) growth.itemRecords() * ITEM_RECORD_BYTES + (long) growth.records() * RECORD_BYTES;
+            otherBytes += growth.otherBytes();
+            adds |= growth.kind() == Growth.Kind.ADDS;
+            acknowledgements += growth.kind() == Growth.Kind.FREES ? 1 : 0;
+            leasing = growth.itemRecords() + growth.records() > 0 ? operation : leasing;
+        }
+        long itemBytes = Math.min(items * largestItemBytes, Envelope.MAX_COMMAND_BYTES)
+                + items * QueueReplies.BESIDE_LEASED_ITEM;
+        long most = recordBytes + otherBytes + itemBytes + (long) Integer.BYTES * operations.size();
+        if (adds) {
+            return addition(most + bytes.length);
+        } else if (leasing != null) {
+            boolean alone = operations.size() == acknowledgements + 1;
+            return new Demand(Kind.LEASES, most + SMALL_ANSWER_BYTES, alone ? takeOf(leasing) : null);
+        }
+        // An acknowledgement frees more than its part of the answer takes.
+        return items > 0 || operations.size() - acknowledgements > FEW_OPERATIONS
+                ? new Demand(Kind.LARGE_ANSWER, most + SMALL_ANSWER_BYTES, null)
+                : otherBytes == 0 ? SMALL : new Demand(Kind.SMALL_ANSWER, otherBytes + SMALL_ANSWER_BYTES, null);
+    }
+
+    private static QueueCommand.@Nullable Take takeOf(QueueCommand operation) {
+        if (operation instanceof QueueCommand.TakeItems items) {
+            return items.take();
+        } else if (operation instanceof SqsCommands.SqsReceive receive) {
+            return receive.asTake(Lease.DEFAULT_MILLIS);
+        }
+        return operation instanceof QueueCommand.Take take ? take : null;
+    }
+
+    private static Demand addition(long bytes) {
+        return new Demand(Kind.ADDITION, bytes + SMALL_ANSWER_BYTES, null);
+    }
+}

@@ -1,0 +1,59 @@
+package org.ftqueue.wire.demand;
+
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.TakeItems;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SqsOps;
+
+/** Lets workers take items and give them back while the heap is full, without the reasons and names that would take memory. */
+public final class FailureReasons {
+    private FailureReasons() {}
+
+    /** Returns the request without its reasons and names of workers. The fingerprint stays, so a retry finds the first answer. */
+    public static Envelope without(Envelope request) {
+        byte[] bytes = request.command();
+        if (request.machine() != Machine.QUEUE
+                || !(QueueOps.GIVE_BACK.begins(bytes)
+                        || QueueOps.TAKE_ITEMS.begins(bytes)
+                        || SqsOps.RECEIVE.begins(bytes)
+                        || QueueOps.TRANSACTION.begins(bytes))) {
+            return request;
+        }
+        List<QueueCommand> steps;
+        try {
+            steps = QueueOps.steps(QueueOps.decodeCommand(bytes));
+        } catch (WireException malformed) {
+            return request;
+        }
+        if (steps.stream()
+                .noneMatch(step -> step instanceof GiveBack
+                        || step instanceof TakeItems
+                        || step instanceof SqsCommands.SqsReceive)) {
+            return request;
+        }
+        List<QueueCommand> bare = steps.stream().map(FailureReasons::without).toList();
+        return request.withCommand(
+                QueueOps.encode(QueueOps.TRANSACTION.begins(bytes) ? new QueueCommand.Transaction(bare) : bare.get(0)));
+    }
+
+    private static QueueCommand without(QueueCommand step) {
+        if (step instanceof TakeItems take) {
+            return new TakeItems(take.take(), "");
+        } else if (step instanceof SqsCommands.SqsReceive receive) {
+            return new SqsCommands.SqsReceive(
+                    receive.queue(),
+                    receive.token(),
+                    receive.count(),
+                    receive.visibilitySeconds(),
+                    "",
+                    receive.halvings());
+        }
+        return step instanceof GiveBack back ? new GiveBack(back.lease(), back.how(), back.delayMillis(), "") : step;
+    }
+}
