@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.ftqueue.ordering.raft.ThreeEngines.await;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,16 +17,21 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
+import org.ftqueue.ordering.raft.disk.StorageVerifier;
+import org.ftqueue.ordering.raft.disk.TermAndVote;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.ftqueue.ordering.raft.rpc.RaftMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -137,6 +144,30 @@ class FailedWritesTest {
         }
     }
 
+    /** The seal can be written at any moment, and takes other bytes for the same term as damage. */
+    @Test
+    void aTermThatIsStoredLateAgreesWithTheSeal() throws Exception {
+        RaftDirectory directory;
+        try (TestServer follower = follower()) {
+            directory = new RaftDirectory(root(follower));
+            PlayedPeers peers = new PlayedPeers(follower.division(), true);
+            failWrites(root(follower), VOTE);
+            assertThatThrownBy(peers.heartbeat("n2", 5, null, -1)::get).hasMessageContaining("raft-meta.tmp");
+            allowWrites();
+            beforeRatisUsesItsFiles(follower, () -> {
+                if (!Files.exists(directory.root().resolve("seal"))
+                        && Files.readString(directory.root().resolve(VOTE)).contains("term=5")) {
+                    new MetadataChecksumWriter(directory).close();
+                }
+            });
+
+            assertThat(peers.append("n2", 5, null, PlayedPeers.entry(5, 0)).get())
+                    .isEqualTo(AppendResult.SUCCESS);
+        }
+
+        assertThat(StorageVerifier.examine(directory, true).vote()).contains(new TermAndVote(5, ""));
+    }
+
     @Test
     void aSnapshotIsNotInstalledWithoutItsMembers() throws Exception {
         try (TestServer follower = follower()) {
@@ -180,6 +211,22 @@ class FailedWritesTest {
         // Without the repair each of the two raises the term only once.
         await().until(() -> cluster.all().stream()
                 .allMatch(id -> cluster.engine(id).status().term() > term + 2));
+    }
+
+    private static void beforeRatisUsesItsFiles(TestServer server, Executable action) throws Exception {
+        RaftLog log = server.division().getRaftLog();
+        RaftStorage storage = server.division().getRaftStorage();
+        Field field = log.getClass().getDeclaredField("storage");
+        field.setAccessible(true);
+        field.set(
+                log,
+                Proxy.newProxyInstance(
+                        RaftStorage.class.getClassLoader(),
+                        new Class<?>[] {RaftStorage.class},
+                        (proxy, method, arguments) -> {
+                            action.execute();
+                            return method.invoke(storage, arguments);
+                        }));
     }
 
     private TestServer follower() throws IOException {

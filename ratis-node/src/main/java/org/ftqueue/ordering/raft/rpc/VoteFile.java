@@ -37,16 +37,23 @@ final class VoteFile {
                     .filter(Objects::nonNull)
                     .max(Comparator.comparingLong(TermAndVote::promises))
                     .orElseThrow();
-            if (read(division)
-                    .filter(stored -> stored.promises() >= newest.promises())
-                    .isEmpty()) {
-                newest.write(file(division));
-                // Ratis keeps a copy of what it wrote last, and skips a write that equals the copy.
+            // Only one of the two may write: the seal takes other bytes for the same term and vote as damage.
+            if (!isStored(newest, division)) {
                 division.getRaftLog()
                         .persistMetadata(
                                 RaftStorageMetadata.valueOf(newest.term(), RaftPeerId.valueOf(newest.votedFor())));
+                // Ratis keeps a copy of what it wrote last, and skips a write that equals the copy.
+                if (!isStored(newest, division)) {
+                    newest.write(file(division));
+                }
             }
         }
+    }
+
+    private static boolean isStored(TermAndVote wanted, RaftServer.Division division) throws IOException {
+        return read(division)
+                .filter(stored -> stored.promises() >= wanted.promises())
+                .isPresent();
     }
 
     /** Returns the contents of the file; empty if a failed or concurrent write has left it unreadable. */
