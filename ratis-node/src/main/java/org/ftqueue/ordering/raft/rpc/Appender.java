@@ -47,6 +47,7 @@ final class Appender extends LogAppenderBase {
     private final RecipientCheck self;
     private final FollowerHeartbeats heartbeats;
     private final CatchUp catchUp;
+    private final IgnoredTerm ignoredTerm;
     private final RoundTrips roundTrips;
     private final LinkTiming timing = new LinkTiming();
     private final AppendWindow window = new AppendWindow();
@@ -70,6 +71,7 @@ final class Appender extends LogAppenderBase {
         this.self = self;
         this.roundTrips = roundTrips;
         this.catchUp = new CatchUp(this, leader.getInfo().getCurrentTerm(), services, self.events());
+        this.ignoredTerm = new IgnoredTerm(this, self.events());
         this.heartbeats = new FollowerHeartbeats(this, (TcpRaftRpc) getServerRpc());
         this.patienceMillis = RaftServerConfigKeys.Rpc.requestTimeout(
                         leader.getRaftServer().getProperties())
@@ -107,6 +109,7 @@ final class Appender extends LogAppenderBase {
      */
     @Override
     public boolean onFollowerTerm(long followerTerm) {
+        ignoredTerm.heard(followerTerm);
         return isRunning() && getLeaderState().onFollowerTerm(getFollower(), followerTerm);
     }
 

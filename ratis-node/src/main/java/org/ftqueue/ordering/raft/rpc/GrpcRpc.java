@@ -144,6 +144,7 @@ public final class GrpcRpc implements RpcType {
             private static final long POLL_MILLIS = 25;
 
             private final CatchUp catchUp;
+            private final IgnoredTerm ignoredTerm = new IgnoredTerm(this, self.events());
             private final AppendThrottle throttle = new AppendThrottle();
 
             /** Whether the follower needs a snapshot that cannot be sent yet. Appender's thread only, as the next. */
@@ -177,6 +178,12 @@ public final class GrpcRpc implements RpcType {
                 ready = needed ? catchUp.poll(reached) : null;
                 preparing = needed && ready == null;
                 return ready == null ? null : ready.snapshot();
+            }
+
+            @Override
+            public boolean onFollowerTerm(long followerTerm) {
+                ignoredTerm.heard(followerTerm);
+                return super.onFollowerTerm(followerTerm);
             }
 
             private boolean sendsOnlyHeartbeats() {
