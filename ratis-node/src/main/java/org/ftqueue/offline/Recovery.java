@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.NodeId;
@@ -198,7 +200,16 @@ public final class Recovery implements AutoCloseable {
 
     /** Whether the survivors can decide without those that are lost. Then they only have to be started. */
     public boolean majority() {
-        return startable().size() > members().size() / 2;
+        return survivors.stream().anyMatch(this::canBeElected);
+    }
+
+    private boolean canBeElected(Survivor candidate) {
+        Set<NodeId> voters = survivors.stream()
+                .filter(voter -> !voter.log().isAheadOf(candidate.log()))
+                .map(Survivor::id)
+                .filter(startable()::contains)
+                .collect(Collectors.toSet());
+        return voters.contains(candidate.id()) && candidate.log().group().elect(candidate.id(), voters);
     }
 
     /**

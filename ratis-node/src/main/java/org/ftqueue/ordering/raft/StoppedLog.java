@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Member;
 import org.ftqueue.config.RaftConfig;
@@ -28,7 +27,7 @@ import org.ftqueue.wire.LogEntryCodec;
  * @param term           of the last entry
  * @param index          of the last entry
  * @param committedIndex up to here the node knows that a majority had the entries; it may have been more
- * @param members        who belonged to the group last, as far as the node knows
+ * @param group          who belonged to the group last, as far as the node knows
  * @param tail           a damaged end of the log, which is left out
  */
 public record StoppedLog(
@@ -36,10 +35,11 @@ public record StoppedLog(
         long term,
         long index,
         long committedIndex,
-        List<Member> members,
+        Electorate group,
         Optional<DamagedTail> tail) {
-    public StoppedLog {
-        members = List.copyOf(members);
+    /** Returns the members, with those that an unfinished change adds or removes. */
+    public List<Member> members() {
+        return group.all();
     }
 
     /**
@@ -61,7 +61,13 @@ public record StoppedLog(
             }
             log.requireNoLostEnd(directory);
         }
-        return new StoppedLog(directory, ending.term, ending.index, ending.committed, members(directory), tail);
+        return new StoppedLog(
+                directory,
+                ending.term,
+                ending.index,
+                ending.committed,
+                Electorate.read(directory, ending.members),
+                tail);
     }
 
     /**
@@ -74,6 +80,7 @@ public record StoppedLog(
         private long index;
         private long committed;
         private long termBegins;
+        private Optional<LogRecord> members = Optional.empty();
 
         /** Behind a snapshot, which holds only what is committed. */
         Ending(long term, long index) {
@@ -84,6 +91,9 @@ public record StoppedLog(
         }
 
         void add(LogRecord record) {
+            if (record.body() instanceof LogRecord.Members) {
+                members = Optional.of(record);
+            }
             if (record.index() <= index) {
                 return;
             }
@@ -103,6 +113,11 @@ public record StoppedLog(
                 }
             }
         }
+    }
+
+    /** Returns whether this log is more up to date than the other, so that its node refuses the other its vote. */
+    public boolean isAheadOf(StoppedLog other) {
+        return term == other.term ? index > other.index : term > other.term;
     }
 
     /** The entry that fixes the id of the cluster. */
@@ -130,15 +145,6 @@ public record StoppedLog(
                                 record.index(),
                                 Founding.decode(envelope.command()).clusterId()))
                 : Optional.empty();
-    }
-
-    /** Nobody if the node never heard of a leader. */
-    private static List<Member> members(RaftDirectory directory) throws IOException {
-        return directory.members().stream()
-                .flatMap(entry -> LogProtoUtils.toRaftConfiguration(entry).getCurrentPeers().stream())
-                .flatMap(peer -> RaftPeers.member(peer).stream())
-                .sorted(Comparator.comparing(Member::id))
-                .toList();
     }
 
     /**

@@ -64,7 +64,8 @@ public final class MemberRewrite {
         segments.put(record.file(), new Segment(places, record.position() + record.length()));
     }
 
-    static LogEntryProto read(LogRecord record) throws IOException {
+    /** Returns the whole entry, from its file. */
+    public static LogEntryProto read(LogRecord record) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(record.length());
         try (FileChannel file = FileChannel.open(record.file(), StandardOpenOption.READ)) {
             while (bytes.hasRemaining() && file.read(bytes, record.position() + bytes.position()) > 0) {
