@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.FileTree;
+import org.ftqueue.ordering.raft.RaftEngine;
 
 /** Nodes in this JVM that come and go, with one queue whose acknowledged items are remembered. */
 final class ChangingCluster implements AutoCloseable {
@@ -94,6 +96,12 @@ final class ChangingCluster implements AutoCloseable {
 
     void stop(NodeId id) {
         running.remove(id).close();
+    }
+
+    RaftEngine engine(NodeId id) throws ReflectiveOperationException {
+        Field engine = FtqNode.class.getDeclaredField("engine");
+        engine.setAccessible(true);
+        return (RaftEngine) engine.get(running.get(id));
     }
 
     List<NodeId> running() {

@@ -1,12 +1,15 @@
 package org.ftqueue.ordering.raft;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
@@ -66,6 +69,32 @@ public final class GroupChanges {
     /** Why the change is not tried; empty if nothing here speaks against it. */
     public Optional<Outcome> refusal(ClusterChange.Members change) {
         return refusal(change, context.membership(), context.status());
+    }
+
+    /**
+     * Completes with a refusal if the quorum after a removal would need a stalled member.
+     *
+     * @param isStalled asks a member; completes soon, and never exceptionally
+     */
+    public CompletableFuture<Optional<Outcome>> stallRefusal(
+            ClusterChange.Members change, Function<Member, CompletableFuture<Boolean>> isStalled) {
+        if (change.force() || new MemberSteps(change).leaving().isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        RaftStatus raft = context.status();
+        Map<Member, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
+        List<Member> now = context.membership().members();
+        now.stream()
+                .filter(member -> change.after().contains(member) && raft.hears(member.id(), patienceMillis))
+                .forEach(member -> answers.put(member, isStalled.apply(member)));
+        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> {
+                    answers.values().removeIf(answer -> !answer.join());
+                    List<Member> stalled = List.copyOf(answers.keySet());
+                    ClusterChange.Members step = new MemberSteps(change).next(now, raft.heard(patienceMillis));
+                    return MemberRules.needsStalled(change, stalled, raft, patienceMillis)
+                            .or(() -> MemberRules.needsStalled(step, stalled, raft, patienceMillis));
+                });
     }
 
     private Optional<Outcome> refusal(ClusterChange.Members change, Membership now, RaftStatus raft) {

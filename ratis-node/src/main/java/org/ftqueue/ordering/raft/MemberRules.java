@@ -63,6 +63,22 @@ final class MemberRules {
                 .or(() -> quorumAtRisk(steps.next(now.members(), raft.heard(patienceMillis)), raft, patienceMillis));
     }
 
+    /** Returns why the change is not tried if these members have hanging disks. They answer heartbeats, but store no entry. */
+    static Optional<Outcome> needsStalled(
+            ClusterChange.Members change, List<Member> stalled, RaftStatus raft, long patienceMillis) {
+        int left = change.after().size();
+        long failed = change.after().stream()
+                .filter(member -> change.before().contains(member.name()))
+                .filter(member -> stalled.contains(member) || !raft.hears(member.id(), patienceMillis))
+                .count();
+        return stalled.isEmpty() || 2 * failed < left
+                ? Optional.empty()
+                : refused(
+                        Reason.QUORUM_AT_RISK,
+                        "of the " + left + " nodes that would be left, " + listed(stalled)
+                                + " cannot write to disk; the cluster would lose its quorum");
+    }
+
     /** Whoever joins has answered a moment ago. */
     private static Optional<Outcome> quorumAtRisk(ClusterChange.Members change, RaftStatus raft, long patienceMillis) {
         List<Member> silent = change.after().stream()

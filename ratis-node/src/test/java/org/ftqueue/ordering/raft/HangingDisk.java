@@ -17,9 +17,15 @@ import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 
 /** Holds the threads of a running engine where a hanging disk would, until it is closed. */
-final class HangingDisk implements AutoCloseable {
+public final class HangingDisk implements AutoCloseable {
     private final CompletableFuture<Void> works = new CompletableFuture<>();
     private final List<Path> pipes = new ArrayList<>();
+
+    /** Neither the log nor the applied mark can be written. */
+    public void writes(RaftEngine engine) throws ReflectiveOperationException {
+        log(engine.division().orElseThrow());
+        mark(engine);
+    }
 
     /** No fsync of the log returns. */
     void log(RaftServer.Division division) throws ReflectiveOperationException {
