@@ -64,12 +64,12 @@ public final class CopyOnWriteTable<K extends Comparable<? super K>, R extends C
 
     /** The row to look at, or null. It must not be changed. */
     public R read(K key) {
-        return rows.get(key);
+        return key.equals(lastKey) ? lastWritten : rows.get(key);
     }
 
     /** The row to change, or null. It may be changed until the table is frozen. */
     public R write(K key) {
-        R row = key.equals(lastKey) ? lastWritten : rows.get(key);
+        R row = read(key);
         if (row == null) {
             return null;
         }
