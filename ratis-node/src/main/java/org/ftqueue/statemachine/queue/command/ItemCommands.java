@@ -89,7 +89,7 @@ public final class ItemCommands {
 
     /** Returns whether one of the items may be on disk, in the queue or among its dead letters. Rights are checked again afterwards. */
     private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
-        QueueView queue = queues.read(ref);
+        QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
         boolean here = queues.wants().needAny(queue, ids);
         return (dead != null && queues.wants().needAny(dead, ids)) || here;
@@ -212,7 +212,7 @@ public final class ItemCommands {
     }
 
     private void compact(QueueRef ref) {
-        QueueView queue = queues.read(ref);
+        QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
         queues.write(queue).compact();
         if (dead != null) {

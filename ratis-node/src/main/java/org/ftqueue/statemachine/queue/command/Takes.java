@@ -83,7 +83,7 @@ public final class Takes {
     private Result nothingReady(List<QueueRef> refs, long stampNanos) {
         if (refs.size() > 1) {
             String throttled = refs.stream()
-                    .map(queues::read)
+                    .map(queues::existing)
                     .filter(queue -> NextItem.isThrottled(queue, stampNanos))
                     .findFirst()
                     .map(queue -> NextItem.obstacle(queue, stampNanos))
@@ -93,7 +93,7 @@ public final class Takes {
                     new Result.Rejected(
                             Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
         }
-        QueueView queue = queues.read(refs.get(0));
+        QueueView queue = queues.existing(refs.get(0));
         return Result.nothingDelivered(
                 queue,
                 stampNanos,

@@ -85,7 +85,7 @@ final class TransactionWants {
                 counts.merge(demand.queue().id(), demand.count(), Integer::sum);
             }
         }
-        counts.forEach((queueId, count) -> queues.wants().needFirst(queues.read(queueId), count));
+        counts.forEach((queueId, count) -> queues.wants().needFirst(queues.existing(QueueRef.of(queueId)), count));
     }
 
     /** Asks for the awaited bodies, and for as many of the others as fill a reply, since later steps may deliver them. */
@@ -112,7 +112,7 @@ final class TransactionWants {
         Map<Integer, List<StoredItem>> byQueue = new LinkedHashMap<>();
         wanted.forEach(back -> byQueue.computeIfAbsent(back.queue().id(), id -> new ArrayList<>())
                 .add(back.item()));
-        byQueue.forEach((queueId, items) -> queues.wants().needBodies(queues.read(queueId), items));
+        byQueue.forEach((queueId, items) -> queues.wants().needBodies(queues.existing(QueueRef.of(queueId)), items));
     }
 
     /** Returns the items on disk that the steps give back, in the order of the steps. */

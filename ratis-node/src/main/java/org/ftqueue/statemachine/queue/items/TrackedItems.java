@@ -18,6 +18,7 @@ import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -171,14 +172,14 @@ public final class TrackedItems implements TrackedItemsView {
     }
 
     @Override
-    public StoredItem get(long number) {
+    public @Nullable StoredItem get(long number) {
         StoredItem item = unready.get(number);
         item = item == null ? ready.get(number) : item;
         return item == null ? heldBack.get(number) : item;
     }
 
     @Override
-    public StoredItem getMoved(ItemId id) {
+    public @Nullable StoredItem getMoved(ItemId id) {
         Long number = moved.get(id);
         return number == null ? null : get(number);
     }
@@ -192,7 +193,7 @@ public final class TrackedItems implements TrackedItemsView {
     }
 
     @Override
-    public StoredItem firstReady() {
+    public @Nullable StoredItem firstReady() {
         return ready.isEmpty() ? null : ready.firstEntry().getValue();
     }
 
@@ -310,7 +311,7 @@ public final class TrackedItems implements TrackedItemsView {
 
             @Override
             public StoredItem next() {
-                return get(numbers.next());
+                return existing(numbers.next());
             }
         };
     }

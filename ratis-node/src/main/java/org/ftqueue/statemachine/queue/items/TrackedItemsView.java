@@ -3,12 +3,14 @@ package org.ftqueue.statemachine.queue.items;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Read-only access to the items of a queue that have records of their own. An item that is due next may be asked for only if its time
@@ -47,15 +49,23 @@ public interface TrackedItemsView {
     Iterator<StoredItem> unreadyFrom(long number);
 
     /** The item, or null. */
+    @Nullable
     StoredItem get(long number);
 
+    /** Returns an item that is known to be here. */
+    default StoredItem existing(long number) {
+        return Objects.requireNonNull(get(number));
+    }
+
     /** The item that came from elsewhere with this id, or null. */
+    @Nullable
     StoredItem getMoved(ItemId id);
 
     /** Returns the state of any item of the queue, tracked or not. */
     ItemState stateOf(StoredItem item);
 
     /** The deliverable one with the lowest number, or null. */
+    @Nullable
     StoredItem firstReady();
 
     /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@code FreshList.NONE}. */

@@ -154,7 +154,7 @@ final class SpillPlan {
         long first = FreshList.NONE;
         long last = 0;
         for (Iterator<Long> numbers = group.tracked().iterator(); numbers.hasNext() && plannedBytes < mostBytes; ) {
-            StoredItem item = queue.tracked().get(numbers.next());
+            StoredItem item = queue.tracked().existing(numbers.next());
             if (!queue.tracked().isWaiting(item)) {
                 continue;
             }

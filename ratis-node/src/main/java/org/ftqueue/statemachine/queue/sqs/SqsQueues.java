@@ -92,9 +92,9 @@ public final class SqsQueues {
             if (created instanceof Result.Rejected) {
                 return created;
             }
-            queues.write(ref).setOptions(SqsSetQueue.NO_REDRIVE);
+            queues.write(queues.existing(ref)).setOptions(SqsSetQueue.NO_REDRIVE);
         }
-        Result result = change(queues.write(ref), set, call.stampNanos());
+        Result result = change(queues.write(queues.existing(ref)), set, call.stampNanos());
         if (key != null && !(result instanceof Result.Rejected)) {
             memory.changes().put(key, 0, 0, call.stampNanos());
         }

@@ -87,7 +87,7 @@ public final class SqsTasks {
         if (done != null) {
             return done;
         }
-        Queue queue = queues.write(QueueRef.of(start.queue()));
+        Queue queue = queues.write(queues.existing(QueueRef.of(start.queue())));
         MoveTasks moves = queue.sqs().moves();
         // With the queue's id, a later queue of the same label has other numbers.
         long number = 1
@@ -120,7 +120,7 @@ public final class SqsTasks {
         }
         if (start.destination().equals(Optional.of(label))) {
             return malformed(label, "cannot be moved to itself; name another destination");
-        } else if (queues.read(QueueRef.of(label)).sqs().moves().isRunning()) {
+        } else if (queues.existing(QueueRef.of(label)).sqs().moves().isRunning()) {
             return malformed(label, "has a move task that is running; wait for it, or cancel it");
         }
         return queues.freeze().values().stream().anyMatch(source -> SqsQueues.isSourceOf(source, label))

@@ -92,7 +92,7 @@ public final class NextItem {
                 || (queue.fresh().size() > 0 && queue.fresh().first() < next)) {
             return null;
         }
-        StoredItem item = queue.tracked().get(next);
+        StoredItem item = queue.tracked().existing(next);
         boolean ready = queue.tracked().stateOf(item) == ItemState.READY && item.expiresAtNanos() > stampNanos;
         return ready && !(item.body() instanceof ColdBody) && allowed(queue, stampNanos) > 0 ? item : null;
     }

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
 import java.util.List;
+import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
@@ -236,7 +237,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                 && NextItem.allowed(this, stampNanos) > 0
                 && (tracked.nextExpiryNanos() > stampNanos
                         || firstIsFresh()
-                        || tracked.firstReady().expiresAtNanos() > stampNanos)
+                        || firstTracked().expiresAtNanos() > stampNanos)
                 && !isStalled();
     }
 
@@ -256,7 +257,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         if (firstIsFresh()) {
             return fresh.size() == 0 ? FreshList.NONE : fresh.first();
         }
-        return tracked.firstReady().number();
+        return firstTracked().number();
     }
 
     @Override
@@ -276,19 +277,23 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Returns whether no deliverable tracked item precedes the first fresh one. */
     private boolean firstIsFresh() {
         StoredItem first = tracked.firstReady();
-        return first == null || fresh.size() > 0 && fresh.first() < first.number();
+        return first == null || (fresh.size() > 0 && fresh.first() < first.number());
+    }
+
+    private StoredItem firstTracked() {
+        return Objects.requireNonNull(tracked.firstReady());
     }
 
     @Override
     public StoredItem firstReady() {
-        return firstIsFresh() ? fresh.firstInHeap().firstItem() : tracked.firstReady();
+        return firstIsFresh() ? fresh.firstInHeap().firstItem() : firstTracked();
     }
 
     @Override
     public Body top() {
         return firstIsFresh()
                 ? fresh.firstInHeap().firstContent()
-                : tracked.firstReady().content();
+                : firstTracked().content();
     }
 
     @Override
@@ -455,7 +460,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         if (item.deliveries() > 0 || tracked.get(item.number()) != null) {
             tracked.remove(item);
         } else {
-
             fresh.remove(item);
         }
     }

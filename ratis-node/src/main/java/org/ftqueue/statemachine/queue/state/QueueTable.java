@@ -58,18 +58,23 @@ public final class QueueTable {
     // ---- lookup
 
     /** The queue to look at, or null. */
-    public QueueView read(QueueRef ref) {
+    public @Nullable QueueView read(QueueRef ref) {
         Integer id = id(ref);
         return id == null ? null : queues.read(id);
     }
 
     /** The queue to look at, or null. */
-    public QueueView read(int id) {
+    public @Nullable QueueView read(int id) {
         return queues.read(id);
     }
 
+    /** Returns a queue that is known to exist, to look at. */
+    public QueueView existing(QueueRef ref) {
+        return Objects.requireNonNull(read(ref));
+    }
+
     /** Returns the queue to change, or null. */
-    public Queue write(QueueRef ref) {
+    public @Nullable Queue write(QueueRef ref) {
         Integer id = id(ref);
         return id == null ? null : writeById(id);
     }
@@ -105,7 +110,7 @@ public final class QueueTable {
         return queues.write(id);
     }
 
-    private Integer id(QueueRef ref) {
+    private @Nullable Integer id(QueueRef ref) {
         return ref instanceof QueueRef.ById byId ? (Integer) byId.id() : ids.get(((QueueRef.ByLabel) ref).label());
     }
 

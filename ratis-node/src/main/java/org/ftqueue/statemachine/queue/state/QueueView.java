@@ -39,6 +39,7 @@ public interface QueueView {
     /** Returns whether the first ready item is in a chunk that is missing. */
     boolean isStalled();
 
+    /** Returns the chunk that no node gave the leader when it was needed for the first ready items; otherwise null. */
     @Nullable
     ChunkName missingChunk();
 
@@ -69,6 +70,7 @@ public interface QueueView {
 
     Groups groups();
 
+    /** Returns how many bytes were set aside, item by item, in the search that is going on. */
     long setAsideBytes();
 
     /** Returns a bound on how many items the search that is going on has set aside one by one. */
@@ -93,7 +95,7 @@ public interface QueueView {
         return item != null && idOf(item).equals(wanted) ? item : null;
     }
 
-    /** Ready or not. */
+    /** Returns how many items it has, ready or not. */
     long itemCount();
 
     /** Sum of the lengths of all items. */

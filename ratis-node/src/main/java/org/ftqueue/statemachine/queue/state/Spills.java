@@ -101,7 +101,7 @@ public final class Spills {
             if (number > spill.last()) {
                 break;
             }
-            StoredItem item = tracked.get(number);
+            StoredItem item = tracked.existing(number);
             if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
                 replace(tracked, pack);
                 pack = new ItemPack(store);
