@@ -9,6 +9,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -260,6 +261,59 @@ class ArchitectureTest {
 
     private static String[] inQueueCore(Collection<String> names) {
         return names.stream().map(name -> QUEUE + "." + name).toArray(String[]::new);
+    }
+
+    /** So changing a frozen queue does not compile. */
+    @Test
+    void aViewOfAQueueLeadsToNothingThatCanBeChanged() {
+        assertThat(changeableBehind(QUEUE + ".state.QueueView")).isEmpty();
+        assertThat(changeableBehind(QUEUE + ".items.FreshList")).contains("FreshList", "FreshItems");
+        check(noClasses()
+                .that()
+                .resideInAnyPackage(inQueueCore(List.of("view", "paging")))
+                .should()
+                .dependOnClassesThat(isOneOf(QUEUE + ".state.Queue"))
+                .orShould()
+                .accessTargetWhere(isNamed(".*QueueTable[.](write|create|destroy|set).*")));
+    }
+
+    /** Follows the results of public methods through the queue core. A method without a result that takes no output changes its object. */
+    private static List<String> changeableBehind(String name) {
+        List<JavaClass> reached = new ArrayList<>(List.of(code.get(name)));
+        List<String> changeable = new ArrayList<>();
+        for (int i = 0; i < reached.size(); i++) {
+            for (JavaMethod method : reached.get(i).getMethods()) {
+                if (method.getModifiers().contains(JavaModifier.PUBLIC)) {
+                    method.getReturnType().getAllInvolvedRawTypes().stream()
+                            .filter(type -> type.getName().startsWith(QUEUE) && !reached.contains(type))
+                            .forEach(reached::add);
+                    if (method.getRawReturnType().isEquivalentTo(void.class)
+                            && !method.getFullName().matches(".*[(].*(DataOutputStream|WireWriter|Consumer).*")) {
+                        changeable.add(method.getOwner().getSimpleName());
+                    }
+                }
+            }
+        }
+        return changeable;
+    }
+
+    @Test
+    void onlyTheBookkeepingWakesConsumersAndOnlyAQueueRemovesItsItems() {
+        check(noClasses()
+                .that()
+                .doNotHaveSimpleName("Bookkeeping")
+                .should()
+                .accessTargetWhere(isNamed(".*[.]state[.](QueueChanges[.].*|Timers[.]note[(].*)")));
+        check(noClasses()
+                .that()
+                .haveNameNotMatching(".*[.]state[.](Queue|Spills)")
+                .should()
+                .accessTargetWhere(isNamed(".*[.]state[.](Queue[.](unlink|[a-z]+ToPage)|Totals[.]depart)[(].*")));
+    }
+
+    private static DescribedPredicate<JavaAccess<?>> isNamed(String pattern) {
+        return DescribedPredicate.describe(
+                pattern, access -> access.getTarget().getFullName().matches(pattern));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /**
  * Stands for neighbouring {@link FreshItems} that are on disk: all items of an {@link ItemPack} from one number through another.
@@ -65,9 +66,13 @@ public record ColdPart(
         return number >= first && number <= last;
     }
 
-    /** Returns the lowest number from this one on that an item of the part may have; {@link FreshList#NONE} if there is none. */
+    /** Returns whether it has all the items of its chunk. */
+public boolean isWholeChunk() { return ItemPack.START_BYTES + packedBytes == chunk.length(); }
+
+
+    /** Returns the lowest number from this one on that an item of the part may have; {@link StoredItem#NO_NUMBER} if there is none. */
     public long ceiling(long number) {
-        return number > last ? FreshList.NONE : groups.ceiling(first, number);
+        return number > last ? StoredItem.NO_NUMBER : groups.ceiling(first, number);
     }
 
     /** Returns the bytes of heap that its items take once they are loaded, about. */

@@ -23,8 +23,8 @@ import org.pcollections.TreePMap;
  */
 public final class FreshList implements FreshListView {
 
-    /** The number of an item that does not exist, after all others. It is also the key of the tail. */
-    public static final long NONE = Long.MAX_VALUE;
+    /** The key of the tail, after those of all parts. */
+    public static final long TAIL_KEY = Long.MAX_VALUE;
 
     /** The objects of a loaded part without items, and its place in the map. */
     private static final long LOADED_PART_BYTES = 280 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
@@ -159,7 +159,7 @@ public final class FreshList implements FreshListView {
 
     /** Removes the first item, which must be in the heap, and returns its body without the attributes. */
     public Body removeFirst() {
-        return removeFirstOf(loaded.isEmpty() ? NONE : loaded.firstKey());
+        return removeFirstOf(loaded.isEmpty() ? TAIL_KEY : loaded.firstKey());
     }
 
     // ---- any item in the heap
@@ -167,7 +167,7 @@ public final class FreshList implements FreshListView {
     @Override
     public long keyFrom(long number) {
         Long key = loaded.ceilingKey(number);
-        return key == null ? NONE : key;
+        return key == null ? TAIL_KEY : key;
     }
 
     @Override
@@ -176,7 +176,7 @@ public final class FreshList implements FreshListView {
     }
 
     private FreshItems part(long key) {
-        return key == NONE ? tail : Objects.requireNonNull(loaded.get(key));
+        return key == TAIL_KEY ? tail : Objects.requireNonNull(loaded.get(key));
     }
 
     @Override
@@ -212,7 +212,7 @@ public final class FreshList implements FreshListView {
     }
 
     private FreshItems beginChange(long key) {
-        if (key == NONE) {
+        if (key == TAIL_KEY) {
             return tail;
         }
         FreshItems part = part(key);
@@ -226,7 +226,7 @@ public final class FreshList implements FreshListView {
     }
 
     private void endChange(long key, FreshItems part) {
-        if (key == NONE) {
+        if (key == TAIL_KEY) {
             return;
         } else if (part.size() > 0) {
             count(part, 1);

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.items;
 
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
@@ -26,14 +27,14 @@ public record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, in
         return name == null ? 0 : HeapSize.WRAPPER + HeapSize.bytes(name.utf8().length);
     }
 
-    /** Returns the lowest number; {@link FreshList#NONE} if it has no item. */
+    /** Returns the lowest number; {@link StoredItem#NO_NUMBER} if it has no item. */
     public long first() {
-        return Math.min(tracked.isEmpty() ? FreshList.NONE : tracked.first(), firstOnDisk());
+        return Math.min(tracked.isEmpty() ? StoredItem.NO_NUMBER : tracked.first(), firstOnDisk());
     }
 
-    /** Returns the lowest number in a part on disk, or {@link FreshList#NONE}. */
+    /** Returns the lowest number in a part on disk, or {@link StoredItem#NO_NUMBER}. */
     public long firstOnDisk() {
-        return parts.isEmpty() ? FreshList.NONE : parts.first();
+        return parts.isEmpty() ? StoredItem.NO_NUMBER : parts.first();
     }
 
     /** Returns whether its first item is in a part on disk. */

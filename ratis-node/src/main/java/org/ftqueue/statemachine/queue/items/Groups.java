@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -91,9 +92,9 @@ public final class Groups {
         return firstParts;
     }
 
-    /** Returns the lowest of {@link #firstParts}, or {@link FreshList#NONE}. */
+    /** Returns the lowest of {@link #firstParts}, or {@link StoredItem#NO_NUMBER}. */
     public long firstOnDisk() {
-        return firstParts.isEmpty() ? FreshList.NONE : firstParts.first();
+        return firstParts.isEmpty() ? StoredItem.NO_NUMBER : firstParts.first();
     }
 
     public int groupsWithParts() {
@@ -123,7 +124,7 @@ public final class Groups {
 
     /** @param before as {@link #get} returned it */
     void replace(Group before, Group after) {
-        byName = after.first() == FreshList.NONE ? byName.minus(after.name()) : byName.plus(after.name(), after);
+        byName = after.first() == StoredItem.NO_NUMBER ? byName.minus(after.name()) : byName.plus(after.name(), after);
         absent = isEmpty() || Objects.equals(after.name(), absent) ? null : absent;
         firstParts = before.beginsOnDisk() ? firstParts.minus(before.first()) : firstParts;
         firstParts = after.beginsOnDisk() ? firstParts.plus(after.first()) : firstParts;
@@ -132,7 +133,7 @@ public final class Groups {
     }
 
     private void count(Group group, int sign) {
-        if (group.first() != FreshList.NONE) {
+        if (group.first() != StoredItem.NO_NUMBER) {
             groupsWithParts += group.parts().isEmpty() ? 0 : sign;
             groupBytes += sign
                     * (BYTES_PER_GROUP

@@ -77,11 +77,7 @@ public final class ItemPack {
         return pack.bytes();
     }
 
-    /** Returns whether a part has all the items of its chunk. */
-    public static boolean isAllOf(ColdPart part) {
-        return START_BYTES + part.packedBytes() == part.chunk().length();
-    }
-
+    
     /** Adds an item with a higher number and returns true, unless the pack would grow beyond this length. The first always fits. */
     public boolean add(StoredItem item, PushTimes.Time time, int mostBytes) {
         int mark = records.length();

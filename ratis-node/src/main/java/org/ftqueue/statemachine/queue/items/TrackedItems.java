@@ -203,7 +203,7 @@ public final class TrackedItems implements TrackedItemsView {
     }
 
     private static long lowest(NavigableMap<Long, ?> byNumber) {
-        return byNumber.isEmpty() ? FreshList.NONE : byNumber.firstKey();
+        return byNumber.isEmpty() ? StoredItem.NO_NUMBER : byNumber.firstKey();
     }
 
     // ---- groups
@@ -297,7 +297,7 @@ public final class TrackedItems implements TrackedItemsView {
 
     @Override
     public long firstColdReadyNumber() {
-        return coldCount == 0 || coldReady.isEmpty() ? FreshList.NONE : coldReady.first();
+        return coldCount == 0 || coldReady.isEmpty() ? StoredItem.NO_NUMBER : coldReady.first();
     }
 
     @Override
@@ -448,7 +448,7 @@ public final class TrackedItems implements TrackedItemsView {
         }
     }
 
-    /** @param item as it is here */
+    /** Removes an item, as it is here. */
     public void remove(StoredItem item) {
         int leasedBefore = leased;
         if (unready.containsKey(item.number())) {

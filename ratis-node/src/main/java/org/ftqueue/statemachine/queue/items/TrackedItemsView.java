@@ -68,7 +68,7 @@ public interface TrackedItemsView {
     @Nullable
     StoredItem firstReady();
 
-    /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@code FreshList.NONE}. */
+    /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@link StoredItem#NO_NUMBER}. */
     long lowestReadyNumber();
 
     /** Returns the groups, to look at. */
@@ -92,7 +92,7 @@ public interface TrackedItemsView {
 
     long coldBytes();
 
-    /** Returns the lowest number of a ready item whose body is on disk, or {@code FreshList.NONE}. */
+    /** Returns the lowest number of a ready item whose body is on disk, or {@link StoredItem#NO_NUMBER}. */
     long firstColdReadyNumber();
 
     /** Returns those items in their order, from this number on. */

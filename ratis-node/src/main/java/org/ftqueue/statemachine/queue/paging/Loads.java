@@ -102,7 +102,7 @@ final class Loads {
     }
 
     private BacklogCommand front(ColdPart part, byte[] pack, long wantedBytes, int mostItems) throws IOException {
-        if (wantedBytes >= part.packedBytes() && mostItems == part.size() && ItemPack.isAllOf(part)) {
+        if (wantedBytes >= part.packedBytes() && mostItems == part.size() && part.isWholeChunk()) {
             return load(part, pack, List.of(), List.of());
         }
         List<ItemPack.Entry> items = part.itemsIn(pack, store);

@@ -76,7 +76,7 @@ final class SpillPlan {
             // These items wait behind chunks anyway, and every snapshot would write them again.
             boolean goesAnyway = !queue.fresh().cold().isEmpty() && tailBytes >= Math.max(chunkBytes, LEAST_BYTES);
             if (goesAnyway) {
-                add(new Candidate(queue, FreshList.NONE, tailBytes), mostBytes);
+                add(new Candidate(queue, FreshList.TAIL_KEY, tailBytes), mostBytes);
             }
             if (freedBytes > 0 && queue.movableBytes() > 0) {
                 candidates.add(new Candidate(
@@ -98,7 +98,7 @@ final class SpillPlan {
         FreshListView list = queue.fresh();
         long keep = keptBytes.applyAsLong(queue.id());
         long kept = 0;
-        long fromKey = FreshList.NONE;
+        long fromKey = FreshList.TAIL_KEY;
         for (Map.Entry<Long, ? extends FreshItemsView> part : list.loaded().entrySet()) {
             long withIt = kept + FreshList.heapBytesOf(part.getValue());
             boolean behindChunks = list.cold().lowerKey(part.getKey()) != null;
@@ -124,7 +124,7 @@ final class SpillPlan {
             // Also what is pushed until the command is applied: an empty tail lets go of all its arrays.
             int most = (int) Math.min(left, 2 * candidate.bytes());
             commands.add(new BacklogCommand.Spill(
-                    candidate.queue().id(), candidate.fromKey(), FreshList.NONE, most, chunkBytes));
+                    candidate.queue().id(), candidate.fromKey(), FreshList.TAIL_KEY, most, chunkBytes));
             plannedBytes += Math.min(left, candidate.bytes());
         }
     }
@@ -151,7 +151,7 @@ final class SpillPlan {
         boolean keepsAll = keep == Backlog.KEEP_ALL && !group.parts().isEmpty();
         long keptItems = 0;
         long kept = 0;
-        long first = FreshList.NONE;
+        long first = StoredItem.NO_NUMBER;
         long last = 0;
         for (Iterator<Long> numbers = group.tracked().iterator(); numbers.hasNext() && plannedBytes < mostBytes; ) {
             StoredItem item = queue.tracked().existing(numbers.next());
@@ -167,7 +167,7 @@ final class SpillPlan {
                 plannedBytes += TrackedItems.waitingBytes(item);
             }
         }
-        if (first != FreshList.NONE) {
+        if (first != StoredItem.NO_NUMBER) {
             commands.add(new BacklogCommand.SpillGroup(queue.id(), group.name(), first, last, chunkBytes));
         }
     }

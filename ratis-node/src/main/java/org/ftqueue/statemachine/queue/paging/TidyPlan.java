@@ -68,7 +68,7 @@ final class TidyPlan {
         for (QueueView queue : queues) {
             ColdPart first = queue.fresh().firstCold();
             for (ColdPart part : queue.fresh().cold().values()) {
-                if (ItemPack.isAllOf(part)) {
+                if (part.isWholeChunk()) {
                     continue;
                 }
                 // Consumers are in the middle of the first one.
@@ -76,7 +76,7 @@ final class TidyPlan {
                         .merge(part.chunk(), part.packedBytes(), Integer::sum);
             }
             for (ColdPart part : queue.groups().parts().values()) {
-                if (!ItemPack.isAllOf(part)) {
+                if (!part.isWholeChunk()) {
                     Group group = queue.groups()
                             .get(Objects.requireNonNull(part.groups().only()));
                     (part.first() == group.firstOnDisk() && group.parts().size() > 1 ? staying : needed)

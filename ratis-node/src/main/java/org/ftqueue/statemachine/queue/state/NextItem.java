@@ -26,13 +26,13 @@ public final class NextItem {
         }
         return isFresh(queue)
                 ? !freshIsHeldBack(queue) && !searchesOnDisk(queue)
-                : firstOutsideList(queue) != FreshList.NONE;
+                : firstOutsideList(queue) != StoredItem.NO_NUMBER;
     }
 
     private static long firstOutsideList(QueueView queue) {
         StoredItem tracked = queue.tracked().firstReady();
         return Math.min(
-                tracked == null ? FreshList.NONE : tracked.number(),
+                tracked == null ? StoredItem.NO_NUMBER : tracked.number(),
                 queue.groups().firstOnDisk());
     }
 

@@ -244,7 +244,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     @Override
     public boolean hasReadyOnDisk() {
         return !fresh.cold().isEmpty()
-                || tracked.firstColdReadyNumber() != FreshList.NONE
+                || tracked.firstColdReadyNumber() != StoredItem.NO_NUMBER
                 || !groups().firstParts().isEmpty();
     }
 
@@ -255,7 +255,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     private long firstNumber() {
         if (firstIsFresh()) {
-            return fresh.size() == 0 ? FreshList.NONE : fresh.first();
+            return fresh.size() == 0 ? StoredItem.NO_NUMBER : fresh.first();
         }
         return firstTracked().number();
     }

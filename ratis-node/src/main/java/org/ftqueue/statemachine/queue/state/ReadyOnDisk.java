@@ -17,12 +17,12 @@ public final class ReadyOnDisk {
 
     private ReadyOnDisk() {}
 
-    /** Returns the number of the first ready item whose body is on disk, or {@link FreshList#NONE}. */
+    /** Returns the number of the first ready item whose body is on disk, or {@link StoredItem#NO_NUMBER}. */
     public static long firstNumber(QueueView queue) {
         ColdPart part = queue.fresh().firstCold();
         return Math.min(
                 Math.min(
-                        part == null ? FreshList.NONE : part.first(),
+                        part == null ? StoredItem.NO_NUMBER : part.first(),
                         queue.groups().firstOnDisk()),
                 queue.tracked().firstColdReadyNumber());
     }
@@ -93,7 +93,7 @@ public final class ReadyOnDisk {
             }
         }
         if (reachesTail) {
-            sum.add(FreshList.NONE, list.tail());
+            sum.add(FreshList.TAIL_KEY, list.tail());
         }
         if (!sum.isEnough()) {
             sum.add(queue.tracked().readyFrom(0));

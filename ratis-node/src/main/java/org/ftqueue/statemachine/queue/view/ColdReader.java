@@ -118,7 +118,7 @@ public final class ColdReader {
                     } else {
                         part = list.at(key).from(number);
                     }
-                    nextKey = key == FreshList.NONE ? -1 : key + 1;
+                    nextKey = key == FreshList.TAIL_KEY ? -1 : key + 1;
                 }
                 return part.hasNext();
             }
