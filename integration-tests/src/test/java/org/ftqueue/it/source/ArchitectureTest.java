@@ -373,7 +373,7 @@ class ArchitectureTest {
                         .resideOutsideOfPackage(QUEUE + ".store")
                         .and()
                         .haveNameNotMatching(
-                                ".*[.](Result[$].*|RecordFormat|FreshList|QueueSnapshot|TextSearch|ItemPack|Spills)")
+                                ".*[.](Result[$].*|RecordFormat|FreshItems|FreshList|QueueSnapshot|TextSearch|ItemPack|Spills)")
                         .should()
                         .accessTargetWhere(
                                 DescribedPredicate.describe(
@@ -381,7 +381,7 @@ class ArchitectureTest {
                                         access -> access.getTarget()
                                                 .getFullName()
                                                 .matches(
-                                                        ".*(ItemStore[.](copy|write)|BodyList[.]writeTo|ItemCodec[.]items|QueueReplies[.](items|leasedItems))[(].*"))));
+                                                        ".*(ItemStore[.](copy|write)|BodyList[.]writeTo|writeBodiesTo|ItemCodec[.]items|QueueReplies[.](items|leasedItems))[(].*"))));
     }
 
     /** The rules of time zones differ between JDKs. */

@@ -37,7 +37,7 @@ public record Handler<C>(Op<C, ?> op, Rule<C> rule, Effect<C> effect) {
         return rule.lacking(access, op.type().cast(operation));
     }
 
-    public Result apply(Call call, Object operation) {
+    Result apply(Call call, Object operation) {
         return effect.apply(call, op.type().cast(operation));
     }
 }

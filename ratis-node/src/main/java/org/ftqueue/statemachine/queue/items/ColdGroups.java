@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Parts are told apart by their numbers.
 public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
     /** Of a part in which no item has a group. */
-    public static final ColdGroups NONE = new ColdGroups(0, null, new byte[0]);
+    static final ColdGroups NONE = new ColdGroups(0, null, new byte[0]);
 
     private static final int OBJECT_BYTES = 24;
 
     /** Returns those of these items, of which there must be one at least. */
-    public static ColdGroups of(List<ItemPack.Entry> items) {
+    static ColdGroups of(List<ItemPack.Entry> items) {
         Label first = items.get(0).item().extras().group();
         Label previous = null;
         boolean same = true;
@@ -60,7 +60,7 @@ public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
     }
 
     /** Returns the lowest number from this one on that is in no gap of a part that begins at {@code first}. */
-    public long ceiling(long first, long number) {
+    long ceiling(long first, long number) {
         WireReader in = new WireReader(gaps);
         long runFirst = first;
         while (runFirst < number && in.remaining() > 0) {
@@ -90,17 +90,17 @@ public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
         return false;
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return runs == 0 ? 0 : OBJECT_BYTES + Group.heldBytes(only) + HeapSize.bytes(gaps.length);
     }
 
-    public void writeTo(DataOutputStream out) throws IOException {
+    void writeTo(DataOutputStream out) throws IOException {
         out.writeInt(runs);
         SnapshotFormat.writeBytes(out, only == null ? new byte[0] : only.utf8());
         SnapshotFormat.writeBytes(out, gaps);
     }
 
-    public static ColdGroups read(DataInputStream in) throws IOException {
+    static ColdGroups read(DataInputStream in) throws IOException {
         int runs = SnapshotFormat.readCount(in, "runs of groups", ItemPack.MAX_ITEMS);
         byte[] only = SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES);
         return new ColdGroups(

@@ -67,8 +67,9 @@ public record ColdPart(
     }
 
     /** Returns whether it has all the items of its chunk. */
-public boolean isWholeChunk() { return ItemPack.START_BYTES + packedBytes == chunk.length(); }
-
+    public boolean isWholeChunk() {
+        return ItemPack.START_BYTES + packedBytes == chunk.length();
+    }
 
     /** Returns the lowest number from this one on that an item of the part may have; {@link StoredItem#NO_NUMBER} if there is none. */
     public long ceiling(long number) {
@@ -95,7 +96,7 @@ public boolean isWholeChunk() { return ItemPack.START_BYTES + packedBytes == chu
         return items;
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return HEAP_BYTES + moved.heldBytes() + groups.heldBytes();
     }
 

@@ -64,7 +64,7 @@ public final class FreshItems implements FreshItemsView {
     }
 
     /** Shares the bodies: only one of the two may be pushed to afterwards; both may be read by removing. */
-    public FreshItems copy() {
+    FreshItems copy() {
         FreshItems copy = new FreshItems(bodies.copy(), numbering.copy(), times.copy());
         copy.runs = runs;
         copy.tombstones = tombstones;
@@ -77,7 +77,7 @@ public final class FreshItems implements FreshItemsView {
     }
 
     /** Also those of tombstones. */
-    public BodyList bodies() {
+    BodyList bodies() {
         return bodies;
     }
 
@@ -164,7 +164,7 @@ public final class FreshItems implements FreshItemsView {
     }
 
     /** Removes the first item, and returns what {@link #firstContent} did. */
-    public Body removeFirst() {
+    Body removeFirst() {
         int attributeBytes = firstAttributeBytes();
         runs = runs.withoutHead(first());
         Body removed = removeFirstAndTombstones();
@@ -200,7 +200,8 @@ public final class FreshItems implements FreshItemsView {
     // ---- any item
 
     /** Returns the item with this number, or null. Its body is valid until the command ends. */
-    public @Nullable StoredItem get(long number) {
+    @Nullable
+    StoredItem get(long number) {
         if (numbering.ceiling(number) != number || tombstones.contains(number)) {
             return null;
         }
@@ -209,7 +210,8 @@ public final class FreshItems implements FreshItemsView {
     }
 
     /** Returns the item that came from elsewhere with this id, or null. */
-    public @Nullable StoredItem getMoved(ItemId id) {
+    @Nullable
+    StoredItem getMoved(ItemId id) {
         long number = runs.numberOf(id);
         return number == Runs.ABSENT ? null : get(number);
     }
@@ -222,7 +224,7 @@ public final class FreshItems implements FreshItemsView {
     }
 
     /** Removes an item that {@link #get} returned. */
-    public void remove(StoredItem item) {
+    void remove(StoredItem item) {
         if (item.number() == first()) {
             removeFirst();
         } else {
@@ -342,7 +344,7 @@ public final class FreshItems implements FreshItemsView {
         bodies.writeTo(out);
     }
 
-    public static FreshItems read(DataInputStream in, RecordFormat format) throws IOException {
+    static FreshItems read(DataInputStream in, RecordFormat format) throws IOException {
         FreshItems read = new FreshItems(format.store().readList(in), Numbering.read(in), PushTimes.read(in, format));
         if (format.hasRecords()) {
             read.runs = Runs.read(in, format);

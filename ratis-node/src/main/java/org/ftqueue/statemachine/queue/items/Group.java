@@ -28,7 +28,7 @@ public record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, in
     }
 
     /** Returns the lowest number; {@link StoredItem#NO_NUMBER} if it has no item. */
-    public long first() {
+    long first() {
         return Math.min(tracked.isEmpty() ? StoredItem.NO_NUMBER : tracked.first(), firstOnDisk());
     }
 

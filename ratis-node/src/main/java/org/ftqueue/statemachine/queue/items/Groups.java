@@ -20,7 +20,7 @@ public final class Groups {
     private static final long BYTES_PER_NUMBER = HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
     /** Of a queue without groups. It is never changed. */
-    public static final Groups NONE = new Groups();
+    static final Groups NONE = new Groups();
 
     private TreePMap<Label, Group> byName = TreePMap.empty();
 
@@ -116,7 +116,7 @@ public final class Groups {
         return referenceBytes;
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return referenceBytes + groupBytes;
     }
 

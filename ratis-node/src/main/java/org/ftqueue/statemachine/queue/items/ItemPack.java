@@ -77,7 +77,6 @@ public final class ItemPack {
         return pack.bytes();
     }
 
-    
     /** Adds an item with a higher number and returns true, unless the pack would grow beyond this length. The first always fits. */
     public boolean add(StoredItem item, PushTimes.Time time, int mostBytes) {
         int mark = records.length();

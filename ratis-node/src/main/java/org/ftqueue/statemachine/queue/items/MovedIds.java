@@ -21,7 +21,7 @@ import org.ftqueue.wire.WireWriter;
  */
 public final class MovedIds {
 
-    public static final MovedIds NONE = new MovedIds(new byte[0]);
+    static final MovedIds NONE = new MovedIds(new byte[0]);
 
     /** Queue id, era, lowest and highest number, and the length of the runs that follow. */
     private static final int ORIGIN_BYTES = 28;
@@ -34,7 +34,7 @@ public final class MovedIds {
     }
 
     /** Returns those of these items. */
-    public static MovedIds of(List<ItemPack.Entry> items) {
+    static MovedIds of(List<ItemPack.Entry> items) {
         List<ItemId> ids = items.stream()
                 .map(entry -> entry.item().extras().id())
                 .filter(Objects::nonNull)
@@ -103,15 +103,15 @@ public final class MovedIds {
         return found;
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return isEmpty() ? 0 : HeapSize.WRAPPER + HeapSize.bytes(packed.length);
     }
 
-    public void writeTo(DataOutputStream out) throws IOException {
+    void writeTo(DataOutputStream out) throws IOException {
         SnapshotFormat.writeBytes(out, packed);
     }
 
-    public static MovedIds read(DataInputStream in) throws IOException {
+    static MovedIds read(DataInputStream in) throws IOException {
         byte[] packed = SnapshotFormat.readBytes(in, "ids", ChunkName.MAX_BYTES);
         return packed.length == 0 ? NONE : new MovedIds(packed);
     }

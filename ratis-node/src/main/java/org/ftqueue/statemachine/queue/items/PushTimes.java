@@ -32,7 +32,7 @@ public final class PushTimes {
     /** The last of {@link #times}, or {@link #UNKNOWN}. */
     private Time last = UNKNOWN;
 
-    public PushTimes copy() {
+    PushTimes copy() {
         PushTimes copy = new PushTimes();
         copy.times = times;
         copy.last = last;
@@ -40,7 +40,7 @@ public final class PushTimes {
     }
 
     /** Notes when the items from this number on arrive, and forgets the times before the item {@code first}. */
-    public void note(long number, long first, long stampNanos, long dayMillis) {
+    void note(long number, long first, long stampNanos, long dayMillis) {
         if (!times.isEmpty()
                 && stampNanos < last.stampNanos() + RESOLUTION_NANOS
                 && dayMillis >= last.dayMillis()
@@ -57,7 +57,7 @@ public final class PushTimes {
     }
 
     /** Notes exactly when the items from this number on arrived. */
-    public void set(long number, Time time) {
+    void set(long number, Time time) {
         if (!time.equals(last)) {
             last = time;
             times = times.plus(number, time);
@@ -65,7 +65,7 @@ public final class PushTimes {
     }
 
     /** Returns when this item arrived; with the largest replicated time if that is not known. */
-    public Time of(long number) {
+    Time of(long number) {
         Map.Entry<Long, Time> time = times.floorEntry(number);
         return time == null ? UNKNOWN : time.getValue();
     }
@@ -76,18 +76,18 @@ public final class PushTimes {
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    public void clear() {
+    void clear() {
         times = TreePMap.empty();
         last = UNKNOWN;
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return times.size() * BYTES_PER_TIME;
     }
 
     // ---- snapshots
 
-    public void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
+    void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
         out.writeInt(times.size());
         for (Map.Entry<Long, Time> entry : times.entrySet()) {
             out.writeLong(entry.getKey());
@@ -98,7 +98,7 @@ public final class PushTimes {
         }
     }
 
-    public static PushTimes read(DataInputStream in, RecordFormat format) throws IOException {
+    static PushTimes read(DataInputStream in, RecordFormat format) throws IOException {
         PushTimes read = new PushTimes();
         for (int left = SnapshotFormat.readCount(in, "times", Integer.MAX_VALUE); left > 0; left--) {
             long number = in.readLong();

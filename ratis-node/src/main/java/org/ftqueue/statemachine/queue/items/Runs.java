@@ -28,7 +28,7 @@ public record Runs(
         TreePMap<ItemId, Long> byId,
         @Nullable Run head,
         long heldBytes) {
-    public static final Runs NONE = new Runs(TreePMap.empty(), TreePMap.empty(), null, 0);
+    static final Runs NONE = new Runs(TreePMap.empty(), TreePMap.empty(), null, 0);
 
     /** What {@link #numberOf} returns for an id that no run has. */
     static final long ABSENT = -1;
@@ -55,7 +55,8 @@ public record Runs(
     }
 
     /** Returns the run of an item that is in the list; null if it has no extras. */
-    public @Nullable Run of(long number) {
+    @Nullable
+    Run of(long number) {
         if (head == null || number < head.first()) {
             return null;
         } else if (number <= head.last()) {
@@ -130,7 +131,7 @@ public record Runs(
 
     // ---- snapshots
 
-    public void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
+    void writeTo(DataOutputStream out, RecordFormat format) throws IOException {
         out.writeInt(byNumber.size());
         for (Run run : byNumber.values()) {
             out.writeLong(run.first());
@@ -140,7 +141,7 @@ public record Runs(
         }
     }
 
-    public static Runs read(DataInputStream in, RecordFormat format) throws IOException {
+    static Runs read(DataInputStream in, RecordFormat format) throws IOException {
         Runs runs = NONE;
         for (int left = SnapshotFormat.readCount(in, "runs", Integer.MAX_VALUE); left > 0; left--) {
             runs = runs.with(new Run(in.readLong(), in.readLong(), in.readLong(), format.readExtras(in)));

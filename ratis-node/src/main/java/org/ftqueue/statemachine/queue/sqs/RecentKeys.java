@@ -40,7 +40,7 @@ public final class RecentKeys {
     /** 128 bits of a cryptographic hash. */
     public record Key(long high, long low) {
         /** Returns a key for a further row that belongs to this one. */
-        public Key plus(int places) {
+        Key plus(int places) {
             return new Key(high, low + places);
         }
     }
@@ -54,7 +54,7 @@ public final class RecentKeys {
         this.lifeNanos = lifeNanos;
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return first == end;
     }
 
@@ -70,7 +70,7 @@ public final class RecentKeys {
         }
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return isEmpty() ? 0 : ((end - first + PAGE_ROWS) * WORDS + buckets.length) * Long.BYTES;
     }
 

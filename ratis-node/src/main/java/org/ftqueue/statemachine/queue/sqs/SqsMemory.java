@@ -35,7 +35,7 @@ public final class SqsMemory {
     }
 
     /** Returns the tokens of changes to queues. They are kept apart, so that a high rate of sends does not displace them. */
-    public RecentKeys changes() {
+    RecentKeys changes() {
         return changes;
     }
 
@@ -45,7 +45,7 @@ public final class SqsMemory {
     }
 
     /** Returns the leases of receives, by their tokens. */
-    public RecentKeys receives() {
+    RecentKeys receives() {
         return receives;
     }
 
@@ -55,7 +55,7 @@ public final class SqsMemory {
     }
 
     /** Returns the key for a list of texts. */
-    public RecentKeys.Key key(String... parts) {
+    RecentKeys.Key key(String... parts) {
         WireWriter out = new WireWriter(128);
         for (String part : parts) {
             out.text16(part);
@@ -89,7 +89,7 @@ public final class SqsMemory {
     }
 
     /** Returns {@link SqsReplies.Received#epoch}. */
-    public long epoch() {
+    long epoch() {
         return salt + queues.idEra().tag();
     }
 

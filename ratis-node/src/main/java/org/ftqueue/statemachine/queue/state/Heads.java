@@ -107,12 +107,12 @@ public final class Heads {
     }
 
     /** Returns whether an entry would carry a search on. */
-    public boolean needEntry() {
+    boolean needEntry() {
         return !searching.isEmpty()
                 && searching.stream().map(queues::read).anyMatch(queue -> queue != null && canGoOn(queue));
     }
 
-    public void clear() {
+    void clear() {
         searching.clear();
     }
 }

@@ -59,11 +59,11 @@ public final class IdEra {
         }
     }
 
-    public Stored freeze() {
+    Stored freeze() {
         return new Stored(logEra, tag);
     }
 
-    public void restore(Stored stored) {
+    void restore(Stored stored) {
         logEra = stored.logEra();
         tag = stored.tag();
         entryEra = logEra;

@@ -19,7 +19,7 @@ import org.ftqueue.statemachine.queue.items.Group;
  * @param dueNanos  the time of its next step; {@link Deadline#NEVER} if it has ended
  */
 public record MoveTasks(List<MoveTask> tasks, Optional<Identity> creator, long endNumber, long dueNanos) {
-    public static final MoveTasks NONE = new MoveTasks(List.of(), Optional.empty(), 0, Deadline.NEVER);
+    static final MoveTasks NONE = new MoveTasks(List.of(), Optional.empty(), 0, Deadline.NEVER);
 
     private static final int KEPT = 10;
     private static final int TASK_BYTES = 80;
@@ -51,7 +51,7 @@ public record MoveTasks(List<MoveTask> tasks, Optional<Identity> creator, long e
                 : new MoveTasks(all, Optional.empty(), 0, Deadline.NEVER);
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return creator.map(identity -> TASK_BYTES + TextSize.of(identity.name()))
                         .orElse(0L)
                 + tasks.stream()

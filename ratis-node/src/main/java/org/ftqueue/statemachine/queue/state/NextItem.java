@@ -45,7 +45,7 @@ public final class NextItem {
     }
 
     /** Returns whether the head of the list must be set aside before the next item is known. */
-    public static boolean isBehindHead(QueueView queue) {
+    static boolean isBehindHead(QueueView queue) {
         return !queue.groups().isEmpty() && isFresh(queue) && freshIsHeldBack(queue);
     }
 
@@ -98,7 +98,7 @@ public final class NextItem {
     }
 
     /** Returns how many deliveries the limits on the pace allow now. */
-    public static long allowed(QueueView queue, long stampNanos) {
+    static long allowed(QueueView queue, long stampNanos) {
         return Math.min(freeLeases(queue), queue.pace().allowed(queue.settings().rate(), stampNanos));
     }
 

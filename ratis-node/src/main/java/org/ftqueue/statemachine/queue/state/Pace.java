@@ -38,7 +38,7 @@ public record Pace(long evenNanos, long wakeAtNanos) {
     }
 
     /** Returns it after {@link #wakeAtNanos} has come. */
-    public Pace woken() {
+    Pace woken() {
         return new Pace(evenNanos, Deadline.NEVER);
     }
 

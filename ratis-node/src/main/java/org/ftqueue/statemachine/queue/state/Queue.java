@@ -73,20 +73,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Creates an empty queue. */
     public Queue(int id, Label label, QueueOptions options, QueueContext context) {
-        this(
-                id,
-                label,
-                options,
-                context,
-                new Content(
-                        new FreshList(new FreshItems(context.store.newList(), 0)), new TrackedItems(), new PushKeys()),
-                0,
-                0);
+        this(id, label, options, context, new Content(emptyList(context, 0), new TrackedItems(), new PushKeys()), 0, 0);
     }
 
     /** What a queue holds. */
     public record Content(FreshList fresh, TrackedItems tracked, PushKeys keys) {
-        public long items() {
+        long items() {
             return fresh.size() + tracked.size() + tracked.groups().partItems();
         }
     }
@@ -117,6 +109,10 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         this.keys = content.keys();
         this.pushed = pushed;
         this.popped = popped;
+    }
+
+    private static FreshList emptyList(QueueContext context, long pushed) {
+        return new FreshList(new FreshItems(context.store.newList(), pushed));
     }
 
     @Override
@@ -226,11 +222,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     // ---- ready items
 
     @Override
-    public long readyCount() {
-        return fresh.size() + tracked.readyCount() + groups().partItems();
-    }
-
-    @Override
     public boolean delivers(long stampNanos) {
         return !settings.paused()
                 && NextItem.exists(this)
@@ -239,6 +230,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                         || firstIsFresh()
                         || firstTracked().expiresAtNanos() > stampNanos)
                 && !isStalled();
+    }
+
+    @Override
+    public long readyCount() {
+        return fresh.size() + tracked.readyCount() + groups().partItems();
     }
 
     @Override
@@ -324,13 +320,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     // ---- groups and pace
 
-    @Override
-    public Groups groups() {
-        return tracked.groups();
-    }
-
     /** Moves the head of the list to its group: one item, or a part on disk without reading it. */
-    public void setHeadAside() {
+    void setHeadAside() {
         ColdPart part = fresh.coldHead();
         if (part != null) {
             fresh.removeCold(part);
@@ -349,6 +340,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     @Override
     public long setAsideBytes() {
         return setAsideBytes;
+    }
+
+    @Override
+    public Groups groups() {
+        return tracked.groups();
     }
 
     @Override
@@ -441,7 +437,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Removes all items, also those on disk, in constant time. Returns how many they were. */
     public long removeAll(Departure cause) {
         long count = itemCount();
-        fresh = new FreshList(new FreshItems(context.store.newList(), pushed));
+        fresh = emptyList(context, pushed);
         tracked = new TrackedItems();
         sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
         endSearch();
@@ -480,18 +476,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     // ---- all
 
-    @Override
-    public long itemCount() {
-        return fresh.size() + tracked.size() + groups().partItems();
-    }
-
-    @Override
-    public long bytes() {
-        return fresh.bytes() + tracked.bytes() + groups().partBytes();
-    }
-
     /** Bytes of heap that it takes, with all that it holds. */
-    public long heldBytes() {
+    long heldBytes() {
         Label named = options.deadLetters().orElse(null);
         return EMPTY_BYTES
                 + HeapSize.bytes(label.utf8().length)
@@ -503,11 +489,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                 + fresh.heldBytes()
                 + tracked.heldBytes()
                 + keys.heldBytes();
-    }
-
-    @Override
-    public long movableBytes() {
-        return fresh.movableBytes() + tracked.movableBytes() + tracked.waitingBytes();
     }
 
     /** Adds its part to the totals, after it was read from a snapshot. */

@@ -179,7 +179,7 @@ public final class QueueTable {
 
     // ---- changes
 
-    public long nextChunkNumber() {
+    long nextChunkNumber() {
         return ++lastChunkNumber;
     }
 
@@ -269,7 +269,7 @@ public final class QueueTable {
     }
 
     /** Adds a queue that was read from a snapshot. */
-    void restore(Queue queue) {
+    public void restore(Queue queue) {
         queues.put(queue.id(), queue);
         ids = ids.plus(queue.label(), queue.id());
         queue.joinTotals();

@@ -96,13 +96,19 @@ public interface QueueView {
     }
 
     /** Returns how many items it has, ready or not. */
-    long itemCount();
+    default long itemCount() {
+        return fresh().size() + tracked().size() + groups().partItems();
+    }
 
     /** Sum of the lengths of all items. */
-    long bytes();
+    default long bytes() {
+        return fresh().bytes() + tracked().bytes() + groups().partBytes();
+    }
 
     /** Returns the bytes of heap that could go to disk. */
-    long movableBytes();
+    default long movableBytes() {
+        return fresh().movableBytes() + tracked().movableBytes() + tracked().waitingBytes();
+    }
 
     /** Returns the parts on disk of its list and of its groups. */
     default Stream<ColdPart> parts() {

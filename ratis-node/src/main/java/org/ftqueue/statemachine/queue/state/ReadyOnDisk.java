@@ -33,7 +33,7 @@ public final class ReadyOnDisk {
     }
 
     /** Returns the part of the list or of a group that begins with this number, or null. */
-    public static @Nullable ColdPart partAt(QueueView queue, long first) {
+    static @Nullable ColdPart partAt(QueueView queue, long first) {
         Map.Entry<Long, ColdPart> ofList = queue.fresh().cold().ceilingEntry(first);
         return ofList != null && ofList.getValue().first() == first
                 ? ofList.getValue()

@@ -49,17 +49,17 @@ public record Retention(List<Mark> marks, long expiredBelow, long dueNanos) {
         return new Retention(marks, expiredBelow, nanos);
     }
 
-    public long heldBytes() {
+    long heldBytes() {
         return dueNanos == Deadline.NEVER ? 0 : 56 + 36L * marks.size();
     }
 
-    public void writeTo(WireWriter out) {
+    void writeTo(WireWriter out) {
         out.u8(marks.size());
         marks.forEach(mark -> out.u64(mark.nanos()).u64(mark.pushed()));
         out.u64(expiredBelow).u64(dueNanos);
     }
 
-    public static Retention read(WireReader in) {
+    static Retention read(WireReader in) {
         List<Mark> marks = in.list(in.u8("mark count"), each -> new Mark(each.i64("time"), each.i64("pushed")));
         return new Retention(List.copyOf(marks), in.i64("expired below"), in.i64("due"));
     }

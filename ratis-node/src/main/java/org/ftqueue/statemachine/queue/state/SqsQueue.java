@@ -29,7 +29,7 @@ import org.ftqueue.wire.queue.SqsCodec;
  */
 public record SqsQueue(Definition definition, long purgedBelow, Retention retention, MoveTasks moves, long heldBytes) {
     /** Of a queue that no SQS program has configured. */
-    public static final SqsQueue NONE =
+    static final SqsQueue NONE =
             new SqsQueue(new Definition(new TreeMap<>(), new TreeMap<>(), 0, 0), 0, Retention.NONE, MoveTasks.NONE, 0);
 
     /** This record, the definition and its two maps. */
@@ -86,7 +86,7 @@ public record SqsQueue(Definition definition, long purgedBelow, Retention retent
     }
 
     /** Returns the replicated time at which {@code SqsTasks} has work in this queue, or {@link Deadline#NEVER}. */
-    public long dueNanos() {
+    long dueNanos() {
         return Math.min(retention.dueNanos(), moves.dueNanos());
     }
 

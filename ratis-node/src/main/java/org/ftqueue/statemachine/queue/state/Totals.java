@@ -34,7 +34,7 @@ public final class Totals {
     }
 
     /** Returns the sum of {@link Groups#referenceBytes}. */
-    public long referenceBytes() {
+    long referenceBytes() {
         return referenceBytes;
     }
 
@@ -99,7 +99,7 @@ public final class Totals {
         return items;
     }
 
-    public void set(Totals other) {
+    void set(Totals other) {
         items = other.items;
         waitingItems = other.waitingItems;
         referenceBytes = other.referenceBytes;
@@ -109,7 +109,7 @@ public final class Totals {
     }
 
     /** Nothing is held any more; what happened has happened. */
-    public void clear() {
+    void clear() {
         items = 0;
         longestBytes = 0;
         waitingItems = 0;

@@ -41,8 +41,7 @@ public record StoredItem(
     public static final byte[] NOBODY = new byte[0];
 
     /** The number of an item that does not exist, after all others. */
-public static final long NO_NUMBER = Long.MAX_VALUE;
-
+    public static final long NO_NUMBER = Long.MAX_VALUE;
 
     /** The order in which items become ready. */
     public static final Comparator<StoredItem> BY_TIME =

@@ -40,7 +40,7 @@ public final class ColdReader {
     public static final class Unavailable extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        public Unavailable(ChunkName chunk, Throwable cause) {
+        Unavailable(ChunkName chunk, Throwable cause) {
             super("chunk " + chunk + " cannot be read just now; send this request again", cause);
         }
     }
@@ -55,7 +55,7 @@ public final class ColdReader {
     }
 
     /** Returns how much was read so far. */
-    public long readBytes() {
+    long readBytes() {
         return readBytes;
     }
 
@@ -69,7 +69,8 @@ public final class ColdReader {
     }
 
     /** Returns the item with this id, wherever it is in the queue, or null. */
-    public @Nullable StoredItem find(QueueView queue, ItemId id) {
+    @Nullable
+    StoredItem find(QueueView queue, ItemId id) {
         for (ColdPart part : ColdIds.partsWith(queue, List.of(id)).values()) {
             for (ItemPack.Entry entry : itemsOf(part)) {
                 if (queue.idOf(entry.item()).equals(id)) {
@@ -97,7 +98,7 @@ public final class ColdReader {
     }
 
     /** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
-    public Iterator<StoredItem> from(FreshListView list, long number) {
+    Iterator<StoredItem> from(FreshListView list, long number) {
         return new Iterator<>() {
             private Iterator<StoredItem> part = Collections.emptyIterator();
 
@@ -134,7 +135,7 @@ public final class ColdReader {
     }
 
     /** Returns the items in the parts of groups from this number on. A chunk is read when its first item is asked for. */
-    public Iterator<StoredItem> from(Groups groups, long number) {
+    Iterator<StoredItem> from(Groups groups, long number) {
         PriorityQueue<Next> parts = new PriorityQueue<>(Comparator.comparingLong(Next::number));
         for (ColdPart part : groups.parts().values()) {
             if (part.last() >= number) {

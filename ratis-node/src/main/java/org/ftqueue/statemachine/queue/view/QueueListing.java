@@ -32,7 +32,7 @@ public record QueueListing(
         return new QueueListing(queues.freeze(), queues.ids(), stampNanos, traffic, caller);
     }
 
-    public QueuePage page(ListQueues list) {
+    QueuePage page(ListQueues list) {
         Found<QueueSummary> found = find(list, QueueListing::summary);
         return new QueuePage(found.rows(), found.lastId(), found.more());
     }
@@ -84,7 +84,7 @@ public record QueueListing(
     }
 
     /** Items in its dead-letter queue. */
-    public long dead(QueueView queue) {
+    long dead(QueueView queue) {
         return queue.deadLetters()
                 .filter(label -> !label.equals(queue.label()))
                 .map(ids::get)
