@@ -11,6 +11,7 @@ from . import _wire
 from ._route import Route
 from ._session import Callback, Refusal, Request, Session
 from ._settings import Settings
+from ._unread import UnreadFailures
 from .commands import Command
 from .errors import FtqError, Reason
 
@@ -45,6 +46,7 @@ class Dispatcher:
         self._loop, self._timeout = loop, settings.timeout
         self._route = Route(settings, self)
         self._session = Session()
+        self.unread = UnreadFailures(loop)
         #: Requests from a reserved place on, or after `_barrier`, which is a read that holds them back.
         self._held_back: deque[Request] = deque()
         self._barrier: Request | None = None
@@ -155,24 +157,41 @@ class Dispatcher:
             self._route.send(_wire.cancel_await(correlation))
 
     async def close(self, seconds: float) -> None:
-        """Waits so long for outstanding answers and for the end of the session, and then ends all requests."""
-        self.closed = True
-        deadline, session = self._loop.time() + seconds, self._session
-        await self._wait_until_idle(deadline)
+        """Waits for outstanding answers and for the end of the session. Ends all requests after `seconds` without progress."""
+        self.closed, session = True, self._session
+        await self._wait_until_idle(seconds)
         if session.id and not session.leaving and not self._is_busy():
             self._add_own(_wire.CLOSE, _ignore)
             self.flush()
-            await self._wait_until_idle(deadline)
+            await self._wait_until_idle(seconds)
         self._route.close()
         self._why_unsent = _CLOSED
+        self.unread.report()
+        requests = (*session.outstanding, *session.unsent, *self._unnumbered, *self._held_back)
+        dropped = [each for each in requests if each.callback and each.kind == _wire.COMMAND]
         self._expire(math.inf)
+        self.unread.discard()
+        if dropped:
+            unknown = sum(each.told_unknown for each in dropped)
+            line = "the client was closed before all commands were answered; not executed: %d, outcome unknown: %d"
+            log.warning(line, len(dropped) - unknown, unknown)
 
-    async def _wait_until_idle(self, deadline: float) -> None:
-        while self._is_busy() and self._loop.time() < deadline:  # noqa: ASYNC110 (an event would cost each request time)
+    async def _wait_until_idle(self, seconds: float) -> None:
+        fewest, deadline = math.inf, math.inf
+        while pending := self.pending():
+            if pending < fewest:
+                fewest, deadline = pending, self._loop.time() + seconds
+            elif self._loop.time() >= deadline:
+                return
+            # An event would cost each request time.
             await asyncio.sleep(0.002)
 
+    def pending(self) -> int:
+        """Returns how many requests have not ended. Any thread may call it."""
+        return len(self._session.unsent) + len(self._session.outstanding) + len(self._unnumbered) + len(self._held_back)
+
     def _is_busy(self) -> bool:
-        return bool(self._session.unsent or self._session.outstanding or self._unnumbered or self._held_back)
+        return self.pending() > 0
 
     def _is_early(self, request: Request) -> bool:
         return request.kind == _wire.READ and self._session.earliest_deadline() < request.deadline

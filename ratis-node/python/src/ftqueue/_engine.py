@@ -2,6 +2,7 @@
 
 import asyncio
 import atexit
+import logging
 import os
 import re
 import selectors
@@ -29,6 +30,8 @@ Attempt = Callable[[Execute], Awaitable[list[Any]]]
 _CLOSE_SECONDS = 5
 #: A node's READY can get lost with the node, so a wait is checked this often. That adds nothing to the log.
 _CHECK_SECONDS = 1
+
+log = logging.getLogger("ftqueue")
 
 
 class Mailbox:
@@ -157,7 +160,23 @@ class Engine:
         """Like `begin_close`, and waits for the end."""
         self.begin_close()
         if os.getpid() == self.pid and threading.current_thread() is not self.thread:
-            self.thread.join(5 * _CLOSE_SECONDS)
+            pending = -1
+            while self.thread.is_alive() and pending != (pending := self.dispatcher.pending()):
+                self.thread.join(6 * _CLOSE_SECONDS)
+            if self.thread.is_alive():
+                log.warning("close does not wait for %d requests, since a callback blocks the client's thread", pending)
+
+    def abandon(self, value: Any, error: BaseException | None) -> None:
+        """A Callback for the outcome of a cancelled call, on any thread. Taken items go back; other losses are logged."""
+        if error is not None:
+            self.post(partial(self.dispatcher.unread.add, error))
+        elif isinstance(value, Item):
+            self.post(partial(self.dispatcher.add, Request.of(commands.release(value, uncounted=self.has_records), self.abandon)))
+        elif isinstance(value, list):
+            if lost := sum(isinstance(each, bytes) for each in value):
+                log.warning("a cancelled pop was executed; items lost: %d. A take gives such items back", lost)
+            for each in value:
+                self.abandon(each, None)
 
     def _post_if_open(self, action: Callable[[], object], sender: asyncio.AbstractEventLoop | None = None) -> None:
         with self._lock:
@@ -183,6 +202,7 @@ class Engine:
             if others := asyncio.all_tasks() - {asyncio.current_task()}:
                 await asyncio.wait(others, timeout=_CLOSE_SECONDS)
         finally:
+            self.dispatcher.unread.report()
             self.loop.call_soon(self.loop.stop)
 
     def execute(self, command: Command[T], request_id: str | None = None, place: Request | None = None) -> "asyncio.Future[T]":
@@ -243,7 +263,8 @@ _running: set[Engine] = set()
 
 
 @atexit.register
-def _close_all() -> None:
+def close_all() -> None:
+    """Closes the clients of this process."""
     for engine in list(_running):
         engine.begin_close()
     for engine in list(_running):

@@ -4,11 +4,14 @@ import asyncio
 import inspect
 import os
 import signal
+import sys
 import threading
 from collections.abc import Callable, Iterator
+from concurrent.futures import Future
 from contextlib import contextmanager
 from functools import partial
 from queue import SimpleQueue
+from types import FrameType
 from typing import Any
 
 from ._engine import Engine, Mailbox
@@ -25,6 +28,28 @@ def _blame(item: WorkItem, raised: BaseException) -> BaseException:
     return raised
 
 
+def _waiter(result: object) -> Callable[[], object] | None:
+    """Returns how to wait for work that the handler has given to a pool; None for any other result."""
+    if isinstance(result, Future):
+        return result.result
+    pools = sys.modules.get("multiprocessing.pool")
+    return partial(pools.AsyncResult.get, result) if pools and isinstance(result, pools.AsyncResult) else None
+
+
+def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException | None:
+    """Runs a blocking handler, and returns its failure or None."""
+    try:
+        result = handler(item)
+        while wait := _waiter(result):
+            result = wait()
+        _require_done(result)
+    except BaseException as error:
+        return _blame(item, error)
+    finally:
+        item._results.closed = True
+    return None
+
+
 def _require_done(result: object) -> None:
     """Raises if the handler has only returned its work, which nobody will run."""
     if result is None:
@@ -32,6 +57,8 @@ def _require_done(result: object) -> None:
     if inspect.iscoroutine(result):
         result.close()
         raise WorkerFaultError("the handler returned a coroutine; await it, with the client of connect_async")
+    if asyncio.isfuture(result):
+        raise WorkerFaultError("the handler returned a task; await it, with the client of connect_async")
     if inspect.isgenerator(result) or inspect.isasyncgen(result):
         raise WorkerFaultError("the handler is a generator; push results with item.push instead of yield")
 
@@ -66,13 +93,11 @@ class HandlerThreads:
     def _serve(self) -> None:
         for item, ended in iter(self._calls.get, None):
             self._wake_engine()
-            raised = None
-            try:
-                _require_done(self._options.handler(item))
-            except BaseException as error:
-                raised = _blame(item, error)
-            self._engine.mailbox.leave(partial(ended, raised))
+            self._engine.mailbox.leave(partial(ended, self._call(item)))
             self._wake_engine()
+
+    def _call(self, item: WorkItem) -> BaseException | None:
+        return call(self._options.handler, item)
 
     def _wake_engine(self) -> None:
         # Each waiting call has a free thread, which comes here before its handler. So quick handlers are settled together.
@@ -115,7 +140,15 @@ class HandlerTasks:
     async def _run(self, item: WorkItem, ended: Ended) -> None:
         try:
             result = self._handler(item)
-            _require_done(await result if inspect.isawaitable(result) else result)
+            while True:
+                if inspect.isawaitable(result):
+                    result = await result
+                elif wait := _waiter(result):
+                    result = await asyncio.to_thread(wait)
+                else:
+                    break
+            _require_done(result)
+            item._results.closed = True
         except BaseException as raised:
             self._engine.post(partial(ended, _blame(item, raised)))
         else:
@@ -125,24 +158,44 @@ class HandlerTasks:
 
 _listeners: list[Callable[[], None]] = []
 _former_handlers: dict[int, Any] = {}
+_received: dict[int, FrameType | None] = {}
 
 
 @contextmanager
-def stop_signals(listener: Callable[[], None]) -> Iterator[None]:
-    """Calls the listener for each SIGTERM and SIGINT. Python delivers signals to the main thread only."""
+def stop_signals(listener: Callable[[], None], pass_on: bool = False) -> Iterator[None]:
+    """Calls the listener for each SIGTERM and SIGINT. Python delivers signals to the main thread only.
+
+    With `pass_on`, the program's own handlers get these signals when the last listener has left.
+    """
     if threading.current_thread() is not threading.main_thread():
         yield
         return
     if not _listeners:
         for number in (signal.SIGTERM, signal.SIGINT):
-            _former_handlers[number] = signal.signal(number, lambda *_: [each() for each in _listeners])
+            _former_handlers[number] = signal.signal(number, _receive)
     _listeners.append(listener)
     try:
         yield
     finally:
         _listeners.remove(listener)
         if not _listeners:
+            received = [(_former_handlers[number], number, frame) for number, frame in _received.copy().items()]
             _restore_handlers()
+            for handler, signalled, frame in received:
+                if pass_on and _is_of_the_program(handler):
+                    handler(signalled, frame)
+
+
+def _receive(number: int, frame: FrameType | None) -> None:
+    _received[number] = frame
+    for listener in _listeners:
+        listener()
+
+
+def _is_of_the_program(handler: object) -> bool:
+    """The handlers of Python and of asyncio.run would turn a finished stop into a KeyboardInterrupt."""
+    module = getattr(getattr(handler, "func", handler), "__module__", None)
+    return callable(handler) and module not in ("_signal", "asyncio.runners")
 
 
 def _restore_handlers() -> None:
@@ -150,6 +203,7 @@ def _restore_handlers() -> None:
     while _former_handlers:
         number, handler = _former_handlers.popitem()
         signal.signal(number, signal.SIG_DFL if handler is None else handler)
+    _received.clear()
 
 
 # A process that a handler forks must not ignore these signals.

@@ -19,6 +19,7 @@ from ._engine import Engine, Mailbox, complete
 from ._handlers import HandlerTasks, HandlerThreads, stop_signals
 from ._session import Callback, Request
 from ._settings import Settings, resolve
+from ._unread import WatchedFuture
 from .commands import Command, Duration, Queue, Queues
 from .errors import UnavailableError
 from .items import Item, Schedule
@@ -81,16 +82,47 @@ def _complete_for_callbacks(future: Future[Any], value: Any, error: BaseExceptio
         log.exception("a callback of a future raised")
 
 
+def _complete_watched(engine: Engine, future: WatchedFuture[Any], value: Any, error: BaseException | None) -> None:
+    if error is not None and not future.read:
+        engine.dispatcher.unread.add(error, future)
+    _complete_for_callbacks(future, value, error)
+
+
+def _abandon(engine: Engine, command: Command[Any] | None, value: Any, error: BaseException | None) -> None:
+    popped_an_int = command is not None and command.encoded[0] == 0x04 and isinstance(value, int)
+    engine.abandon([b"%d" % value] if popped_an_int else value, error)
+
+
+def _abandon_when_done(engine: Engine, future: Future[Any], command: Command[Any] | None = None) -> None:
+    """Deals with the outcome of a call that was cancelled or interrupted."""
+    future.add_done_callback(
+        lambda _: _abandon(engine, command, None if future.exception() else future.result(), future.exception())
+    )
+
+
+def _raised(future: Future[Any], error: BaseException) -> bool:
+    return future.done() and future.exception() is error
+
+
+def _in_processes(options: WorkOptions, engine: Engine) -> HandlerThreads:
+    # Importing multiprocessing takes time that other programs need not spend.
+    from ._processes import HandlerProcesses
+
+    return HandlerProcesses(options, engine)
+
+
 def _seconds(wait: Duration) -> float:
     return commands._millis("wait", wait) / 1000
 
 
 @contextmanager
-def _working(engine: Engine, options: WorkOptions, handlers: Handlers, ended: Callback) -> Iterator[Callable[[], None]]:
+def _working(
+    engine: Engine, options: WorkOptions, handlers: Handlers, ended: Callback, pass_on: bool = False
+) -> Iterator[Callable[[], None]]:
     """Starts a worker, which signals stop until the block ends. Yields how to stop it at once."""
     worker = Worker(engine, options, handlers)
     stops = iter([worker.stop])
-    with nullcontext() if options.stop else stop_signals(lambda: engine.post(next(stops, worker.stop_now))):
+    with nullcontext() if options.stop else stop_signals(lambda: engine.post(next(stops, worker.stop_now)), pass_on):
         engine.spawn(worker.run, worker.stop_now, ended)
         yield partial(engine.post, worker.stop_now)
 
@@ -139,7 +171,7 @@ def _deferred(build: Callable[P, Command[T]]) -> Callable[Concatenate[_Steps, P]
 def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Client, P], None]:
     @_like(check)
     def work(client: Client, /, *args: P.args, **kwargs: P.kwargs) -> None:
-        """Calls `handler(item)` for the items of the first of `queues` that has any, on `parallel` threads.
+        """Calls `handler(item)` for the items of the first of `queues` that has any, on `parallel` threads or in `processes`.
 
         An item is acknowledged when its handler returns, and retried after a backoff when it raises. The call returns after
         SIGTERM or Ctrl-C, or instead when the event `stop` is set; after `count` items; or with `until_empty` when none is
@@ -147,7 +179,8 @@ def _blocking_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Clie
         """
         options, engine = check(*args, **kwargs), client._engine_to_wait_for()
         ended, callback = client._future()
-        with HandlerThreads(options, engine) as threads, _working(engine, options, threads, callback) as stop_now:
+        handlers = _in_processes(options, engine) if options.in_processes else HandlerThreads(options, engine)
+        with handlers, _working(engine, options, handlers, callback) as stop_now:
             try:
                 ended.result()
             finally:
@@ -163,7 +196,10 @@ def _awaitable_work(check: Callable[P, WorkOptions]) -> Callable[Concatenate[Asy
         """Works like `Client.work`, with up to `parallel` handlers as tasks. Cancelling the call cancels them."""
         options, engine = check(*args, **kwargs), client._engine()
         ended, callback = client._future()
-        with _working(engine, options, HandlerTasks(options, engine, client._mailbox()), callback) as stop_now:
+        processes = _in_processes(options, engine) if options.in_processes else None
+        handlers = processes or HandlerTasks(options, engine, client._mailbox())
+        # The worker may be one task of a program that ends at these signals.
+        with processes or nullcontext(), _working(engine, options, handlers, callback, pass_on=True) as stop_now:
             try:
                 await asyncio.shield(ended)
             finally:
@@ -229,7 +265,10 @@ class Client(_BaseClient):
         return self._execute(command, request_id)
 
     def close(self) -> None:
-        """Stops workers, waits up to 5 seconds for outstanding answers, and closes the session. Also happens at exit."""
+        """Stops workers, waits for outstanding answers, and closes the session. Also happens at exit.
+
+        After 5 seconds without an answer, it ends the remaining commands and logs their number.
+        """
         self._close()
 
     def __enter__(self) -> Client:
@@ -250,23 +289,33 @@ class Client(_BaseClient):
         return engine
 
     def _execute(self, command: Command[T], request_id: str | None = None) -> T:
-        return self._send(self._engine_to_wait_for(), command, request_id).result()
+        engine = self._engine_to_wait_for()
+        future = self._send(engine, command, request_id)
+        try:
+            return future.result()
+        except BaseException as error:
+            if not _raised(future, error):
+                _abandon_when_done(engine, future, command)
+            raise
 
     def _send(self, engine: Engine, command: Command[T], request_id: str | None = None, holds_back: bool = False) -> Future[T]:
-        future, callback = self._future()
-        engine.submit(Request.of(command, callback, request_id, holds_back))
+        future: WatchedFuture[T] = WatchedFuture()
+        future.set_running_or_notify_cancel()
+        engine.submit(Request.of(command, partial(_complete_watched, engine, future), request_id, holds_back))
         return future
 
     def _wait_for(self, start: Callable[[Callback], Callable[[], None]]) -> list[Any]:
-        self._engine_to_wait_for()
+        engine = self._engine_to_wait_for()
         future: Future[list[Any]]
         future, callback = self._future()
         cancel = start(callback)
         try:
             return future.result()
-        finally:
-            if not future.done():
+        except BaseException as error:
+            if not _raised(future, error):
                 cancel()
+                _abandon_when_done(engine, future)
+            raise
 
 
 class AsyncClient(_BaseClient):
@@ -344,19 +393,41 @@ class AsyncClient(_BaseClient):
         return future, lambda value, error: mailbox.post(partial(complete, future, value, error), asyncio.get_running_loop())
 
     def _execute(self, command: Command[T], request_id: str | None = None, holds_back: bool = False) -> asyncio.Future[T]:
-        future, callback = self._future()
-        self._engine().submit(Request.of(command, callback, request_id, holds_back), future.get_loop())
+        engine, mailbox = self._engine(), self._mailbox()
+        future: asyncio.Future[T] = mailbox.loop.create_future()
+
+        def deliver(value: Any, error: BaseException | None) -> None:
+            if future.cancelled():
+                _abandon(engine, command, value, error)
+            else:
+                complete(future, value, error)
+
+        def callback(value: Any, error: BaseException | None) -> None:
+            if future.cancelled() or mailbox.loop.is_closed():
+                _abandon(engine, command, value, error)
+            else:
+                mailbox.post(partial(deliver, value, error), engine.loop)
+
+        engine.submit(Request.of(command, callback, request_id, holds_back), mailbox.loop)
         return future
 
     async def _wait_for(self, start: Callable[[Callback], Callable[[], None]]) -> list[Any]:
         future: asyncio.Future[list[Any]]
         future, callback = self._future()
-        cancel = start(callback)
+        # A task can also be cancelled after its future has got the items, and its loop can end before they arrive.
+        kept: Future[list[Any]] = Future()
+
+        def keep(value: Any, error: BaseException | None) -> None:
+            _complete_for_callbacks(kept, value, error)
+            callback(value, error)
+
+        cancel = start(keep)
         try:
             return await future
-        finally:
-            if future.cancelled():
-                cancel()
+        except asyncio.CancelledError:
+            cancel()
+            _abandon_when_done(self._engine(), kept)
+            raise
 
 
 class Result(Generic[T]):

@@ -6,16 +6,15 @@ import math
 import random
 import re
 import time
-import traceback
 from collections.abc import Callable, Coroutine
-from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
 
 from . import commands
 from ._engine import Engine, ItemWait, complete
-from ._tls import ACCESS_KEY
+from ._failures import DescribedError, describe, stack_of
+from ._results import Added, Results
 from .commands import Command, Duration, Queues
 from .errors import (
     FtqError,
@@ -33,6 +32,10 @@ T = TypeVar("T")
 
 #: How long an interrupted handler may go on, and how long a suspect waits for the verdict of other handlers.
 GRACE_SECONDS = 5.0
+#: So long after its timeout, a handler is no longer expected to end.
+_STUCK_SECONDS = 60.0
+#: Oversized results fail in the same way until a limit is raised, so their delay doubles from the first to the longest.
+_FIRST_OVERSIZED_DELAY, _LONGEST_OVERSIZED_DELAY = 60, 86_400
 _MOST_FAULTS_IN_A_ROW = 3
 _TICK_SECONDS = 0.1
 #: So long before its certificate expires a worker takes no more items, and then interrupts its handlers.
@@ -44,10 +47,10 @@ _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
 log = logging.getLogger("ftqueue")
 
 
-def _result(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], None]:
-    def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> None:
+def _result(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
+    def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
         """Pushes like `Client.push`, in the transaction that acknowledges this item. Nothing is pushed if the handler raises."""
-        item._results.append(build(*args, **kwargs))
+        return item._results.add(item.id, build(*args, **kwargs))
 
     return push
 
@@ -57,7 +60,7 @@ class WorkItem(Item):
     """The item of a handler. `interrupted` becomes True when it should give up and raise: Python cannot interrupt a thread."""
 
     interrupted: bool = False
-    _results: list[Command[Any]] = field(default_factory=list, repr=False)
+    _results: Results = field(default_factory=Results, repr=False)
 
     push = _result(commands.push)
 
@@ -77,6 +80,7 @@ class WorkOptions:
         handler: Callable[[WorkItem], object],
         *,
         parallel: int = 1,
+        processes: int | None = None,
         lease: Duration = 30,
         timeout: Duration = 3600,
         backoff: tuple[Duration, Duration] = (1, 600),
@@ -88,6 +92,11 @@ class WorkOptions:
     ) -> None:
         self.queues, self.handler, self.name, self.fair = commands._queue_list(queues), handler, name, fair
         self.parallel = commands._within("parallel", parallel, 1, 10_000)
+        self.in_processes = processes is not None
+        if processes is not None:
+            if parallel != 1:
+                raise ValueError("give either parallel, for threads or tasks, or processes")
+            self.parallel = commands._within("processes", processes, 1, 1000)
         self.lease = commands._within("lease in milliseconds", commands._millis("lease", lease), 1000, 604_800_000) / 1000
         self.timeout = commands._within("timeout in milliseconds", commands._millis("timeout", timeout), 1, 2**40) / 1000
         self.first_delay, self.longest_delay = (commands._millis("backoff", delay) / 1000 for delay in backoff)
@@ -157,6 +166,8 @@ class Worker:
         self._busy = 0
         #: Items whose handlers blamed the worker. Each future says whether the item goes back with a delay.
         self._suspects: dict[_Held, asyncio.Future[bool]] = {}
+        #: Items whose handlers ignore their timeout.
+        self._stuck: dict[_Held, None] = {}
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
         self._ever_worked = False
@@ -194,11 +205,14 @@ class Worker:
             now = self._now()
             self._watch(now)
             if now > self._hurried_at + GRACE_SECONDS + 2 or (now > self._stopped_at + GRACE_SECONDS and not self._held):
-                # The cluster does not answer. Its items are ready again when their leases expire.
+                for held in self._held:
+                    log.warning("item %s may be delivered again: the worker ends before the cluster has answered", held.item.id)
                 for task in self._tasks:
                     task.cancel()
                 break
         if self._failure:
+            # A thread or task in the background has no caller that listens.
+            log.error("the worker has ended, and takes no more items: %s", describe(self._failure))
             raise self._failure
 
     @property
@@ -245,16 +259,38 @@ class Worker:
             if blocker is not None and blocker is not held.item and not held.overdue:
                 held.deadline += elapsed
             if held.running and now > held.deadline:
-                held.overdue = True
-                self._interrupt(held)
+                self._time_out(held, now - held.deadline)
             if now >= held.extend_at and not held.lost and not (held.running and (hangs or now > held.deadline + GRACE_SECONDS)):
                 held.extend_at = now + self._options.lease / 3
                 extension = self._engine.execute(commands.extend(held.item, self._options.lease))
                 extension.add_done_callback(partial(self._extended, held))
+        if self._stuck and (self._stopped or not self._left or len(self._stuck) == self._options.parallel):
+            self._give_up_stuck_handlers()
+
+    def _time_out(self, held: _Held, late: float) -> None:
+        if not held.overdue:
+            held.overdue = True
+            log.warning(
+                "the handler of item %s has timed out after %g s, and is interrupted", held.item.id, self._options.timeout
+            )
+            self._interrupt(held)
+        elif late > (GRACE_SECONDS if self._stopped else _STUCK_SECONDS) and held not in self._stuck:
+            self._stuck[held] = None
+            log.error("the handler of item %s is stuck: it still runs %.0f s after its timeout", held.item.id, late)
+            self._note_change()
+
+    def _give_up_stuck_handlers(self) -> None:
+        """Ends a worker that would otherwise wait for them for ever."""
+        for held in list(self._stuck):
+            remedy = "restart the program; work(processes=N) kills such handlers"
+            self._fail(WorkerFaultError(f"the handler of item {held.item.id} ignores its timeout; {remedy}"))
+            self._ended(held, DescribedError("its handler did not finish"))
 
     def _extended(self, held: _Held, extension: "asyncio.Future[None]") -> None:
         error = extension.exception()
         if isinstance(error, RejectedError) and error.reason is Reason.LEASE_LOST:
+            if held.running and not held.lost:
+                log.warning("the handler of item %s is interrupted, and its results are dropped: %s", held.item.id, error)
             held.lost = True
             self._interrupt(held)
         elif isinstance(error, RejectedError) and error.reason is Reason.ACCESS_DENIED:
@@ -343,7 +379,7 @@ class Worker:
 
     def _must_not_wait(self) -> bool:
         """Tells whether empty queues decide something, and no handler is left whose results could fill them."""
-        return len(self._held) == len(self._suspects) and (self._options.until_empty or bool(self._suspects))
+        return len(self._held) == len(self._suspects) + len(self._stuck) and (self._options.until_empty or bool(self._suspects))
 
     def _found_nothing(self) -> None:
         if self._suspects and (self._options.until_empty or not self._ever_worked):
@@ -369,7 +405,8 @@ class Worker:
     def _ended(self, held: _Held, raised: BaseException | None) -> None:
         if not held.running:
             return
-        held.running = False
+        held.running, held.item._results.closed = False, True
+        self._stuck.pop(held, None)
         self._busy -= 1
         self._changed.set()
         if raised is not None or held.item._results or held.lost:
@@ -418,6 +455,10 @@ class Worker:
                 raise
             if error.reason is Reason.TOO_LARGE:
                 await self._failed(held, error)
+            elif error.reason is Reason.LIMIT_EXCEEDED and not _can_wait(item, error):
+                # A redelivered item keeps its place. With delays shorter than their runs, two items would take turns for ever.
+                doubled = _FIRST_OVERSIZED_DELAY << min(item.lease.delivery - item.deliveries, 32)
+                await self._return_uncounted(item, error, delayed=True, shortest=min(doubled, _LONGEST_OVERSIZED_DELAY))
             else:
                 await self._return_uncounted(item, error, delayed=not _can_wait(item, error))
         else:
@@ -444,13 +485,14 @@ class Worker:
 
     async def _failed(self, held: _Held, raised: BaseException) -> None:
         item = held.item
-        reason = (f"timeout after {self._options.timeout:g} s: " if held.overdue else "") + _describe(raised)
+        reason = (f"timeout after {self._options.timeout:g} s: " if held.overdue else "") + describe(raised)
         if isinstance(raised, PermanentFailureError):
             self._worked()
             log.warning("item %s becomes a dead letter: %s", item.id, reason)
             await self._give_back(item, partial(commands.reject, item), reason)
         elif self._stopped and (not held.overdue or isinstance(raised, WorkerFaultError)):
             # It may have failed because of the stop: a signal reached it, or what it uses was closed.
+            log.warning("item %s goes back uncounted: %s", item.id, reason)
             await self._return_uncounted(item, None, delayed=False)
         elif isinstance(raised, WorkerFaultError):
             await self._return_uncounted(item, raised, await self._suspect(held, raised))
@@ -458,8 +500,7 @@ class Worker:
             await self._return_uncounted(item, raised, delayed=True)
         else:
             self._worked()
-            stack = "".join(traceback.format_tb(raised.__traceback__)[1:])
-            log.warning("item %s failed in delivery %d: %s\n%s", item.id, item.deliveries, reason, _without_keys(stack))
+            log.warning("item %s failed in delivery %d: %s\n%s", item.id, item.deliveries, reason, stack_of(raised))
             await self._give_back(item, partial(commands.release, item, delay=self._options.delay_after(item.deliveries)), reason)
 
     async def _suspect(self, held: _Held, fault: WorkerFaultError) -> bool:
@@ -483,10 +524,10 @@ class Worker:
         while self._suspects:
             complete(self._suspects.popitem()[1], True, None)
 
-    async def _return_uncounted(self, item: Item, cause: BaseException | None, delayed: bool) -> None:
+    async def _return_uncounted(self, item: Item, cause: BaseException | None, delayed: bool, shortest: float = 1) -> None:
         # No limit on deliveries ends these returns, so a delay is at least a second.
-        delay = max(self._options.delay_after(item.lease.delivery), 1) if delayed else 0
-        reason = _describe(cause) if cause else ""
+        delay = max(self._options.delay_after(item.lease.delivery), shortest) if delayed else 0
+        reason = describe(cause) if cause else ""
         if reason:
             log.warning("item %s goes back uncounted: %s", item.id, reason)
         await self._give_back(item, partial(commands.release, item, delay=delay, uncounted=self._engine.has_records), reason)
@@ -513,21 +554,3 @@ def _can_wait(item: WorkItem, error: RejectedError) -> bool:
         added = sum(each.adds[1] if full[2] == "item" else each.adds[2] for each in item._results if each.adds[0] == full[1])
         return max(added, int(full[4])) <= int(full[3])
     return error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)
-
-
-def _describe(raised: BaseException) -> str:
-    """Returns an exception and its causes in one line. Everyone who may read the queue sees it."""
-    lines: list[str] = []
-    cause: BaseException | None = raised
-    while cause is not None and len(lines) < 8:
-        line = type(cause).__name__
-        with suppress(Exception):
-            worded = isinstance(cause, (PermanentFailureError, WorkerFaultError))
-            line = (str(cause) if worded else f"{line}: {cause}") if str(cause) else line
-        lines.append(line)
-        cause = cause.__cause__ or (None if cause.__suppress_context__ else cause.__context__)
-    return _without_keys("; caused by ".join(lines))
-
-
-def _without_keys(text: str) -> str:
-    return ACCESS_KEY.sub("[secret]", text)

@@ -18,7 +18,7 @@ ACK, EXTEND, TRANSACTION, TAKE, GIVE_BACK = 0x0A, 0x0C, 0x0E, 0x12, 0x13
 AT_ITS_RATE = "queue 'q' has reached its rate, 1/s"
 
 
-class WorkerTest(WithFakeNodes):
+class WithEndlessQueue(WithFakeNodes):
     def setUp(self):
         self.fake, self.taken = self.cluster(), 0
         self.fake.reply_to = self.reply_to
@@ -27,7 +27,7 @@ class WorkerTest(WithFakeNodes):
         """Replies like a queue that is never empty. The body of an item is its number."""
         count = int.from_bytes(command[1:3], "big")
         if command[0] != TAKE:
-            return command[1:3] + bytes(4 * count) if command[0] == TRANSACTION else b""
+            return command[1:3] + sized(4, bytes(8)) * count if command[0] == TRANSACTION else bytes(8)
         numbers = range(self.taken, self.taken + count)
         self.taken += count
         record = sized(1, b"q") + struct.pack(">BIIxHI", 0, 1, 1, 0, 1)
@@ -45,6 +45,8 @@ class WorkerTest(WithFakeNodes):
 
         asyncio.run(main())
 
+
+class WorkerTest(WithEndlessQueue):
     def test_a_handler_that_blocks_the_event_loop_uses_up_only_its_own_timeout(self):
         async def handler(item):
             if item.body == b"\x01":

@@ -1,0 +1,50 @@
+"""Collects what a handler pushes, and refuses a result that would never reach the cluster."""
+
+import logging
+import os
+from collections.abc import Generator, Iterable
+from typing import Any
+
+from .commands import Command
+from .errors import WorkerFaultError
+
+log = logging.getLogger("ftqueue")
+
+
+class Added:
+    """What `item.push` returns. An async handler may await it, as it awaits the client's push."""
+
+    def __await__(self) -> Generator[None, None, None]:
+        yield from ()
+
+    def __bool__(self) -> bool:
+        return False
+
+
+class Results(list[Command[Any]]):
+    """The results of one run of a handler. Any thread may add one."""
+
+    def __init__(self, pushes: Iterable[Command[Any]] = (), copied: bool = False) -> None:
+        super().__init__(pushes)
+        self._owner = None if copied else os.getpid()
+        #: Set when the handler has ended.
+        self.closed = False
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return Results, (list(self), True)
+
+    def add(self, item_id: str, push: Command[Any]) -> Added:
+        """Raises WorkerFaultError in a copy, in another process, and after the handler's end."""
+        # Checked afterwards, so that a result is never both accepted and too late.
+        if not self.closed:
+            self.append(push)
+        if self._owner != os.getpid():
+            why = "this is a copy of the item, as in a process pool; push in the handler itself, or use work(processes=N)"
+        elif self.closed:
+            why = "its handler has ended; a handler must wait for its threads and tasks"
+        else:
+            return Added()
+        error = WorkerFaultError(f"a result of item {item_id} is refused: {why}")
+        # The future of a pool is rarely read.
+        log.error("%s", error)
+        raise error
