@@ -4,8 +4,10 @@ from . import commands
 from .client import AsyncClient, AsyncTransaction, Client, Result, Transaction, connect, connect_async
 from .errors import (
     FtqError,
+    Obstacle,
     OutcomeUnknownError,
     PermanentFailureError,
+    QueueFull,
     Reason,
     RejectedError,
     UnavailableError,
@@ -22,9 +24,11 @@ __all__ = [
     "FtqError",
     "Item",
     "Lease",
+    "Obstacle",
     "OutcomeUnknownError",
     "PermanentFailureError",
     "Pushed",
+    "QueueFull",
     "Reason",
     "RejectedError",
     "Result",

@@ -7,7 +7,7 @@ from collections import deque
 from collections.abc import Callable
 from itertools import count
 
-from . import _wire
+from . import _details, _wire
 from ._route import Route
 from ._session import Callback, Refusal, Request, Session
 from ._settings import Settings
@@ -307,7 +307,7 @@ class Dispatcher:
         self.flush()
 
     def answered(self, correlation: int, status: int, position: bytes, reply: bytes) -> None:
-        rejection = _wire.read_rejection(reply) if status == _wire.REJECTED else None
+        rejection = self._refusal(status, position, reply) if status in (_wire.REJECTED, _wire.REJECTED_WITH_DETAIL) else None
         request = self._in_flight.pop(correlation, None)
         if request is None and correlation in self._checks:
             self._checks.pop(correlation)(reply)
@@ -317,13 +317,21 @@ class Dispatcher:
         if status == _wire.APPLIED:
             self._applied(request, position, reply)
         elif rejection:
-            self._rejected(request, Refusal(*rejection, _wire.POSITION.unpack(position)[0]))
+            self._rejected(request, rejection)
         else:
             request.uncertain = True
             self._retry_soon()
         if self._session.withdrawing:
             self._session.withdraw()
             self._retry_soon()
+
+    def _refusal(self, status: int, position: bytes, reply: bytes) -> Refusal:
+        reader = _wire.Reader(reply)
+        detail = _details.decode(reader.sized(2)) if status == _wire.REJECTED_WITH_DETAIL else None
+        reason, hint = _wire.read_rejection(reply[reader.at :])
+        if self._route.newest_level < 4:
+            detail = _details.of_hint(reason, hint)
+        return Refusal(reason, hint, _wire.POSITION.unpack(position)[0], detail)
 
     def _applied(self, request: Request, position: bytes, reply: bytes) -> None:
         request.settled = True

@@ -4,7 +4,6 @@ import asyncio
 import atexit
 import logging
 import os
-import re
 import selectors
 import sys
 import threading
@@ -20,7 +19,7 @@ from ._link import ClientLoop
 from ._session import Callback, Request
 from ._settings import Settings
 from .commands import Command, Queue
-from .errors import FtqError, Reason, RejectedError, UnavailableError
+from .errors import FtqError, Obstacle, Reason, RejectedError, UnavailableError
 from .items import Item
 
 T = TypeVar("T")
@@ -99,6 +98,7 @@ class Engine:
         self._tasks: dict[asyncio.Task[Any], Callable[[], object]] = {}
         self.mailbox = Mailbox(self.loop, self.dispatcher.flush)
         self.post = self.mailbox.post
+        self._stalls: deque[str] = deque(maxlen=100)
         self._lock = threading.RLock()
         self._closing = self._flushing = False
         self.thread = threading.Thread(target=self._run, name="ftqueue", daemon=True)
@@ -216,6 +216,12 @@ class Engine:
         self.flush_soon()
         return future
 
+    def note_stall(self, hint: str) -> None:
+        """Logs a stalled queue once for each missing chunk, since its consumers only get no items."""
+        if hint not in self._stalls:
+            self._stalls.append(hint)
+            log.warning("%s", hint)
+
     def flush_soon(self) -> None:
         def flush() -> None:
             self._flushing = False
@@ -271,11 +277,7 @@ def close_all() -> None:
         engine.close()
 
 
-#: A worker may lack the right to read its queue, so it goes by these hints, whose words protocol.md fixes.
-_THROTTLED = re.compile(
-    r"' (has reached its (rate|limit on leased items), [0-9a-z/]+"
-    r"|is still searching for an item that no earlier item of its group holds back)$"
-)
+_THROTTLING = (Obstacle.RATE, Obstacle.MAX_LEASED, Obstacle.SEARCHING)
 
 
 class ItemWait:
@@ -291,6 +293,8 @@ class ItemWait:
         self._cancelled = False
         #: Whether the last attempt found ready items that their queue did not deliver yet.
         self.throttled = False
+        #: The last rejection, if it was that of a stalled queue.
+        self.stall: RejectedError | None = None
 
     async def retry(self, attempt: Callable[[], Awaitable[list[T]]], seconds: float) -> list[T]:
         """Returns the first items that an attempt gets; none if `seconds` pass or `cancel` is called before."""
@@ -302,7 +306,10 @@ class ItemWait:
             except RejectedError as error:
                 if error.reason is not Reason.QUEUE_EMPTY:
                     raise
-                empty_at, self.throttled = error.log_index, bool(_THROTTLED.search(error.hint))
+                empty_at, self.throttled = error.log_index, error.detail in _THROTTLING
+                self.stall = error if error.detail is Obstacle.STALLED else None
+                if self.stall:
+                    self._engine.note_stall(error.hint)
             finally:
                 self._leave_line()
             if self._cancelled or loop.time() >= deadline or (self._only_while_throttled and not self.throttled):

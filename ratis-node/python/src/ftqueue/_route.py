@@ -165,6 +165,8 @@ class Route:
     def _use(self, link: Link) -> None:
         self._link, self._leader_link, self._linked_at = link, None, time.monotonic()
         self.newest_level = link.welcome.newest_level
+        if self.newest_level >= 4:
+            link.send(_wire.want_details())
         link.receiver, link.on_close = self._received, self._lost
         self._follow(link, link.leader)
         self._dispatcher.send_all()

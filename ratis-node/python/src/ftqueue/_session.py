@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from . import _wire
 from .commands import Command
-from .errors import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
+from .errors import Detail, FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
 
 #: Receives a result and None, or None and an error.
 Callback = Callable[[Any, BaseException | None], None]
@@ -23,6 +23,7 @@ class Refusal(NamedTuple):
     reason: Reason
     hint: str
     log_index: int = 0
+    detail: Detail = None
 
     def error(self) -> FtqError:
         return UnavailableError(self.hint) if self.reason is Reason.NO_LEADER else RejectedError(*self)

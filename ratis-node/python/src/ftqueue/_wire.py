@@ -9,7 +9,7 @@ from .errors import Reason
 
 WELCOME, ANSWER, LEADER, READY, GOODBYE = range(0x81, 0x86)
 OPEN, CLOSE, COMMAND, READ, KEEP_ALIVE = range(1, 6)
-APPLIED, REJECTED, UNKNOWN = range(1, 4)
+APPLIED, REJECTED, UNKNOWN, REJECTED_WITH_DETAIL = range(1, 5)
 #: The replies to CHECK_AWAIT after which a waiter can go on waiting.
 EMPTY, THROTTLED = b"\x01", b"\x02"
 
@@ -112,6 +112,10 @@ def cancel_await(correlation: int) -> bytes:
 
 def check_await(correlation: int) -> bytes:
     return frame(struct.pack(">BQ", 0x13, correlation))
+
+
+def want_details() -> bytes:
+    return frame(b"\x15")
 
 
 def ask_members(correlation: int) -> bytes:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
@@ -41,6 +42,31 @@ class Reason(Enum):
         return self in (Reason.WINDOW_FULL, Reason.BUSY, Reason.NO_LEADER, Reason.STOPPING)
 
 
+class Obstacle(Enum):
+    """Why a queue answers QUEUE_EMPTY although it may have ready items. STALLED: they are in a chunk that no node has."""
+
+    PAUSED = 1
+    RATE = 2
+    MAX_LEASED = 3
+    SEARCHING = 4
+    GROUPS = 5
+    STALLED = 6
+
+
+@dataclass(frozen=True)
+class QueueFull:
+    """The detail of a LIMIT_EXCEEDED for items that do not fit into their queue. The numbers count bytes, or else items."""
+
+    label: str
+    in_bytes: bool
+    held: int
+    limit: int
+    added: int
+
+
+Detail = Obstacle | QueueFull | None
+
+
 class FtqError(Exception):
     """Base class of the errors with which an operation ends."""
 
@@ -48,9 +74,11 @@ class FtqError(Exception):
 class RejectedError(FtqError):
     """The operation was not executed and never will be. `log_index` is where the log has the rejection, or 0."""
 
-    def __init__(self, reason: Reason, hint: str, log_index: int = 0) -> None:
+    def __init__(self, reason: Reason, hint: str, log_index: int = 0, detail: Detail = None) -> None:
         super().__init__(reason, hint, log_index)
         self.reason, self.hint, self.log_index = reason, hint, log_index
+        #: What the rejection says beyond its reason, or None.
+        self.detail = detail
 
     def __str__(self) -> str:
         return f"{self.reason.name}: {self.hint}"

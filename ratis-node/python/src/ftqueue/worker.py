@@ -4,7 +4,6 @@ import asyncio
 import logging
 import math
 import random
-import re
 import time
 from collections.abc import Callable, Coroutine
 from dataclasses import dataclass, field
@@ -20,6 +19,7 @@ from .errors import (
     FtqError,
     OutcomeUnknownError,
     PermanentFailureError,
+    QueueFull,
     Reason,
     RejectedError,
     UnavailableError,
@@ -375,6 +375,8 @@ class Worker:
         for item in items:
             self._begin(_Held(WorkItem(*vars(item).values()), extend_at, deadline))
         if decisive and not items and not wait.throttled:
+            if wait.stall and options.until_empty:
+                raise wait.stall
             self._found_nothing()
 
     def _must_not_wait(self) -> bool:
@@ -438,7 +440,7 @@ class Worker:
         try:
             await (self._succeeded(held) if raised is None else self._failed(held, raised))
         except FtqError as error:
-            log.warning("item %s is not settled, and its results are dropped: %s", held.item.id, error)
+            log.warning("item %s may be delivered again, and its results are dropped: %s", held.item.id, error)
         finally:
             del self._held[held]
             self._note_change()
@@ -540,6 +542,8 @@ class Worker:
         except RejectedError as error:
             if error.reason not in (Reason.NO_SPACE, Reason.ACCESS_DENIED):
                 raise
+            if error.reason is Reason.ACCESS_DENIED:
+                log.warning("item %s goes back uncounted: %s", item.id, error)
             await self._insist(build() if error.reason is Reason.NO_SPACE else commands.release(item, uncounted=records))
 
 
@@ -549,8 +553,7 @@ def _is_passing(error: RejectedError) -> bool:
 
 def _can_wait(item: WorkItem, error: RejectedError) -> bool:
     """Tells whether the results were refused for lack of space or a right, and would fit into empty queues."""
-    # A worker may lack the right to read the limit. The hint has it, and its words are fixed since it is replicated.
-    if full := re.search(r"queue '(.*)' holds \d+ (item|byte)s? of at most (\d+); (\d+) more do not fit$", error.hint, re.DOTALL):
-        added = sum(each.adds[1] if full[2] == "item" else each.adds[2] for each in item._results if each.adds[0] == full[1])
-        return max(added, int(full[4])) <= int(full[3])
+    if isinstance(full := error.detail, QueueFull):
+        added = sum(each.adds[2] if full.in_bytes else each.adds[1] for each in item._results if each.adds[0] == full.label)
+        return max(added, full.added) <= full.limit
     return error.reason in (Reason.LIMIT_EXCEEDED, Reason.NO_SPACE, Reason.ACCESS_DENIED)

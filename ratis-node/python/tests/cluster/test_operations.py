@@ -67,6 +67,14 @@ class OperationTest(WithNodes):
         eventually(lambda: listed(queue)["expires"]["state"] == "dead")
         self.assertEqual([listed(queue)[body]["state"] for body in ("delayed", "tomorrow")], ["delayed"] * 2)
 
+    def test_a_rejection_has_its_detail(self):
+        jobs = self.queue("a")
+        ftq("queue", "set", jobs, "--max-items", "2")
+        ftq("queue", "pause", jobs)
+        refused = (ftqueue.commands.push(jobs, *"bcd"), ftqueue.commands.pop(jobs))
+        details = [self.client.submit(each).exception(LIMIT).detail for each in refused]
+        self.assertEqual(details, [ftqueue.QueueFull(jobs, False, 1, 2, 3), ftqueue.Obstacle.PAUSED])
+
     def test_settlements(self):
         client, queue = self.client, self.queue("a")
         (item,) = client.take([self.queue(), queue], name="first")
@@ -136,7 +144,7 @@ class OperationTest(WithNodes):
 
     def test_the_examples_of_the_manual_run(self):
         page = (REPOSITORY / "ratis-node/docs/python.md").read_text(encoding="utf-8")
-        examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if ".work(" not in block]
+        examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if "  client.work(" not in block]
         self.assertGreater(len(examples), 2)
         with start_python("\n".join(examples)) as process:
             errors = process.communicate(timeout=LIMIT)[1]
@@ -144,15 +152,15 @@ class OperationTest(WithNodes):
         for label in ("jobs", "results"):
             ftq("queue", "destroy", label, "--force")
 
-    def test_the_workers_of_the_readme_and_the_manual_run(self):
-        for page, pushed in (("README.md", []), ("ratis-node/docs/python.md", ["one", "two"])):
-            text = (REPOSITORY / page).read_text(encoding="utf-8")
-            (example,) = [block for block in re.findall(r"(?s)```python\n(.*?)```", text) if ".work(" in block]
+    def test_the_workers_of_the_manual_run(self):
+        page = (REPOSITORY / "ratis-node/docs/python.md").read_text(encoding="utf-8")
+        examples = [block for block in re.findall(r"(?s)```python\n(.*?)```", page) if "  client.work(" in block]
+        self.assertEqual(len(examples), 2)
+        for example in examples:
             self.client.create("jobs")
             self.client.create("results")
-            for item in pushed:
-                self.client.push("jobs", item)
-            with self.subTest(page), start_python(example) as process:
+            self.client.push("jobs", "one", "two")
+            with self.subTest(example), start_python(example) as process:
                 try:
                     results = self.client.pop("results", wait=LIMIT) + self.client.pop("results", wait=LIMIT)
                 finally:

@@ -11,7 +11,20 @@ from datetime import datetime, timedelta, timezone
 from unittest import mock
 from uuid import UUID
 
-from ftqueue import Failure, Item, Lease, OutcomeUnknownError, Pushed, Reason, RejectedError, _crc32c, _replies, _wire, commands
+from ftqueue import (
+    Failure,
+    Item,
+    Lease,
+    OutcomeUnknownError,
+    Pushed,
+    Reason,
+    RejectedError,
+    _crc32c,
+    _details,
+    _replies,
+    _wire,
+    commands,
+)
 from tests import REPOSITORY
 
 LEASE = Lease(3, 1042, 1)
@@ -76,6 +89,7 @@ class GoldenTest(unittest.TestCase):
             "await": _wire.await_item(8, 10, 0, commands._reference(1)),
             "cancel-await": _wire.cancel_await(8),
             "check-await": _wire.check_await(8),
+            "want-details": _wire.want_details(),
             "ask-members": _wire.ask_members(9),
         }
         for name, frame in examples.items():
@@ -93,6 +107,14 @@ class GoldenTest(unittest.TestCase):
         rejection = _wire.read_answer(body("answer-rejected"))[3]
         self.assertEqual(_wire.read_rejection(rejection), (Reason.QUEUE_EMPTY, "queue 'jobs' is empty"))
         self.assertEqual(_wire.read_members(golden("reply-members")), ["h:7201", "h:7202", "h:7203"])
+
+    def test_the_hint_of_a_released_node_gives_the_same_detail_as_the_bytes_of_a_new_one(self):
+        lines = (REPOSITORY / "ratis-node/client/src/test/resources/rejection-details.txt").read_text().splitlines()
+        found = []
+        for reason, hint, data in (map(str.strip, line.split("|")) for line in lines if line[0] != "#"):
+            found.append(_details.decode(bytes.fromhex(data)) if data else None)
+            self.assertEqual(_details.of_hint(Reason.__members__.get(reason), hint), found[-1], hint)
+        self.assertEqual(found[:7], [*_details.Obstacle, _details.QueueFull("q", False, 1, 2, 3)])
 
     def test_replies(self):
         self.assertEqual(_replies.pushed(golden("reply-pushed")), Pushed(True, 5, ("3-1042", "3-1043")))

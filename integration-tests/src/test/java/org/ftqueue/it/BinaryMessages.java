@@ -226,6 +226,7 @@ final class BinaryMessages {
                 new ClientFrame.StaleRead(1, Machine.QUEUE, size),
                 new ClientFrame.Await(1, 2, 3, NO_QUEUE),
                 new ClientFrame.CheckAwait(1),
+                new ClientFrame.WantDetails(),
                 new ClientFrame.CancelAwait(1),
                 new ClientFrame.Watch(1, NO_LOGIN, 0),
                 new ClientFrame.CancelWatch(1),

@@ -34,6 +34,11 @@ public sealed interface Outcome {
             Objects.requireNonNull(hint, "hint");
         }
 
+        /** Returns what the rejection says beyond its reason, such as that an empty queue is stalled; empty if nothing. */
+        public Optional<RejectionDetail> detail() {
+            return RejectionHints.read(reason, hint);
+        }
+
         @Override
         public String toString() {
             return reason + ": " + hint;

@@ -1,5 +1,7 @@
 package org.ftqueue.api;
 
+import java.util.Optional;
+
 /** A definite answer: the operation changed nothing, for the {@link Reason} given. */
 public final class RejectedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -13,5 +15,10 @@ public final class RejectedException extends RuntimeException {
 
     public Reason reason() {
         return reason;
+    }
+
+    /** See {@link Outcome.Rejected#detail}. */
+    public Optional<RejectionDetail> detail() {
+        return RejectionHints.read(reason, String.valueOf(getMessage()));
     }
 }

@@ -171,8 +171,7 @@ public final class ClusterAdmin {
             if (outcome instanceof Outcome.Unknown) {
                 doubtful = true;
             } else if (outcome instanceof Outcome.Rejected busy && busy.reason() == Reason.BUSY) {
-                CopyProgress now = CopyProgress.ofHint(busy.hint()).orElse(null);
-                if (now != null && !now.equals(copied)) {
+                if (busy.detail().orElse(null) instanceof CopyProgress now && !now.equals(copied)) {
                     copied = now;
                     deadlineNanos = clock.monotonicNanos() + deadline.toNanos();
                     copying.accept(now);

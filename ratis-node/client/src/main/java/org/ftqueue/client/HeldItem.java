@@ -244,6 +244,9 @@ final class HeldItem {
                                         case UNCOUNTED -> listener.returned(item, why, returned.delay());
                                         case REJECT -> listener.dead(item, why, returned.deadLetters());
                                     }
+                                    if (returned.refused()) {
+                                        listener.unsettled(item);
+                                    }
                                 },
                                 () -> listener.lost(item))))
                 .exceptionally(loop::broken);

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.env.EventThread;
 
@@ -42,6 +44,7 @@ final class ItemWait {
 
     private List<Long> awaits = List.of();
     private EventThread.Timer timer = () -> {};
+    private Consumer<String> stalled = hint -> {};
     private int unansweredChecks;
     private boolean onlyWhileThrottled;
     private long ticket;
@@ -64,6 +67,11 @@ final class ItemWait {
         this.command = command;
         this.queues = queues;
         this.untilNanos = nowNanos + wait.toNanos();
+    }
+
+    /** Sets what gets the hint whenever the wait goes on at a stalled queue. */
+    void whenStalled(Consumer<String> listener) {
+        stalled = listener;
     }
 
     CompletableFuture<Answer> start() {
@@ -96,9 +104,12 @@ final class ItemWait {
     private void answered(long ofRound, Answer answer) {
         forgetAwaits();
         Optional<Position> emptyAt = emptyAt(answer.outcome());
-        if (emptyAt.isEmpty() || leftMillis() <= 0 || (onlyWhileThrottled && !Throttling.explains(answer.outcome()))) {
+        if (emptyAt.isEmpty() || leftMillis() <= 0 || (onlyWhileThrottled && !isThrottled(answer.outcome()))) {
             result.complete(answer);
             return;
+        }
+        if (answer.outcome() instanceof Outcome.Rejected rejected && isStalled(rejected)) {
+            stalled.accept(rejected.hint());
         }
         last = Optional.of(answer);
         long pause = dispatcher.route().announcesItems() ? awaitItem(ofRound, emptyAt.get()) : nextPoll();
@@ -170,6 +181,18 @@ final class ItemWait {
             ticket = given;
             attempt();
         }
+    }
+
+    /** Returns whether a take got nothing because of a rate, a limit on leased items, or a search that goes on. */
+    static boolean isThrottled(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected rejected
+                && rejected.detail().orElse(null) instanceof Obstacle obstacle
+                && obstacle.throttles();
+    }
+
+    /** Returns whether a take got nothing because a chunk is missing. */
+    static boolean isStalled(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected rejected && rejected.detail().equals(Optional.of(Obstacle.STALLED));
     }
 
     private static Optional<Position> emptyAt(Outcome outcome) {

@@ -45,7 +45,7 @@ final class LoggedWork implements WorkListener {
     public void unsettled(WorkItem item) {
         LOG.log(
                 Level.WARNING,
-                "item " + item.id() + " may be delivered again: the worker ended before the cluster answered");
+                "item " + item.id() + " may be delivered again: the cluster has not confirmed its settlement");
     }
 
     @Override
@@ -56,6 +56,11 @@ final class LoggedWork implements WorkListener {
     @Override
     public void disconnected(String why) {
         LOG.log(Level.WARNING, "no answer: " + why);
+    }
+
+    @Override
+    public void stalled(String why) {
+        LOG.log(Level.WARNING, why);
     }
 
     @Override

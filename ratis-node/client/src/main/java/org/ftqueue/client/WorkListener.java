@@ -63,7 +63,10 @@ public interface WorkListener {
         new LoggedWork().lost(item);
     }
 
-    /** The worker had to end before the cluster answered. The item may be delivered again when its lease expires. */
+    /**
+     * The cluster has not confirmed the end of this delivery: the worker had to end first, or, after {@link #failed}, the item could not
+     * be given back. It may be delivered again when its lease expires.
+     */
     default void unsettled(WorkItem item) {
         new LoggedWork().unsettled(item);
     }
@@ -80,6 +83,11 @@ public interface WorkListener {
      */
     default void disconnected(String why) {
         new LoggedWork().disconnected(why);
+    }
+
+    /** A queue has items that it cannot deliver, since their chunk is missing. The worker waits. Called once for a chunk. */
+    default void stalled(String why) {
+        new LoggedWork().stalled(why);
     }
 
     /** It works again. */

@@ -75,6 +75,7 @@ final class WorkLoop {
 
     private boolean leaving;
     private boolean over;
+    private String lastStall = "";
     private boolean disconnected;
     private Optional<RuntimeException> failure = Optional.empty();
 
@@ -181,6 +182,7 @@ final class WorkLoop {
                 options.queues(),
                 ANY_TIME,
                 client.dispatcher().nowNanos());
+        wait.whenStalled(this::stalled);
         (last ? wait.startWhileThrottled() : wait.start())
                 .thenCompose(answer -> new PersistentRequest(client, take, this::connection).goOn(answer))
                 .thenAcceptAsync(outcome -> taken(take, outcome, last), thread)
@@ -212,13 +214,22 @@ final class WorkLoop {
             return;
         }
         if (isRefused(outcome, Reason.QUEUE_EMPTY)) {
-            if (last && !Throttling.explains(outcome)) {
+            if (last && options.untilEmpty() && ItemWait.isStalled(outcome)) {
+                fail(FtqClient.failure(new Answer(Optional.empty(), outcome)));
+            } else if (last && !ItemWait.isThrottled(outcome)) {
                 foundNothing();
             }
         } else if (!requests.fallsBack(take, outcome)) {
             fail(FtqClient.failure(new Answer(Optional.empty(), outcome)));
         }
         takeAgain();
+    }
+
+    private void stalled(String hint) {
+        if (!hint.equals(lastStall)) {
+            lastStall = hint;
+            tell(hearing -> hearing.stalled(hint));
+        }
     }
 
     private void takeAgain() {

@@ -44,8 +44,9 @@ final class WorkRequests {
      *
      * @param how         what the cluster did, which may differ from what was asked; empty if the lease was lost
      * @param deadLetters where the item is now; empty if it stays in its queue, or the cluster is below level 3
+     * @param refused     the item is still leased, and is released when the lease expires
      */
-    record Returned(Optional<How> how, Optional<Label> deadLetters, Duration delay) {}
+    record Returned(Optional<How> how, Optional<Label> deadLetters, Duration delay, boolean refused) {}
 
     /** @param trouble as for {@link PersistentRequest} */
     WorkRequests(FtqClient client, WorkOptions options, Consumer<Optional<String>> trouble) {
@@ -189,8 +190,8 @@ final class WorkRequests {
                 How how = back.how() == How.UNCOUNTED
                         ? How.UNCOUNTED
                         : given.deadLetters().isPresent() ? How.REJECT : How.RELEASE;
-                return CompletableFuture.completedFuture(
-                        new Returned(Optional.of(how), given.deadLetters(), Duration.ofMillis(given.delayMillis())));
+                return CompletableFuture.completedFuture(new Returned(
+                        Optional.of(how), given.deadLetters(), Duration.ofMillis(given.delayMillis()), false));
             }
             GiveBack plainer = plainer(back, outcome);
             return plainer.equals(back)
@@ -220,7 +221,8 @@ final class WorkRequests {
                         ? Optional.empty()
                         : Optional.of(outcome instanceof Outcome.Applied ? how : How.RELEASE),
                 Optional.empty(),
-                Duration.ofMillis(delayMillis));
+                Duration.ofMillis(delayMillis),
+                !(outcome instanceof Outcome.Applied));
     }
 
     /** Returns whether the outcome is a refusal with this reason. */

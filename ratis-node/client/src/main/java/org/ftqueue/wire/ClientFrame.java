@@ -57,6 +57,9 @@ public sealed interface ClientFrame {
     /** Asks for the {@link org.ftqueue.api.WaitState} of the {@link Await} with this correlation. Since 0.3.0. */
     record CheckAwait(long correlation) implements ClientFrame {}
 
+    /** Asks for the {@link org.ftqueue.api.RejectionDetail} in each later rejection on this connection. Since 0.4.0. */
+    record WantDetails() implements ClientFrame {}
+
     /**
      * Asks for the messages of a login's inbox with ids above {@code afterId}, those that wait and those that come, each
      * as a {@link NodeFrame.Message}, until {@link NodeFrame.LoginEnded}.

@@ -52,6 +52,7 @@ public final class FrameCodec {
     private static final int RELAY = 0x12;
     private static final int CHECK_AWAIT = 0x13;
     private static final int ASK_STATUS_SQS = 0x14;
+    private static final int WANT_DETAILS = 0x15;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -63,6 +64,7 @@ public final class FrameCodec {
     private static final int APPLIED = 1;
     private static final int REJECTED = 2;
     private static final int UNKNOWN = 3;
+    private static final int REJECTED_WITH_DETAIL = 4;
 
     private FrameCodec() {}
 
@@ -96,6 +98,8 @@ public final class FrameCodec {
             header(out, CANCEL_AWAIT).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.CheckAwait check) {
             header(out, CHECK_AWAIT).u64(check.correlation());
+        } else if (frame instanceof ClientFrame.WantDetails) {
+            header(out, WANT_DETAILS);
         } else if (frame instanceof ClientFrame.AskStatus ask) {
             header(out, ask.withSqs() ? ASK_STATUS_SQS : ASK_STATUS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskMembers ask) {
@@ -137,6 +141,7 @@ public final class FrameCodec {
             case AWAIT -> await(in);
             case CANCEL_AWAIT -> new ClientFrame.CancelAwait(in.i64("correlation"));
             case CHECK_AWAIT -> new ClientFrame.CheckAwait(in.i64("correlation"));
+            case WANT_DETAILS -> new ClientFrame.WantDetails();
             case ASK_STATUS -> new ClientFrame.AskStatus(in.i64("correlation"));
             case ASK_STATUS_SQS -> new ClientFrame.AskStatus(in.i64("correlation"), true);
             case ASK_MEMBERS -> new ClientFrame.AskMembers(in.i64("correlation"));
@@ -245,15 +250,21 @@ public final class FrameCodec {
 
     /** Appends an {@link NodeFrame.Answer}. */
     public static void answer(WireWriter out, long correlation, Outcome outcome) {
+        answer(out, correlation, outcome, false);
+    }
+
+    /** The same; {@code withDetails} is for a client that has sent {@link ClientFrame.WantDetails}. */
+    public static void answer(WireWriter out, long correlation, Outcome outcome, boolean withDetails) {
         int mark = begin(out, ANSWER);
         out.u64(correlation);
         if (outcome instanceof Outcome.Applied applied) {
             out.u8(APPLIED).position(applied.position()).raw(applied.reply());
         } else if (outcome instanceof Outcome.Rejected rejected) {
-            out.u8(REJECTED)
-                    .position(rejected.position().orElse(Position.NONE))
-                    .u16(rejected.reason().code())
-                    .textCut(OneLine.of(rejected.hint()), MAX_HINT_BYTES);
+            Optional<byte[]> detail = withDetails ? rejected.detail().map(DetailCodec::encode) : Optional.empty();
+            out.u8(detail.isPresent() ? REJECTED_WITH_DETAIL : REJECTED)
+                    .position(rejected.position().orElse(Position.NONE));
+            detail.ifPresent(out::bytes16);
+            out.u16(rejected.reason().code()).textCut(OneLine.of(rejected.hint()), MAX_HINT_BYTES);
         } else if (outcome instanceof Outcome.Unknown unknown) {
             out.u8(UNKNOWN).position(Position.NONE).textCut(unknown.cause(), MAX_HINT_BYTES);
         }
@@ -292,9 +303,13 @@ public final class FrameCodec {
     private static Outcome outcome(WireReader in) {
         int status = in.u8("status");
         Position position = in.position("index", "ordinal");
+        if (status == REJECTED_WITH_DETAIL) {
+            // Outcome.Rejected has it from the hint, as the node did.
+            in.bytes16("detail");
+        }
         return switch (status) {
             case APPLIED -> new Outcome.Applied(position, in.rest());
-            case REJECTED ->
+            case REJECTED, REJECTED_WITH_DETAIL ->
                 new Outcome.Rejected(
                         position.equals(Position.NONE) ? Optional.empty() : Optional.of(position),
                         reason(in),

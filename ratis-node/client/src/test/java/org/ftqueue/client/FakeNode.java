@@ -63,6 +63,7 @@ final class FakeNode implements AutoCloseable {
     private final Script script;
     private volatile Supplier<Outcome> changeAnswers =
             () -> new Outcome.Applied(Position.NONE, LevelCodec.encode(Level.NEWEST));
+    private volatile Function<ClientFrame, Optional<NodeFrame>> override = frame -> Optional.empty();
     private volatile Client latest;
     private volatile String denial;
     private volatile long term = 1;
@@ -105,6 +106,11 @@ final class FakeNode implements AutoCloseable {
     void belongTo(String name, Optional<UUID> newId) {
         cluster = name;
         clusterId = newId;
+    }
+
+    /** From now on it answers a frame with what this returns, unless that is empty. */
+    void override(Function<ClientFrame, Optional<NodeFrame>> answers) {
+        override = answers;
     }
 
     /** From now on it has this id; n1 leads. */
@@ -225,6 +231,7 @@ final class FakeNode implements AutoCloseable {
         private final FrameAssembler assembler = new FrameAssembler();
         private Connection connection;
         private Connection.Handler relay;
+        private boolean wantsDetails;
 
         @Override
         public void opened(Connection opened) {
@@ -253,7 +260,12 @@ final class FakeNode implements AutoCloseable {
 
         private void frame(WireReader in) {
             ClientFrame frame = FrameCodec.decodeClient(in);
-            if (denial != null) {
+            Optional<NodeFrame> special = override.apply(frame);
+            if (special.isPresent()) {
+                send(special.get());
+            } else if (frame instanceof ClientFrame.WantDetails) {
+                wantsDetails = true;
+            } else if (denial != null) {
                 refused(connection, denial);
             } else if (frame instanceof ClientFrame.Hello) {
                 send(new NodeFrame.Welcome(FrameCodec.VERSION, id, clusterId, cluster, levels));
@@ -295,7 +307,11 @@ final class FakeNode implements AutoCloseable {
         private void send(NodeFrame... frames) {
             WireWriter out = new WireWriter();
             for (NodeFrame frame : frames) {
-                FrameCodec.encode(out, frame);
+                if (frame instanceof NodeFrame.Answer answer) {
+                    FrameCodec.answer(out, answer.correlation(), answer.outcome(), wantsDetails);
+                } else {
+                    FrameCodec.encode(out, frame);
+                }
             }
             connection.send(out.array(), 0, out.length());
         }

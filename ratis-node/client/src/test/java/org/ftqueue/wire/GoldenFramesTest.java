@@ -70,6 +70,7 @@ class GoldenFramesTest {
         frames.put("await", new ClientFrame.Await(8, 10, 0, QUEUE));
         frames.put("cancel-await", new ClientFrame.CancelAwait(8));
         frames.put("check-await", new ClientFrame.CheckAwait(8));
+        frames.put("want-details", new ClientFrame.WantDetails());
         frames.put("ask-status", new ClientFrame.AskStatus(9));
         frames.put("ask-status-sqs", new ClientFrame.AskStatus(9, true));
         frames.put("ask-members", new ClientFrame.AskMembers(9));

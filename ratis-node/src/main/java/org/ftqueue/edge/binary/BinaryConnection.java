@@ -82,6 +82,7 @@ final class BinaryConnection implements Connection.Handler {
     private boolean welcomed;
     private int version = FrameCodec.FIRST_VERSION;
     private boolean nodeLink;
+    private boolean wantsDetails;
     private boolean closing;
     private boolean leaving;
     private int outstanding;
@@ -217,6 +218,8 @@ final class BinaryConnection implements Connection.Handler {
             reply(check.correlation(), awaits.check(check.correlation()).answer());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             awaits.cancel(cancel.correlation());
+        } else if (frame instanceof ClientFrame.WantDetails) {
+            wantsDetails = true;
         } else if (frame instanceof ClientFrame.Watch watch) {
             watch(watch);
         } else if (frame instanceof ClientFrame.CancelWatch cancel) {
@@ -382,7 +385,7 @@ final class BinaryConnection implements Connection.Handler {
     /** @param toRead whether the request changes nothing; only then is an answer that fits no frame a rejection */
     private void reply(long correlation, Outcome outcome, boolean toRead) {
         try {
-            FrameCodec.answer(out, correlation, known(outcome));
+            FrameCodec.answer(out, correlation, known(outcome), wantsDetails);
         } catch (WireException tooLong) {
             FrameCodec.answer(
                     out,

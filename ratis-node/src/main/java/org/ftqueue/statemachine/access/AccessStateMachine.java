@@ -18,6 +18,8 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail.LockedOut;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -234,11 +236,7 @@ public final class AccessStateMachine {
         if (caller.kind() == Identity.Kind.CLIENT
                 && rules.grants().stream()
                         .noneMatch(grant -> isAdmin(grant) && grant.name().equals(caller.name()))) {
-            return Outcome.rejected(
-                    at,
-                    Reason.NO_ADMIN,
-                    caller.withoutKey() + " would be locked out; make it admin first: ftq access grant "
-                            + caller.withoutKey() + " admin");
+            return Outcome.rejected(at, Reason.NO_ADMIN, RejectionHints.of(new LockedOut(caller.name())));
         }
         if (!enabled) {
             lockouts.add("");

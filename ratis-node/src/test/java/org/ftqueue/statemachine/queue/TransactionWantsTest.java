@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -21,6 +22,7 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Reject;
 import org.ftqueue.api.QueueCommand.Release;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.Rig;
 import org.ftqueue.wire.queue.QueueOps;
@@ -103,6 +105,20 @@ class TransactionWantsTest {
         assertThat(taken(answer(List.of(rejected ? new Reject(lease) : new Release(lease, 0), take)), 1))
                 .isEmpty();
         assertThat(((Outcome.Rejected) queue.ask(take)).hint()).contains("is stalled");
+    }
+
+    @Test
+    void fromLevel4OnATakeOfSeveralQueuesReportsTheStalledOne() {
+        Lease lease = leasedOnDisk(1, 100, PushOptions.NONE).get(0);
+        queue.chunks.damaged.addAll(queue.chunks.stored.keySet());
+        answer(List.of(new Reject(lease), TAKE_DEAD));
+        QueueCommand take =
+                new QueueCommand.Take(List.of(PagedQueue.JOBS, QueueRef.of(Label.of("jobs.dead"))), 1, HOUR_MILLIS);
+
+        assertThat(((Outcome.Rejected) queue.ask(take)).detail()).contains(RejectionDetail.Obstacle.STALLED);
+        queue.machine.setLevel(Level.THIRD);
+        assertThat(((Outcome.Rejected) queue.ask(take)).hint())
+                .isEqualTo("none of the 2 queues has an item that is ready");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.RequestId;
 
 /** A command that cannot give its answer: one line for the person, one code for the script. */
@@ -80,6 +81,13 @@ public final class Failure extends RuntimeException {
     /** Whether the cluster refused the request, and for this reason. */
     public boolean isRejected(Reason reason) {
         return getCause() instanceof RejectedException rejected && rejected.reason() == reason;
+    }
+
+    /** Returns the detail of the cluster's rejection, if it has one of this kind. */
+    public <T extends RejectionDetail> Optional<T> detail(Class<T> kind) {
+        return getCause() instanceof RejectedException rejected
+                ? rejected.detail().filter(kind::isInstance).map(kind::cast)
+                : Optional.empty();
     }
 
     /** The request whose outcome is unknown, or whose answer was lost. */

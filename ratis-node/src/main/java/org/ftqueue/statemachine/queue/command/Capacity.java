@@ -1,6 +1,8 @@
 package org.ftqueue.statemachine.queue.command;
 
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.QueueFull;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.jspecify.annotations.Nullable;
@@ -16,16 +18,15 @@ final class Capacity {
         if (queue.itemCount() + added > maxItems) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
-                    "queue '" + queue.label() + "' holds " + items(queue.itemCount()) + " of at most " + maxItems + "; "
-                            + added + " more do not fit");
+                    RejectionHints.of(
+                            new QueueFull(queue.label().toString(), false, queue.itemCount(), maxItems, added)));
         }
         long maxBytes =
                 lower(queues.limits().maxBytesPerQueue(), queue.settings().maxBytes());
         if (queue.bytes() + bytes > maxBytes) {
             return new Result.Rejected(
                     Reason.LIMIT_EXCEEDED,
-                    "queue '" + queue.label() + "' holds " + queue.bytes() + " bytes of at most " + maxBytes + "; "
-                            + bytes + " more do not fit");
+                    RejectionHints.of(new QueueFull(queue.label().toString(), true, queue.bytes(), maxBytes, bytes)));
         }
         return null;
     }

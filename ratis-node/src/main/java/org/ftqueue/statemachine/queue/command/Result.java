@@ -6,6 +6,8 @@ import java.util.function.Supplier;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
@@ -43,9 +45,7 @@ public sealed interface Result {
         if (!queue.settings().paused()) {
             return queue.isStalled() ? stalled(queue) : emptyBecause(NextItem.obstacle(queue, stampNanos), ifEmpty);
         }
-        return new Rejected(
-                Reason.QUEUE_EMPTY,
-                "queue '" + queue.label() + "' is paused; 'ftq queue resume' lets it deliver again");
+        return new Rejected(Reason.QUEUE_EMPTY, RejectionHints.of(Obstacle.PAUSED, queue.label(), ""));
     }
 
     /** Returns "empty" with this hint, or the other result if there is no hint. */

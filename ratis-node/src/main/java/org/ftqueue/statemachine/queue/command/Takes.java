@@ -19,6 +19,7 @@ import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.QueueFields;
@@ -89,7 +90,7 @@ public final class Takes {
                     .map(queue -> NextItem.obstacle(queue, stampNanos))
                     .orElse(null);
             return Result.emptyBecause(
-                    throttled,
+                    throttled == null && queues.isAt(Level.FOURTH) ? firstStall(refs) : throttled,
                     new Result.Rejected(
                             Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
         }
@@ -98,6 +99,15 @@ public final class Takes {
                 queue,
                 stampNanos,
                 new Result.Rejected(Reason.QUEUE_EMPTY, "queue '" + queue.label() + "' has no item that is ready"));
+    }
+
+    private @Nullable String firstStall(List<QueueRef> refs) {
+        return refs.stream()
+                .map(queues::read)
+                .filter(queue -> queue.isStalled() && !queue.settings().paused())
+                .findFirst()
+                .map(ReadyOnDisk::describeMissing)
+                .orElse(null);
     }
 
     static Result tooMany(QueueView queue, String what) {

@@ -3,6 +3,8 @@ package org.ftqueue.statemachine.queue.state;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.store.ColdBody;
@@ -111,13 +113,13 @@ public final class NextItem {
     /** Returns why a queue with ready items delivers none, if groups or the pace are the reason; otherwise null. Replicas compare it. */
     public static @Nullable String obstacle(QueueView queue, long stampNanos) {
         QueueSettings settings = queue.settings();
-        String subject = "queue '" + queue.label() + "' ";
+
         if (queue.readyCount() == 0) {
             return null;
         } else if (freeLeases(queue) == 0) {
-            return subject + "has reached its limit on leased items, " + settings.maxLeased();
+            return RejectionHints.of(Obstacle.MAX_LEASED, queue.label(), String.valueOf(settings.maxLeased()));
         } else if (allowed(queue, stampNanos) == 0) {
-            return subject + "has reached its rate, " + settings.rate();
+            return RejectionHints.of(Obstacle.RATE, queue.label(), String.valueOf(settings.rate()));
         }
         return groupObstacle(queue);
     }
@@ -127,10 +129,6 @@ public final class NextItem {
         if (queue.readyCount() == 0 || exists(queue)) {
             return null;
         }
-        return isFresh(queue)
-                ? "queue '" + queue.label()
-                        + "' is still searching for an item that no earlier item of its group holds back"
-                : "each ready item of queue '" + queue.label()
-                        + "' waits for an earlier item of its group, which is leased or delayed";
+        return RejectionHints.of(isFresh(queue) ? Obstacle.SEARCHING : Obstacle.GROUPS, queue.label(), "");
     }
 }

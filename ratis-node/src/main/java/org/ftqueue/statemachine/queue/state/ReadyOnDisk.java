@@ -3,6 +3,8 @@ package org.ftqueue.statemachine.queue.state;
 import java.util.Iterator;
 import java.util.Map;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
@@ -58,9 +60,7 @@ public final class ReadyOnDisk {
 
     /** Returns one line about a queue for which {@link #isMissing} holds. Replicas compare it. */
     public static String describeMissing(QueueView queue) {
-        return "queue '" + queue.label() + "' is stalled: no node that answers has a valid copy of chunk "
-                + queue.missingChunk()
-                + ", which holds its next items; if no copy is left anywhere, 'ftq queue skip-lost' deletes them";
+        return RejectionHints.of(Obstacle.STALLED, queue.label(), String.valueOf(queue.missingChunk()));
     }
 
     /** Returns by how many the ready items before that item are fewer than this; 0 if they fill a reply. */

@@ -5,6 +5,8 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.LockedOut;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.CommandGroup;
@@ -13,6 +15,7 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.text.ShellWord;
 import picocli.CommandLine.Command;
 
 /** {@code ftq access}: who may do what. */
@@ -68,9 +71,10 @@ public final class AccessCommands extends CommandGroup {
             try {
                 return change(shell, new AccessCommand.Enable(), Field.notPlain("enabled", true));
             } catch (Failure failure) {
-                throw failure.isRejected(Reason.NO_ADMIN)
-                        ? failure.because(LockOutHint.quoted(failure.getMessage()))
-                        : failure;
+                throw failure.detail(LockedOut.class)
+                        .map(caller -> RejectionHints.of(caller, ShellWord.operands(caller.name(), "admin")))
+                        .map(line -> failure.because(line + " (" + Reason.NO_ADMIN + ")"))
+                        .orElse(failure);
             }
         }
     }

@@ -9,6 +9,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.UnknownOperation;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
@@ -35,9 +36,7 @@ public final class LevelThree {
         try {
             return request.get();
         } catch (Failure failure) {
-            boolean unknown = failure.isRejected(Reason.MALFORMED)
-                    && String.valueOf(failure.getMessage()).startsWith("opcode");
-            throw unknown
+            throw failure.detail(UnknownOperation.class).isPresent()
                     ? failure.because("this needs a cluster at level 3; install FTQueue 0.3.0 on all nodes, then run"
                             + " 'ftq cluster upgrade' (" + Reason.MALFORMED + ")")
                     : failure;

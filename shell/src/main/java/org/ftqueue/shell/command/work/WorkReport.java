@@ -184,7 +184,7 @@ final class WorkReport implements WorkListener, AutoCloseable {
 
     @Override
     public void unsettled(WorkItem item) {
-        remark(name(item) + " may be delivered again: the worker ends before the cluster has answered");
+        remark(name(item) + " may be delivered again: the cluster has not confirmed its settlement");
     }
 
     @Override
@@ -195,6 +195,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
     @Override
     public void disconnected(String why) {
         remark(why + "; retrying");
+    }
+
+    @Override
+    public void stalled(String why) {
+        remark(why);
     }
 
     @Override

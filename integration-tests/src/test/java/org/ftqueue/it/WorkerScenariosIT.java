@@ -1,0 +1,152 @@
+package org.ftqueue.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.PermanentFailureException;
+import org.ftqueue.client.ScriptedQueue;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.client.Worker;
+import org.ftqueue.client.WorkerFaultException;
+import org.ftqueue.it.process.Python;
+import org.ftqueue.it.terminal.InProcessFtq;
+import org.ftqueue.it.terminal.UserEnvironment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every worker follows {@code worker-scenarios.txt}. A change to the policy of workers begins with a row there. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class WorkerScenariosIT {
+    private static final Path TABLE =
+            Python.repository().resolve("ratis-node/client/src/test/resources/worker-scenarios.txt");
+
+    private interface Subject {
+        /** Runs a worker; returns "returns" or "error", followed by all that it has told. */
+        String work(NodeAddress node, String handler) throws Exception;
+    }
+
+    private static void assertFollowsTheTable(Level level, Subject subject) throws Exception {
+        List<String> rows = Files.readAllLines(TABLE).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        assertThat(rows).isNotEmpty();
+        List<String> deviations = new ArrayList<>();
+        for (String row : rows) {
+            String[] cells = row.split(" *\\| *", -1);
+            try (ScriptedQueue queue = new ScriptedQueue(level, cells[1])) {
+                String end = subject.work(queue.address(), cells[0]);
+                boolean endsRight = cells[2].equals("either") || end.startsWith(cells[2]);
+                if (!queue.exchange().equals(cells[1])
+                        || !endsRight
+                        || !end.toLowerCase(Locale.ROOT).contains(cells[3])) {
+                    deviations.add(row + "\n  but: " + queue.exchange() + " | " + end);
+                }
+            }
+        }
+        assertThat(deviations).isEmpty();
+    }
+
+    @Test
+    void java() throws Exception {
+        assertFollowsTheTable(Level.THIRD, WorkerScenariosIT::workInJava);
+    }
+
+    private static String workInJava(NodeAddress node, String handler) {
+        WorkOptions options = WorkOptions.of("jobs")
+                .withCount(1)
+                .withDelays(Duration.ofSeconds(2), Duration.ofMinutes(10))
+                .withLimit(handler.equals("hangs") ? Duration.ofMillis(100) : Duration.ofHours(1));
+        List<String> told = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(Worker.class.getName());
+        log.setFilter(line -> !told.add(line.getMessage() + ": " + line.getThrown()));
+        try (FtqClient client = FtqClient.connect(ClientOptions.of(List.of(node)))) {
+            client.work(handler.equals("waits") ? options : options.withUntilEmpty(), item -> handle(handler, item))
+                    .run();
+            return "returns " + told;
+        } catch (RejectedException | WorkerFaultException cause) {
+            return "error " + told;
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    private static void handle(String handler, WorkItem item) throws InterruptedException {
+        switch (handler) {
+            case "pushes" -> List.of("a", "b", "c").forEach(result -> item.push("results", result));
+            case "fails" -> throw new IllegalStateException("on purpose");
+            case "rejects" -> throw new PermanentFailureException("on purpose");
+            case "broken" -> throw new WorkerFaultException("on purpose");
+            case "hangs" -> new CountDownLatch(1).await();
+            default -> {}
+        }
+    }
+
+    @Test
+    void ftqWork(@TempDir Path home) throws Exception {
+        InProcessFtq ftq = new InProcessFtq(UserEnvironment.at(home));
+        assertFollowsTheTable(Level.NEWEST, (node, handler) -> {
+            String options = "work jobs --count 1 --backoff 2s..10m --reject-on 9 --to results --lines --connect "
+                    + node + (handler.equals("waits") ? "" : " --until-empty")
+                    + (handler.equals("hangs") ? " --limit 1s" : "");
+            List<String> words = new ArrayList<>(List.of(options.split(" ")));
+            words.addAll(List.of("--", "sh", "-c", program(handler)));
+            var ended = ftq.run(words);
+            return (ended.code() == 0 || ended.err().contains("1 of 1 runs failed") ? "returns " : "error ")
+                    + ended.err();
+        });
+    }
+
+    private static String program(String handler) {
+        return switch (handler) {
+            case "pushes" -> "echo a; echo b; echo c";
+            case "fails" -> "exit 1";
+            case "rejects" -> "exit 9";
+            case "broken" -> "exit 127";
+            case "hangs" -> "exec sleep 1000";
+            default -> "true";
+        };
+    }
+
+    /** A released node sends no details, so Python reads its hints. */
+    @ParameterizedTest
+    @CsvSource({"threads, true", "tasks, false", "processes, false"})
+    void python(String mode, boolean releasedNode) throws Exception {
+        Process python = Python.withSources()
+                .command(Python.project().resolve("tests/cluster/scenarios.py").toString(), mode)
+                .redirectErrorStream(true)
+                .start();
+        CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(python::destroyForcibly);
+        try (BufferedReader ends = python.inputReader(StandardCharsets.UTF_8);
+                BufferedWriter orders = python.outputWriter(StandardCharsets.UTF_8)) {
+            assertFollowsTheTable(releasedNode ? Level.THIRD : Level.NEWEST, (node, handler) -> {
+                orders.write(node + " " + handler + "\n");
+                orders.flush();
+                return String.valueOf(ends.readLine());
+            });
+        } finally {
+            python.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package org.ftqueue.api;
+
+/** What a rejection says to a program beyond its {@link Reason}. Later versions add further kinds. Immutable. */
+public interface RejectionDetail {
+    /** Why a queue answers {@link Reason#QUEUE_EMPTY} although it may have ready items. */
+    enum Obstacle implements RejectionDetail {
+        /** The queue is paused. */
+        PAUSED,
+        /** The queue has reached its rate. */
+        RATE,
+        /** The queue has reached its limit on leased items. */
+        MAX_LEASED,
+        /** The queue still searches for an item that its group does not hold back. */
+        SEARCHING,
+        /** Each ready item waits for an earlier item of its group. */
+        GROUPS,
+        /** The next items are in a chunk that no node has. An operator must act. */
+        STALLED;
+
+        /** Returns whether a worker that ends with an empty queue should wait for this obstacle to pass. */
+        public boolean throttles() {
+            return this == RATE || this == MAX_LEASED || this == SEARCHING;
+        }
+    }
+
+    /**
+     * Of {@link Reason#LIMIT_EXCEEDED}: the items do not fit into their queue.
+     *
+     * @param inBytes whether the three numbers count bytes, or else items
+     */
+    record QueueFull(String label, boolean inBytes, long held, long limit, long added) implements RejectionDetail {}
+
+    /** Of {@link Reason#NO_ADMIN}: the caller with this name would lose its access. */
+    record LockedOut(String name) implements RejectionDetail {}
+
+    /** Of {@link Reason#MALFORMED}: the node does not know this operation. */
+    record UnknownOperation(int opcode) implements RejectionDetail {}
+}

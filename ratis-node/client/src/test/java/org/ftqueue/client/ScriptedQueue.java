@@ -1,0 +1,169 @@
+package org.ftqueue.client;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail.Obstacle;
+import org.ftqueue.api.RejectionDetail.QueueFull;
+import org.ftqueue.api.RejectionHints;
+import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+
+/** A node that answers a worker as an exchange of {@code worker-scenarios.txt} says, and writes down what took place. Thread-safe. */
+public final class ScriptedQueue implements AutoCloseable {
+    private static final Position AT = new Position(9, 0);
+    private static final Outcome ONE = new Outcome.Applied(AT, QueueReplies.number(1));
+
+    private final Level level;
+    private final List<String> script;
+    private final List<String> seen = new ArrayList<>();
+    private final Map<Long, Outcome> answered = new HashMap<>();
+    private final FakeNode node;
+
+    /** Starts a node of the release with this level. */
+    public ScriptedQueue(Level level, String exchange) throws IOException {
+        this.level = level;
+        script = List.of(exchange.split(", "));
+        node = new FakeNode(Optional.empty(), (count, request) -> Optional.of(once(request)));
+        node.beOfLevel(level);
+        node.override(this::answerOther);
+    }
+
+    public NodeAddress address() {
+        return node.address();
+    }
+
+    /** Returns what took place, which equals the script if the worker followed it. */
+    public synchronized String exchange() {
+        return String.join(", ", seen);
+    }
+
+    private synchronized Optional<NodeFrame> answerOther(ClientFrame frame) {
+        if (frame instanceof ClientFrame.WantDetails && !level.isAtLeast(Level.FOURTH)) {
+            seen.add("a frame that this release refuses");
+        } else if (frame instanceof ClientFrame.Await await) {
+            return Optional.of(new NodeFrame.Ready(await.correlation(), 1));
+        } else if (frame instanceof ClientFrame.Submit submit
+                && submit.envelope().kind() == Envelope.Kind.READ) {
+            return Optional.of(new NodeFrame.Answer(submit.correlation(), ONE));
+        }
+        return Optional.empty();
+    }
+
+    private synchronized Outcome once(Envelope request) {
+        Outcome outcome =
+                answered.computeIfAbsent(request.number(), number -> answer(QueueOps.decodeCommand(request.command())));
+        if (outcome instanceof Outcome.Rejected refusal && refusal.position().isEmpty()) {
+            answered.remove(request.number());
+        }
+        return outcome;
+    }
+
+    private Outcome answer(QueueCommand command) {
+        if (command instanceof QueueCommand.Extend) {
+            return ONE;
+        }
+        String[] step =
+                (seen.size() < script.size() ? script.get(seen.size()) : "nothing > MALFORMED").split(" > ", -1);
+        seen.add(describe(command, step[0]) + (step.length > 1 ? " > " + step[1] : ""));
+        if (step.length == 1) {
+            return new Outcome.Applied(AT, success(command));
+        }
+        String[] words = step[1].split("[ +]", -1);
+        return switch (words[0]) {
+            case "item" -> new Outcome.Applied(AT, item(Integer.parseInt(words[1]), Integer.parseInt(words[2])));
+            case "full" -> full(3);
+            case "oversized" -> full(2);
+            case "PAUSED", "RATE", "MAX_LEASED", "SEARCHING", "GROUPS", "STALLED" ->
+                Outcome.rejected(
+                        AT, Reason.QUEUE_EMPTY, RejectionHints.of(Obstacle.valueOf(words[0]), Label.of("jobs"), "1"));
+            case "NO_SPACE" -> Outcome.rejected(Reason.NO_SPACE, "as scripted");
+            default -> Outcome.rejected(AT, Reason.valueOf(words[0]), "as scripted");
+        };
+    }
+
+    /** Refuses the first of the three results, so a worker must add them up. */
+    private static Outcome full(int limit) {
+        return Outcome.rejected(
+                AT,
+                Reason.LIMIT_EXCEEDED,
+                "operation 2 of 4: " + RejectionHints.of(new QueueFull("results", false, limit, limit, 1)));
+    }
+
+    private static String describe(QueueCommand command, String expected) {
+        if (command instanceof GiveBack back) {
+            return (back.reason().isEmpty() ? "bare " : "")
+                    + switch (back.how()) {
+                        case RELEASE -> "release " + delay(back.delayMillis(), expected);
+                        case UNCOUNTED -> "uncounted " + delay(back.delayMillis(), expected);
+                        case REJECT -> "reject";
+                    };
+        } else if (command instanceof QueueCommand.Release release) {
+            return "bare release " + delay(release.delayMillis(), expected);
+        } else if (command instanceof QueueCommand.Reject) {
+            return "bare reject";
+        } else if (command instanceof QueueCommand.Acknowledge) {
+            return "ack";
+        } else if (command instanceof QueueCommand.Transaction all
+                && all.operations().get(0) instanceof QueueCommand.Acknowledge) {
+            int pushed = all.operations().stream()
+                    .mapToInt(step -> step instanceof QueueCommand.Push push
+                            ? push.items().size()
+                            : 0)
+                    .sum();
+            return pushed == 3 ? "results" : pushed + " results";
+        }
+        return command instanceof QueueCommand.TakeItems ? "take" : command.toString();
+    }
+
+    /** Returns the expected range if the delay is in it. */
+    private static String delay(long millis, String expected) {
+        String range = expected.replaceAll("[^0-9.]", "");
+        String[] seconds = range.split("\\.\\.", -1);
+        boolean within = !range.isEmpty()
+                && millis >= 1_000 * Long.parseLong(seconds[0])
+                && millis <= 1_000 * Long.parseLong(seconds[seconds.length - 1]);
+        return within ? range : millis + " ms";
+    }
+
+    private static byte[] success(QueueCommand command) {
+        if (command instanceof GiveBack back) {
+            return ItemCodec.givenBack(new GivenBack(
+                    back.how() == GiveBack.How.REJECT ? Optional.of(Label.of("jobs.dead")) : Optional.empty(),
+                    back.delayMillis()));
+        }
+        return command instanceof QueueCommand.Transaction all
+                ? QueueReplies.replies(Collections.nCopies(all.operations().size(), QueueReplies.number(1)))
+                : new byte[0];
+    }
+
+    private static byte[] item(int counted, int uncounted) {
+        WireWriter reply = new WireWriter().u16(1);
+        reply.u32(1).u64(1).u32(counted + uncounted); // lease
+        reply.u32(1).u64(1).u32(0).text8("jobs"); // id and queue
+        reply.u8(2).u32(counted).u32(1).u8(0); // state, deliveries, length, no tags
+        return reply.u16(0).text32("a").toByteArray(); // no attributes, body
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

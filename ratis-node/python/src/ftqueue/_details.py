@@ -1,0 +1,33 @@
+"""Decodes the detail of a rejection. Nodes before 0.4.0 send none, so it is read from their hints, whose words are fixed."""
+
+import re
+
+from ._wire import Reader
+from .errors import Detail, Obstacle, QueueFull, Reason
+
+_QUEUE_FULL = 16
+_HINT_ENDS = {
+    Obstacle.PAUSED: r"' is paused; 'ftq queue resume' lets it deliver again$",
+    Obstacle.RATE: r"' has reached its rate, \S+$",
+    Obstacle.MAX_LEASED: r"' has reached its limit on leased items, \d+$",
+    Obstacle.SEARCHING: r"' is still searching for an item that no earlier item of its group holds back$",
+    Obstacle.GROUPS: r"' waits for an earlier item of its group, which is leased or delayed$",
+    Obstacle.STALLED: r"'ftq queue skip-lost' deletes them$",
+}
+_FULL_HINT = r"queue '(.*)' holds (\d+) (item|byte)s? of at most (\d+); (\d+) more do not fit$"
+
+
+def decode(data: bytes) -> Detail:
+    """Returns None for a kind that this client does not know."""
+    reader = Reader(data)
+    if (kind := reader.number(1)) == _QUEUE_FULL:
+        return QueueFull(reader.text(2), bool(reader.number(1)), reader.number(8), reader.number(8), reader.number(8))
+    return next((each for each in Obstacle if each.value == kind), None)
+
+
+def of_hint(reason: Reason, hint: str) -> Detail:
+    if reason is Reason.QUEUE_EMPTY:
+        return next((each for each, end in _HINT_ENDS.items() if re.search(end, hint)), None)
+    if reason is Reason.LIMIT_EXCEEDED and (full := re.search(_FULL_HINT, hint)):
+        return QueueFull(full[1], full[3] == "byte", int(full[2]), int(full[4]), int(full[5]))
+    return None
