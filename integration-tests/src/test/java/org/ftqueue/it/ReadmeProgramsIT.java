@@ -39,10 +39,18 @@ class ReadmeProgramsIT {
 
             class Careless {
                 public static void main(String[] args) {
+                    if (args.length > 0) {
+                        var neverClosed = FtqClient.connect();
+                        neverClosed.session().join();
+                        for (int i = 0; i < 1_000; i++) {
+                            neverClosed.push(QueueRef.of(Label.of(args[0])), List.of(Item.of(1)));
+                        }
+                        return;
+                    }
                     System.out.println(io.netty.util.Version.identify().get("netty-transport"));
                     for (int clients = 0; clients < 5; clients++) {
                         try (var client = FtqClient.connect()) {
-                            client.create(Label.of("many"));
+                            client.create(Label.of("many")).join();
                             for (int i = 0; i < 300; i++) {
                                 client.push(QueueRef.of(Label.of("many")), List.of(Item.of(i)));
                             }
@@ -138,6 +146,17 @@ class ReadmeProgramsIT {
                 .doesNotContain("\"ends\"");
     }
 
+    @Test
+    void aProgramThatNeverClosesItsClientLosesNoPush() throws Exception {
+        ftq.done("queue", "create", "kept");
+        Process java = startJava(clientWith("netty-"), "Careless", "kept");
+
+        assertThat(java.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(ftq.done("queue", "size", "kept").strip())
+                .as(Files.readString(output))
+                .isEqualTo("1000");
+    }
+
     private static String onlyBlock(String language) throws IOException {
         List<String> blocks = PageBlocks.of(README, language);
         assertThat(blocks).hasSize(1);
@@ -160,13 +179,11 @@ class ReadmeProgramsIT {
         }
     }
 
-    private Process startJava(String classPath, String main) throws IOException {
-        return start(new ProcessBuilder(
-                Distribution.javaExecutable().toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                home + ":" + classPath,
-                main));
+    private Process startJava(String classPath, String... main) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Distribution.javaExecutable().toString(), "-XX:TieredStopAtLevel=1", "-cp", home + ":" + classPath));
+        command.addAll(List.of(main));
+        return start(new ProcessBuilder(command));
     }
 
     private Process start(ProcessBuilder command) throws IOException {

@@ -7,6 +7,7 @@ import static org.ftqueue.client.UnreliableCluster.QUEUE;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
@@ -14,6 +15,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.UserName;
 import org.ftqueue.env.Randomness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -77,6 +79,16 @@ class NoSilentFailureTest extends WorkerFixture {
         client.close();
         cluster.pass(1);
         assertLogged("not read: 5", "there is no queue");
+    }
+
+    @Test
+    void aFailedCommandOfChatIsLoggedToo() {
+        ChatClient chat = new ChatClient(client);
+        UserName ann = UserName.parse("ann");
+        cluster.answered(chat.create(ann, Optional.empty()));
+        chat.create(ann, Optional.empty());
+        cluster.pass(5 * SECOND);
+        assertLogged("not read: 1");
     }
 
     @Test

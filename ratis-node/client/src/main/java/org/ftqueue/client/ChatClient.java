@@ -46,11 +46,12 @@ public final class ChatClient implements AutoCloseable {
 
     /** Creates an account; its id. Does not log in. */
     public CompletableFuture<Long> create(UserName name, Optional<char[]> password) {
-        return password.map(text -> hashed(text, () -> Optional.of(hashing.create(text))))
+        CompletableFuture<Long> created = password.map(text -> hashed(text, () -> Optional.of(hashing.create(text))))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
                 .thenCompose(stored -> client.submit(new ChatCommand.CreateAccount(name, stored)))
                 .thenApply(FtqClient::applied)
                 .thenApply(Replies::number);
+        return TypedCalls.watched(client, created);
     }
 
     /** What anybody may know of an account; linearizable. */

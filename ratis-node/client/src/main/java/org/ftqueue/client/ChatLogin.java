@@ -81,14 +81,16 @@ public final class ChatLogin {
 
     /** The message is in the inbox of whoever has this name. */
     public CompletableFuture<Sent> send(UserName recipient, String text) {
-        return submit(new ChatCommand.Send(id, recipient.key(), text))
-                .thenApply(FtqClient::applied)
-                .thenApply(Replies::sent);
+        return TypedCalls.watched(
+                client,
+                submit(new ChatCommand.Send(id, recipient.key(), text))
+                        .thenApply(FtqClient::applied)
+                        .thenApply(Replies::sent));
     }
 
     /** Messages up to this id leave the inbox; how many are left. Not needed for what a listener gets. */
     public CompletableFuture<Long> acknowledge(long through) {
-        return number(new ChatCommand.Acknowledge(id, through));
+        return TypedCalls.watched(client, number(new ChatCommand.Acknowledge(id, through)));
     }
 
     /**
@@ -157,13 +159,14 @@ public final class ChatLogin {
      * @param forced even if messages wait; otherwise {@link RejectedException} with {@link Reason#MAILBOX_NOT_EMPTY} then
      */
     public CompletableFuture<Long> delete(boolean forced) {
-        return number(new ChatCommand.DeleteAccount(id, forced))
+        CompletableFuture<Long> deleted = number(new ChatCommand.DeleteAccount(id, forced))
                 .thenApplyAsync(
                         thrownAway -> {
                             end(Reason.NO_SUCH_ACCOUNT);
                             return thrownAway;
                         },
                         thread);
+        return TypedCalls.watched(client, deleted);
     }
 
     private CompletableFuture<Long> number(ChatCommand command) {

@@ -483,14 +483,20 @@ final class Dispatcher {
         thread.execute(this::closeNow);
     }
 
-    /** Ends every later operation at once; earlier ones go on. Own thread. */
-    void refuseNewOperations() {
+    /** Ends every later operation at once, and closes when the earlier commands have ended. Blocks as {@link LastAnswers#await}. */
+    void closeWhenAnswered() {
+        LastAnswers.await(thread, "the client was closed", this::lastCommands, this::closeNow);
+    }
+
+    private List<Operation> lastCommands() {
         admitAll();
         closed = true;
+        return session.commands();
     }
 
     /** As {@link #close}, on the own thread. The caller accounts for the operations that end here, so they are not logged. */
-    void closeNow() {
+    private void closeNow() {
+        ClientsAtExit.remove(this);
         unread.reportNow();
         closed = true;
         keepAliveTimer.cancel();

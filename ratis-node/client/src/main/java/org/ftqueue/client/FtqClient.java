@@ -72,7 +72,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Returns at once; connecting goes on in the background, and the session is opened with the first command. */
     public static FtqClient connect(ClientOptions options) {
-        return new FtqClient(new Dispatcher(options));
+        return new FtqClient(ClientsAtExit.add(new Dispatcher(options)));
     }
 
     /** Connects to the cluster of {@link ClientOptions#fromEnvironment}, and throws what that throws. */
@@ -271,7 +271,7 @@ public final class FtqClient implements AutoCloseable {
      */
     @Override
     public void close() {
-        GracefulClose.run(dispatcher);
+        dispatcher.closeWhenAnswered();
     }
 
     /** Drops the connection without waiting. Outstanding operations end, as unknown if they were sent; only their futures tell. */

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -71,20 +72,9 @@ final class Session {
         return withdrawing;
     }
 
-    /** Returns how many commands have not ended. */
-    long awaited() {
-        return unsent.size() + outstanding.stream().filter(Operation::awaited).count();
-    }
-
-    /** Returns how many of those may be executed even if the client sends nothing more. */
-    long awaitedAndSent() {
-        long sent = 0;
-        long awaited = 0;
-        for (Operation operation : outstanding) {
-            awaited += operation.awaited() ? 1 : 0;
-            sent = operation.mayHaveHappened() ? awaited : sent;
-        }
-        return sent;
+    /** Returns the commands that it holds, oldest first. */
+    List<Operation> commands() {
+        return Stream.concat(outstanding.stream(), unsent.stream()).toList();
     }
 
     boolean hasUnsent() {

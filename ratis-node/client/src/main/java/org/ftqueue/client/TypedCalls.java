@@ -2,7 +2,9 @@ package org.ftqueue.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueueCommand;
@@ -28,6 +30,22 @@ final class TypedCalls {
         WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
         var unused = client.submitWaiting(command, queues, wait, result.ended())
                 .thenAccept(answer -> complete(client, command, answer, decode, result));
+        return result;
+    }
+
+    /** Returns a future with the same outcome, whose failure is logged unless it is read. */
+    static <R> CompletableFuture<R> watched(FtqClient client, CompletableFuture<R> outcome) {
+        WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
+        var unused = outcome.whenComplete((value, failure) -> {
+            if (failure == null) {
+                result.complete(value);
+            } else {
+                result.fail(
+                        failure instanceof CompletionException
+                                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                                : failure);
+            }
+        });
         return result;
     }
 

@@ -49,7 +49,7 @@ final class WatchedFuture<T> extends CompletableFuture<T> {
     }
 
     /** Completes exceptionally, as a dependent stage does. A caller that has cancelled the future cannot read this failure. */
-    void fail(RuntimeException why) {
+    void fail(Throwable why) {
         boolean late = isDone();
         if (late || !hasListener()) {
             unread.add(why.toString(), () -> read && !late);
