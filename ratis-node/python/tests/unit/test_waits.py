@@ -5,7 +5,7 @@ import math
 import unittest
 from unittest import mock
 
-from ftqueue import Reason, RejectedError, _dispatcher, _engine
+from ftqueue import Obstacle, Reason, RejectedError, _dispatcher, _engine
 from ftqueue._wire import APPLIED, EMPTY, NO_POSITION, THROTTLED
 
 
@@ -26,7 +26,7 @@ class WaitTest(unittest.TestCase):
 
             dispatcher._route = mock.Mock(newest_level=level, send=send)
             wait = _engine.ItemWait(mock.Mock(loop=loop, dispatcher=dispatcher), ["a", "b"], **options)
-            empty = RejectedError(Reason.QUEUE_EMPTY, "queue 'a' has reached its rate, 1/s", 1)
+            empty = RejectedError(Reason.QUEUE_EMPTY, "queue 'a' has reached its rate, 1/s", 1, detail=Obstacle.RATE)
             self.assertEqual(await wait.retry(mock.AsyncMock(side_effect=[empty, ["item"]]), math.inf), ["item"])
 
         with mock.patch.object(_engine, "_CHECK_SECONDS", 0.001):
