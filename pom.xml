@@ -43,7 +43,6 @@
     <ascii-table.version>1.12.1</ascii-table.version>
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <chartjs.version>4.5.1</chartjs.version>
     <micrometer.version>1.17.2</micrometer.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
@@ -272,11 +271,6 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -10,6 +10,7 @@ from pathlib import Path
 from uuid import UUID
 
 from ._tls import Tls
+from .commands import Duration, _as_seconds
 
 Source = str | os.PathLike[str] | None
 
@@ -31,7 +32,7 @@ class Settings:
 def resolve(
     addresses: str | Iterable[str] | None = None,
     *,
-    timeout: float = 30,
+    timeout: Duration = 30,
     only_these: bool = False,
     certificate: Source = None,
     private_key: Source = None,
@@ -47,6 +48,7 @@ def resolve(
     Each credential is a path or the text itself, and defaults to its variable: FTQ_CERTIFICATE, FTQ_PRIVATE_KEY,
     FTQ_AUTHORITY, FTQ_ACCESS_KEY, FTQ_CLUSTER_NAME.
     """
+    timeout = _as_seconds("timeout", timeout)
     if not timeout > 0:
         raise ValueError(f"timeout must be more than 0 seconds, not {timeout}")
     arguments = zip(_CREDENTIALS, (certificate, access_key, private_key, authority, cluster_name), strict=True)

@@ -204,6 +204,7 @@ def add_schedule(
     if bool(cron) == bool(every) or (every and zone):
         raise ValueError("give either cron, such as '0 9 * * MON-FRI', or every without a zone")
     if cron:
+        cron = cron.replace("\t", " ")
         times = b"\x01" + sized(2, _label(cron, "cron expression")[1:]) + b"\x02" + sized(2, _label(zone or "UTC", "zone")[1:])
     else:
         millis = _within("every in milliseconds", _millis("every", every), 1000, 366 * 86_400_000)
@@ -260,8 +261,16 @@ def _count(count: int) -> bytes:
     return _within("count", count, 1, _MAX_BATCH).to_bytes(2, "big")
 
 
+def _as_seconds(what: str, duration: Duration) -> float:
+    if isinstance(duration, timedelta):
+        return duration.total_seconds()
+    if not hasattr(duration, "__float__"):
+        raise TypeError(f"{what} must be seconds or a timedelta, such as 600 or timedelta(minutes=10), not {duration!r}")
+    return duration
+
+
 def _millis(what: str, duration: Duration, most_days: int = 366) -> int:
-    seconds = duration.total_seconds() if isinstance(duration, timedelta) else duration
+    seconds = _as_seconds(what, duration)
     if not 0 <= seconds <= most_days * 86_400:
         raise ValueError(f"{what} must be 0 seconds to {most_days} days, not {duration}")
     return max(round(seconds * 1000), 1) if seconds else 0

@@ -13,7 +13,7 @@ record QueueLimit(long value) {
         return new ValueType<>(
                 number.says() + ", or " + NONE,
                 unit,
-                text -> text.equalsIgnoreCase(NONE)
+                text -> text.equalsIgnoreCase(NONE) || text.equalsIgnoreCase("no limit")
                         ? Optional.of(new QueueLimit(QueueLimits.NONE))
                         : number.parse().apply(text).map(QueueLimit::new));
     }

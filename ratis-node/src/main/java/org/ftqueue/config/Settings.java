@@ -132,7 +132,10 @@ final class Settings {
         if (value.isPresent()) {
             effective.add(new Setting(setting.path(), value.get().toString(), setting.origin()));
         } else {
-            errors.add(setting, "must be " + key.type().says() + ", not '" + setting.value() + "'");
+            errors.add(
+                    setting,
+                    "must be " + key.type().says() + ", not '" + setting.value() + "'"
+                            + key.type().unitHint(setting.value()));
         }
         return value;
     }

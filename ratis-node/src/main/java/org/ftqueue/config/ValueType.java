@@ -5,6 +5,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.text.Unit;
 
 /**
  * The values that a key can have.
@@ -21,6 +22,15 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
     private static final Pattern MULTICAST = Pattern.compile(
             "(22[4-9]|23[0-9])(\\.(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])){3}|(?i)ff[0-9a-f]{2}:[0-9a-f:]{2,40}");
     private static final Pattern WILDCARD = Pattern.compile("0+(\\.0+){3}|[0:]*::[0:]*");
+
+    /** Returns the end of the message for a wrong value that may have been typed in another unit; empty for others. */
+    String unitHint(String wrong) {
+        return Unit.withSymbol(unit)
+                .filter(known -> !wrong.matches("[-0-9_]*"))
+                .map(known ->
+                        "; the number counts " + unit + ", or has a unit as in " + (known.isOfTime() ? "2s" : "10MiB"))
+                .orElse("");
+    }
 
     static ValueType<String> clusterName() {
         return text("1 to 64 letters, digits, - or _", CLUSTER_NAME);
@@ -97,12 +107,15 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
         return new ValueType<>(wide.says, unit, wide.parse.andThen(value -> value.map(Long::intValue)));
     }
 
-    /** Digits may be grouped: 1_000_000. */
+    /** Digits may be grouped: 1_000_000. A duration or a size may have its own unit: 2s, 10GiB. */
     static ValueType<Long> whole(long min, long max, String unit) {
+        Optional<Unit> measured = Unit.withSymbol(unit);
         return new ValueType<>("a number from " + min + " to " + max, unit, text -> {
             try {
-                return Optional.of(Long.parseLong(text.replace("_", ""))).filter(value -> value >= min && value <= max);
-            } catch (NumberFormatException notOne) {
+                String plain = text.replace("_", "");
+                long number = measured.isPresent() ? measured.get().parse(plain) : Long.parseLong(plain);
+                return Optional.of(number).filter(value -> value >= min && value <= max);
+            } catch (IllegalArgumentException notOne) {
                 return Optional.empty();
             }
         });

@@ -181,7 +181,7 @@ public final class RequestRouter {
 
     /** Also before forwarding: the leader may be of an earlier version. */
     private Envelope limited(Envelope envelope) {
-        return TakeLimit.at(level.get().orElse(Level.FIRST), envelope);
+        return TakeLimit.at(level.get().orElse(Level.FIRST), TimetableCheck.portable(envelope));
     }
 
     /**

@@ -6,6 +6,7 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
@@ -16,23 +17,42 @@ final class TimetableCheck {
 
     /** Returns the rejection; empty if the request may be ordered. Any thread; does not block. */
     static Optional<Outcome> refusal(Envelope envelope) {
+        try {
+            addOf(envelope)
+                    .ifPresent(
+                            add -> DueTimes.of(DueTimes.portable(add.schedule().timetable())));
+            return Optional.empty();
+        } catch (IllegalArgumentException wrong) {
+            return Optional.of(Outcome.rejected(Reason.MALFORMED, String.valueOf(wrong.getMessage())));
+        }
+    }
+
+    /** Returns the request with a timetable that a leader of any version can run. It must have passed {@link #refusal}. */
+    static Envelope portable(Envelope envelope) {
+        Optional<AddSchedule> add = addOf(envelope);
+        if (add.isEmpty()) {
+            return envelope;
+        }
+        ScheduleDefinition typed = add.get().schedule();
+        ScheduleDefinition stored =
+                new ScheduleDefinition(typed.name(), DueTimes.portable(typed.timetable()), typed.queue(), typed.item());
+        return stored.equals(typed)
+                ? envelope
+                : envelope.withCommand(
+                        QueueOps.encode(new AddSchedule(stored, add.get().replace())));
+    }
+
+    private static Optional<AddSchedule> addOf(Envelope envelope) {
         if (envelope.kind() != Envelope.Kind.COMMAND
                 || envelope.machine() != Machine.QUEUE
                 || !QueueOps.ADD_SCHEDULE.begins(envelope.command())) {
             return Optional.empty();
         }
-        AddSchedule add;
         try {
-            add = (AddSchedule) QueueOps.decodeCommand(envelope.command());
+            return Optional.of((AddSchedule) QueueOps.decodeCommand(envelope.command()));
         } catch (WireException malformed) {
             // The machine answers that, under the number of the request.
             return Optional.empty();
-        }
-        try {
-            DueTimes.of(add.schedule().timetable());
-            return Optional.empty();
-        } catch (IllegalArgumentException wrong) {
-            return Optional.of(Outcome.rejected(Reason.MALFORMED, String.valueOf(wrong.getMessage())));
         }
     }
 }

@@ -1,53 +1,33 @@
 package org.ftqueue.schedule;
 
-import com.cronutils.model.Cron;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.field.CronFieldName;
-import com.cronutils.model.field.expression.Always;
-import com.cronutils.model.field.expression.And;
-import com.cronutils.model.field.expression.Between;
-import com.cronutils.model.field.expression.Every;
-import com.cronutils.model.field.expression.FieldExpression;
-import com.cronutils.model.field.expression.On;
-import com.cronutils.model.field.value.IntegerFieldValue;
-import com.cronutils.parser.CronParser;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /**
- * The local times that a cron expression names, as in crontab(5). cron-utils parses it. The search is here, because it must be short
+ * The local times that a cron expression names, as in crontab(5). The search for the next one must be short
  * for every expression that a client sends. Immutable.
  */
 final class CronFields {
     private static final int SUNDAY = 7;
     private static final int HOURS = 24;
 
-    private static final String PART = "(?:[0-9]{1,2}|[A-Z]{3})";
-
-    private static final String RANGE = "(?:(?:\\*|" + PART + "-" + PART + ")(?:/[0-9]{1,2})?|" + PART + ")";
-
-    /** The library also accepts parts of other dialects, such as a step without a range. */
-    private static final Pattern FIELD = Pattern.compile(RANGE + "(?:," + RANGE + ")*");
-
-    private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.defineCron()
-            .withMinutes()
-            .and()
-            .withHours()
-            .and()
-            .withDayOfMonth()
-            .and()
-            .withMonth()
-            .and()
-            .withDayOfWeek()
-            .withValidRange(0, SUNDAY)
-            .withMondayDoWValue(1)
-            .and()
-            .instance());
+    private static final Map<String, String> NICKNAMES = Map.of(
+            "@YEARLY", "0 0 1 1 *",
+            "@ANNUALLY", "0 0 1 1 *",
+            "@MONTHLY", "0 0 1 * *",
+            "@WEEKLY", "0 0 * * 0",
+            "@DAILY", "0 0 * * *",
+            "@MIDNIGHT", "0 0 * * *",
+            "@HOURLY", "0 * * * *");
 
     private final BitSet minutes;
     private final BitSet hours;
@@ -60,15 +40,13 @@ final class CronFields {
 
     /** @throws IllegalArgumentException with one line that has an example */
     CronFields(String expression) {
-        String[] fields = expression.strip().toUpperCase(Locale.ROOT).split(" +");
-        if (fields.length != 5) {
-            throw wrong(expression, "it has " + fields.length + (fields.length == 1 ? " field" : " fields"));
-        }
-        minutes = values(expression, fields, 0, CronFieldName.MINUTE, 0, 59);
-        hours = values(expression, fields, 1, CronFieldName.HOUR, 0, HOURS - 1);
-        daysOfMonth = values(expression, fields, 2, CronFieldName.DAY_OF_MONTH, 1, 31);
-        months = values(expression, fields, 3, CronFieldName.MONTH, 1, 12);
-        daysOfWeek = values(expression, fields, 4, CronFieldName.DAY_OF_WEEK, 0, SUNDAY);
+        String[] fields = split(expression);
+        List<BitSet> values = eachField(expression, CronField::values);
+        minutes = values.get(0);
+        hours = values.get(1);
+        daysOfMonth = values.get(2);
+        months = values.get(3);
+        daysOfWeek = values.get(4);
         eitherDay = !fields[2].startsWith("*") && !fields[4].startsWith("*");
         int firstDay = daysOfMonth.nextSetBit(0);
         if (!eitherDay && months.stream().allMatch(month -> Month.of(month).maxLength() < firstDay)) {
@@ -81,54 +59,33 @@ final class CronFields {
                 + "; write minute, hour, day, month and weekday, such as '0 9 * * MON-FRI'");
     }
 
-    /** Parses one field among stars, so that an error can name it. */
-    private static BitSet values(String expression, String[] fields, int at, CronFieldName name, int least, int most) {
-        String[] alone = {"*", "*", "*", "*", "*"};
-        alone[at] = fields[at];
-        String why = "its " + name.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " is '" + fields[at]
-                + "', not values or rising ranges of " + least + " to " + most;
-        if (!FIELD.matcher(fields[at]).matches()) {
-            throw wrong(expression, why);
+    /** Returns the expression to store for one that was typed; the same text if that is portable. Throws if a field is wrong. */
+    static String portable(String typed) {
+        String word = typed.strip().toUpperCase(Locale.ROOT);
+        if (word.startsWith("@")) {
+            return Optional.ofNullable(NICKNAMES.get(word))
+                    .orElseThrow(() -> wrong(typed, "it is none of @hourly, @daily, @weekly, @monthly and @yearly"));
         }
-        BitSet values = new BitSet();
+        List<String> fields = eachField(typed, CronField::portable);
+        return fields.equals(List.of(split(typed))) ? typed : String.join(" ", fields);
+    }
+
+    private static String[] split(String expression) {
+        String[] fields = expression.strip().toUpperCase(Locale.ROOT).split(" +");
+        if (fields.length != 5) {
+            throw wrong(expression, "it has " + fields.length + (fields.length == 1 ? " field" : " fields"));
+        }
+        return fields;
+    }
+
+    private static <T> List<T> eachField(String expression, BiFunction<CronField, String, T> read) {
+        String[] fields = split(expression);
         try {
-            Cron cron = PARSER.parse(String.join(" ", alone));
-            add(values, cron.retrieve(name).getExpression(), 1, least, most);
+            return IntStream.range(0, fields.length)
+                    .mapToObj(at -> read.apply(CronField.values()[at], fields[at]))
+                    .toList();
         } catch (IllegalArgumentException e) {
-            throw wrong(expression, why);
-        }
-        if (values.nextSetBit(0) < least || values.length() > most + 1) {
-            throw wrong(expression, why);
-        }
-        return values;
-    }
-
-    private static void add(BitSet values, FieldExpression field, int step, int least, int most) {
-        if (field instanceof And list) {
-            list.getExpressions().forEach(each -> add(values, each, 1, least, most));
-        } else if (field instanceof Every every) {
-            add(values, every.getExpression(), every.getPeriod().getValue(), least, most);
-        } else if (field instanceof On on) {
-            addRange(values, on.getTime().getValue(), on.getTime().getValue(), 1);
-        } else if (field instanceof Between range
-                && range.getFrom() instanceof IntegerFieldValue from
-                && range.getTo() instanceof IntegerFieldValue to) {
-            // SUN is 7, also at the start of SUN-THU.
-            boolean fromSunday = most == SUNDAY && from.getValue() == SUNDAY && to.getValue() < SUNDAY;
-            addRange(values, fromSunday ? 0 : from.getValue(), to.getValue(), step);
-        } else if (field instanceof Always) {
-            addRange(values, least, most, step);
-        } else {
-            throw new IllegalArgumentException("crontab has no such field");
-        }
-    }
-
-    private static void addRange(BitSet values, int from, int to, int step) {
-        if (from < 0 || from > to || step < 1) {
-            throw new IllegalArgumentException("the range is empty");
-        }
-        for (int value = from; value <= to; value += step) {
-            values.set(value);
+            throw wrong(expression, String.valueOf(e.getMessage()));
         }
     }
 

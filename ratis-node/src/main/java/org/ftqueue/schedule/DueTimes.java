@@ -16,10 +16,24 @@ public interface DueTimes {
      */
     static DueTimes of(Timetable timetable) {
         if (timetable instanceof Timetable.Cron cron) {
-            return new ZonedCron(new CronFields(cron.expression()), ZonedCron.rules(cron.zone()));
+            return new ZonedCron(
+                    new CronFields(cron.expression()), Zones.parse(cron.zone()).getRules());
         }
         long interval = ((Timetable.Every) timetable).millis();
         return afterMillis -> (Math.floorDiv(afterMillis, interval) + 1) * interval;
+    }
+
+    /**
+     * Returns the timetable to store for one that was typed. It has a spelling that nodes and clients of every version read alike.
+     *
+     * @throws IllegalArgumentException if a field of the expression or the zone is wrong
+     */
+    static Timetable portable(Timetable typed) {
+        return typed instanceof Timetable.Cron cron
+                ? new Timetable.Cron(
+                        CronFields.portable(cron.expression()),
+                        Zones.parse(cron.zone()).getId())
+                : typed;
     }
 
     /** Returns the first due time after this time. There always is one. */

@@ -2,27 +2,15 @@ package org.ftqueue.schedule;
 
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
-import java.util.Set;
 
 /**
- * A cron expression in a time zone. It handles daylight saving as Debian's cron does. An expression for every hour follows the time
+ * A cron expression in a time zone. At a change of daylight saving, an expression for every hour follows the time
  * that passes. For any other, a local time that is skipped is due at the change, and one that occurs twice is due the first time.
  */
 record ZonedCron(CronFields fields, ZoneRules rules) implements DueTimes {
-    private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
-
-    /** Refuses abbreviations: IST names three zones, and Java's CET has summer time. */
-    static ZoneRules rules(String zone) {
-        if (!ZONES.contains(zone) || !(zone.contains("/") || zone.equals("UTC"))) {
-            throw new IllegalArgumentException(
-                    "'" + zone + "' is not the name of a time zone; use one like Europe/Berlin or UTC");
-        }
-        return ZoneId.of(zone).getRules();
-    }
 
     @Override
     public long next(long afterMillis) {

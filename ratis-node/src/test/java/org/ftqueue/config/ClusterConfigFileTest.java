@@ -182,7 +182,7 @@ class ClusterConfigFileTest {
             electionTimeoutMaxMillis: 301 | electiontimeoutmax: 301       | raft.yaml:8: unknown key 'raft.electiontimeoutmax'; did you mean 'electionTimeoutMaxMillis'?
             entriesInFlight: 2            | entriesInFlight: 65           | raft.yaml:9: 'raft.entriesInFlight' must be a number from 1 to 64, not '65'
             maxQueues: 7                  | maxQueues: -1                 | raft.yaml:17: 'limits.maxQueues' must be a number from 1 to 2147483647, not '-1'
-            maxBytesPerQueue: 9           | maxBytesPerQueue: 9 GB        | raft.yaml:19: 'limits.maxBytesPerQueue' must be a number from 1 to 9223372036854775807, or none, not '9 GB'
+            maxBytesPerQueue: 9           | maxBytesPerQueue: 9 GX        | raft.yaml:19: 'limits.maxBytesPerQueue' must be a number from 1 to 9223372036854775807, or none, not '9 GX'; the number counts bytes, or has a unit as in 10MiB
             """)
     void aMistakeIsOneLineThatSaysWhereItIsAndWhatWouldBeRight(String right, String wrong, String line) {
         assertThat(GOOD).contains(right);

@@ -32,6 +32,8 @@ class DueTimesTest {
             0 9 * * sat,Sun | UTC           | 2027-01-15T00:00Z      | 01-16T09:00Z 01-17T09:00Z 01-23T09:00Z
             0 9 * * 0       | UTC           | 2027-01-15T00:00Z      | 01-17T09:00Z 01-24T09:00Z
             0 9 * * SUN-TUE | UTC           | 2027-01-15T00:00Z      | 01-17T09:00Z 01-18T09:00Z 01-19T09:00Z 01-24T09:00Z
+            0 9 * * 0-SUN   | UTC           | 2027-01-15T00:00Z      | 01-15T09:00Z 01-16T09:00Z
+            0 9 * * SUN-7   | UTC           | 2027-01-15T00:00Z      | 01-17T09:00Z 01-24T09:00Z
             0 9 * JUL WED   | UTC           | 2027-01-15T00:00Z      | 07-07T09:00Z
             0 0 20 * MON    | UTC           | 2027-01-15T00:00Z      | 01-18T00:00Z 01-20T00:00Z 01-25T00:00Z
             0 0 31 * *      | UTC           | 2027-01-31T00:00Z      | 03-31T00:00Z 05-31T00:00Z
@@ -76,6 +78,27 @@ class DueTimesTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            17 *\t* * *        | 17 * * * *
+            @daily             | 0 0 * * *
+            @weekly            | 0 0 * * 0
+            */60 */24 * * *    | 0 0 * * *
+            0 0 */40 */13 */8  | 0 0 */31 1 */7
+            0/15 005 ? * MON   | 0-59/15 05 * * MON
+            0 22-6 * NOV-FEB * | 0 22-23,0-6 * 11-12,1-2 *
+            0 21-4/2 * * *     | 0 21,23,1,3 * * *
+            0 0 * * FRI-MON    | 0 0 * * 5-6,0-1
+            0 0 * * 0-SUN      | 0 0 * * 0-0
+            0 0 * * SUN-7      | 0 0 * * 0-7
+            00  9 * * mon-Sun  | 00  9 * * mon-Sun
+            """)
+    void whatIsTypedIsStoredInAPortableSpelling(String typed, String stored) {
+        Timetable expected = Timetable.cron(stored, "Europe/Berlin");
+        assertThat(DueTimes.portable(Timetable.cron(typed, "europe/BERLIN"))).isEqualTo(expected);
+        assertThat(DueTimes.portable(expected)).isEqualTo(expected);
     }
 
     @Test
@@ -160,7 +183,8 @@ class DueTimesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            @daily          | it has 1 field
+            @reboot         | it is none of @hourly
+            daily           | it has 1 field
             0 0 9 * * MON   | it has 6 fields
             60 9 * * *      | its minute is '60'
             0 24 * * *      | its hour is '24'
@@ -169,21 +193,19 @@ class DueTimesTest {
             0 9 * 13 *      | its month is '13'
             0 9 * * MONDAY  | its day of week is 'MONDAY'
             0 9 * * 8       | its day of week is '8'
-            0 22-2 * * *    | its hour is '22-2'
             */0 * * * *     | its minute is '*/0'
-            5/10 * * * *    | its minute is '5/10'
             0 0 30 2 *      | none of its months has a day 30
             """)
     void aWrongExpressionGetsOneLineWithAnExample(String cron, String why) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> DueTimes.of(Timetable.cron(cron, "UTC")))
+                .isThrownBy(() -> DueTimes.of(DueTimes.portable(Timetable.cron(cron, "UTC"))))
                 .withMessageContaining(why)
                 .withMessageEndingWith("such as '0 9 * * MON-FRI'")
                 .withMessageNotContaining("\n");
     }
 
     @ParameterizedTest
-    @CsvSource({"Berlin", "CET", "europe/berlin", "+01:00"})
+    @CsvSource({"Berlin", "CET", "+01:00"})
     void aWrongZoneGetsOneLineWithAnExample(String zone) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DueTimes.of(Timetable.cron("* * * * *", zone)))

@@ -42,7 +42,7 @@ class ArchitectureTest {
 
     /** Rows of the table: a package (and what is below it, unless that has a row of its own) and whom it may import. */
     private static final Map<String, List<String>> MAY_IMPORT = new TreeMap<>(Map.ofEntries(
-            Map.entry("api", List.of()),
+            Map.entry("api", List.of("text")),
             Map.entry("wire", List.of("api")),
             Map.entry("tls", List.of("text")),
             Map.entry("env", List.of("api", "tls")),
@@ -178,7 +178,6 @@ class ArchitectureTest {
             Map.entry("edge.sqs", List.of("com.fasterxml.jackson.core.")),
             Map.entry("edge.sqs.action", List.of("com.fasterxml.jackson.core.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
-            Map.entry("schedule", List.of("com.cronutils.")),
             Map.entry("config", List.of("org.snakeyaml.")),
             Map.entry("observe", List.of("org.slf4j.", "io.micrometer.", "io.prometheus.metrics.model.")),
             Map.entry("lab.clock", List.of("org.snakeyaml.")),

@@ -77,6 +77,38 @@ class GroupsAndRatesIT {
     }
 
     @Test
+    void aWordThatMayBelongToAnOptionIsPushedWithAWarning() {
+        done("queue create h");
+        assertThat(DESK.inProcess()
+                        .run("queue push --ttl 9000 h label".split(" "))
+                        .err())
+                .isEmpty();
+        assertThat(DESK.inProcess()
+                        .run("queue push h --ttl 9000 -- min".split(" "))
+                        .err())
+                .isEmpty();
+        assertThat(DESK.inProcess()
+                        .run("queue push h --attr a=1 b=2".split(" "))
+                        .err())
+                .contains("repeat --attr");
+        assertThat(DESK.inProcess().run("queue push h --ttl 1h 30m".split(" ")).err())
+                .contains("such as 1h30m");
+        assertThat(DESK.inProcess().run("-e", "queue push h {\"a\":1}").err()).contains("put JSON in single quotes");
+        assertThat(DESK.inProcess().run("-e", "queue push h '{\"a\":1}'").err()).isEmpty();
+        assertThat(done("queue pop h --count 9").lines())
+                .containsExactly("label", "min", "b=2", "30m", "{a:1}", "{\"a\":1}");
+    }
+
+    @Test
+    void aTakeCountsEveryLeaseAndAListingOnlyCountedDeliveries() {
+        done("queue create counted");
+        done("queue push counted a");
+        done("queue release counted --uncounted " + lease("queue take counted --lease 1h"));
+        assertThat(done("queue take counted --lease 1h -o json")).contains("\"delivery\":2");
+        assertThat(done("queue items counted --state leased -o json")).contains("\"deliveries\":1");
+    }
+
+    @Test
     void aRateDoesNotEndAWorkerThatRunsUntilItsQueuesAreEmpty() {
 
         done("queue create idle");

@@ -6,6 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.protocol.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,6 +50,21 @@ class ScheduleCommandsIT {
                 .contains("tick failed: there is no queue with label 'ticks'");
         done("schedule remove tick");
         assertThat(DESK.inProcess().run("schedule", "remove", "tick").err()).contains("there is no schedule 'tick'");
+    }
+
+    @Test
+    void theNodeStoresWhatAProgramSendsAsTheShellDoes() throws IOException {
+        done("queue create nights");
+        try (FtqClient client =
+                FtqClient.connect(ClientOptions.of(DESK.cluster().addresses()))) {
+            client.addSchedule(new ScheduleDefinition(
+                            "night", Timetable.cron("@daily", "europe/berlin"), Label.of("nights"), Item.of("x")))
+                    .join();
+        }
+        assertThat(listed("night").get("when")).isEqualTo("0 0 * * * (Europe/Berlin)");
+        assertThat(done("schedule add night --cron @midnight --zone EUROPE/BERLIN nights x -o json"))
+                .contains("\"changed\":false");
+        done("schedule remove night");
     }
 
     @Test

@@ -1,8 +1,13 @@
 package org.ftqueue.api;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ftqueue.text.Durations;
 
 /**
  * A limit on the deliveries of a queue over all consumers. They are spread evenly over the period, apart from a {@link #burst}.
@@ -15,14 +20,12 @@ public record Rate(int count, long periodMillis) {
     public static final int MAX_COUNT = 1_000_000;
 
     private static final long SECOND = 1_000;
-    private static final long MINUTE = 60 * SECOND;
-    private static final long HOUR = 60 * MINUTE;
-    private static final long DAY = 24 * HOUR;
+    private static final long DAY = 86_400 * SECOND;
 
     /** Deliveries that were not used are kept for so long, so that a consumer may be late without lowering the rate. */
     public static final long BURST_MILLIS = 250;
 
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9}) */ *([0-9]{1,8})? *([a-z]+)");
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,6})?) */ *(.+)");
 
     /** No limit. */
     public static final Rate NONE = new Rate(0, SECOND);
@@ -42,38 +45,35 @@ public record Rate(int count, long periodMillis) {
     }
 
     /**
-     * Reads a rate such as {@code 100/s}, {@code 5/m}, {@code 1000/h}, {@code 3/d} or {@code 1/10s}; {@code none} or {@code 0} for no limit.
+     * Reads a rate such as {@code 100/s}, {@code 5/m}, {@code 1000/h}, {@code 0.5/s} or {@code 1/10s}; {@code none} or {@code 0} for no limit.
      *
      * @throws IllegalArgumentException if the text is none of these
      */
     public static Rate parse(String text) {
         String plain = text.strip().toLowerCase(Locale.ROOT);
-        if (plain.equals("none") || plain.equals("0")) {
+        if (plain.equals("none") || plain.equals("no limit") || plain.equals("0")) {
             return NONE;
         }
         Matcher form = FORM.matcher(plain);
-        long unit = form.matches() ? unitMillis(form.group(3)) : 0;
-        if (unit == 0) {
+        Optional<Duration> period = form.matches()
+                ? Durations.withUnit((Durations.isUnit(form.group(2)) ? "1" : "") + form.group(2))
+                : Optional.empty();
+        if (period.isEmpty()) {
             throw new IllegalArgumentException(
                     "a rate is a count for a period, such as 100/s, 5/m, 1000/h or 1/10s; or none");
         }
-        int count = Integer.parseInt(form.group(1));
-        if (count == 0) {
+        BigDecimal count = new BigDecimal(form.group(1));
+        if (count.signum() == 0) {
             throw new IllegalArgumentException(
                     "a rate is at least 1 in its period; to deliver nothing, pause the queue");
         }
-        return new Rate(count, unit * (form.group(2) == null ? 1 : Long.parseLong(form.group(2))));
-    }
-
-    private static long unitMillis(String unit) {
-        return switch (unit) {
-            case "ms" -> 1;
-            case "s", "sec", "second", "seconds" -> SECOND;
-            case "m", "min", "minute", "minutes" -> MINUTE;
-            case "h", "hour", "hours" -> HOUR;
-            case "d", "day" -> DAY;
-            default -> 0;
-        };
+        // A fraction becomes a whole count in several periods: 2.5/s is 5/2s.
+        BigInteger denominator = BigInteger.TEN.pow(count.scale());
+        long periods =
+                denominator.divide(denominator.gcd(count.unscaledValue())).longValue();
+        long whole = count.multiply(BigDecimal.valueOf(periods)).longValue();
+        return new Rate(
+                (int) Math.min(whole, Integer.MAX_VALUE), Math.min(period.get().toMillis(), DAY + 1) * periods);
     }
 
     /** Returns whether there is a limit. */
@@ -92,12 +92,6 @@ public record Rate(int count, long periodMillis) {
         if (!limits()) {
             return "none";
         }
-        for (String unit : new String[] {"d", "h", "m", "s"}) {
-            if (periodMillis % unitMillis(unit) == 0) {
-                long units = periodMillis / unitMillis(unit);
-                return count + "/" + (units == 1 ? "" : units) + unit;
-            }
-        }
-        return count + "/" + periodMillis + "ms";
+        return count + "/" + Durations.format(Duration.ofMillis(periodMillis)).replaceFirst("^1(?=[a-z])", "");
     }
 }

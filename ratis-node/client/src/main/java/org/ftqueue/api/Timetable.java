@@ -1,13 +1,14 @@
 package org.ftqueue.api;
 
 import java.time.Duration;
+import org.ftqueue.text.Durations;
 
 /** Says when a schedule is due. Only the form is checked here; a node checks an expression and its zone. */
 public sealed interface Timetable {
 
     /** Returns the times that a cron expression names in a time zone, such as {@code 0 9 * * MON-FRI} in {@code Europe/Berlin}. */
     static Timetable cron(String expression, String zone) {
-        return new Cron(expression, zone);
+        return new Cron(expression.replace('\t', ' '), zone);
     }
 
     /** Returns the multiples of an interval since 1970-01-01T00:00Z. */
@@ -62,13 +63,7 @@ public sealed interface Timetable {
         /** Returns {@code every 5m}, with the largest unit that gives a whole number. */
         @Override
         public String toString() {
-            long[] units = {86_400_000, 3_600_000, 60_000, 1_000};
-            for (int i = 0; i < units.length; i++) {
-                if (millis % units[i] == 0) {
-                    return "every " + millis / units[i] + "dhms".charAt(i);
-                }
-            }
-            return "every " + millis + "ms";
+            return "every " + Durations.format(Duration.ofMillis(millis));
         }
     }
 }

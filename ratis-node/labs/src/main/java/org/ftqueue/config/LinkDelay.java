@@ -1,8 +1,7 @@
 package org.ftqueue.config;
 
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.ftqueue.text.Durations;
 
 /**
  * How long messages of one link are held back: each for a time between two bounds, drawn anew.
@@ -15,7 +14,6 @@ public record LinkDelay(Duration min, Duration max) {
     public static final LinkDelay NONE = new LinkDelay(Duration.ZERO, Duration.ZERO);
 
     private static final int MILLIS_PER_SECOND = 1_000;
-    private static final Pattern RANGE = Pattern.compile("([0-9.]+)(ms|s)(?:\\.\\.([0-9.]+)(ms|s))?");
 
     public LinkDelay {
         if (min.isNegative() || max.compareTo(min) < 0 || max.compareTo(LONGEST) > 0) {
@@ -30,21 +28,15 @@ public record LinkDelay(Duration min, Duration max) {
      * @throws IllegalArgumentException with a line that says what would be right
      */
     public static LinkDelay parse(String text) {
-        Matcher range = RANGE.matcher(text);
-        if (range.matches()) {
-            try {
-                Duration min = duration(range.group(1), range.group(2));
-                return new LinkDelay(min, range.group(3) == null ? min : duration(range.group(3), range.group(4)));
-            } catch (NumberFormatException notANumber) {
-                // falls through to the one message for every wrong form
-            }
-        }
-        throw new IllegalArgumentException("'" + text + "' is not a delay; one looks like 250ms, 5s or 1s..5s");
+        String[] bounds = text.split("\\.\\.", 2);
+        return new LinkDelay(bound(bounds[0], text), bound(bounds[bounds.length - 1], text));
     }
 
-    private static Duration duration(String number, String unit) {
-        double value = Double.parseDouble(number);
-        return Duration.ofMillis(Math.round("s".equals(unit) ? value * MILLIS_PER_SECOND : value));
+    private static Duration bound(String bound, String whole) {
+        return Durations.withUnit(bound)
+                .map(Durations::rounded)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + whole + "' is not a delay; one looks like 250ms, 5s or 1s..5s"));
     }
 
     /** What {@link #parse} reads. */

@@ -131,7 +131,7 @@ class CausalConfigFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "5m", "-1s", "s", "1..5s", "..", "1.2.3s", "1s..", "NaNs", "9999999999999s"})
+    @ValueSource(strings = {"", "5", "5q", "-1s", "s", "1..5s", "..", "1.2.3s", "1s..", "NaNs", "9999999999999s"})
     void whatIsNoDelayIsRefused(String text) {
         assertThatThrownBy(() -> LinkDelay.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -98,7 +98,7 @@ class PaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "100", "-1/s", "1/week", "1/2d", "2000000/s", "1/0s", "1.5/s"})
+    @ValueSource(strings = {"", "100", "-1/s", "1/week", "1/2d", "2000000/s", "1/0s", "1,5/s", "0.5/d", "5/10"})
     void aWrongRateGetsAnExample(String text) {
         assertThatThrownBy(() -> Rate.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -172,7 +172,7 @@ public final class FtqRoot implements Callable<Integer>, ShellCommand.Root {
                 .setParameterExceptionHandler((thrown, words) -> notUnderstood(thrown, arguments, report))
                 .setExecutionStrategy(parsed -> unknownCommand(parsed)
                         .map(thrown -> notUnderstood(thrown, arguments, report))
-                        .or(() -> report.unknownOption(parsed))
+                        .or(() -> report.misreadWord(parsed))
                         .orElseGet(() -> run(parsed, arguments, report)))
                 .execute(arguments.toArray(String[]::new));
     }

@@ -2,7 +2,6 @@ package org.ftqueue.shell.command;
 
 import java.time.Duration;
 import java.util.List;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -10,6 +9,7 @@ import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Invocation.InputUse;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.repl.LineRunner;
+import org.ftqueue.text.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

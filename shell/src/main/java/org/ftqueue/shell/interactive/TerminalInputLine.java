@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.InputLine;
+import org.ftqueue.shell.render.Visible;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.Candidate;
 import org.jline.reader.CompletingParsedLine;
@@ -61,7 +62,7 @@ final class TerminalInputLine implements InputLine {
     }
 
     private static Candidate candidate(String beginning) {
-        return new Candidate(beginning, beginning.strip(), null, null, null, null, false);
+        return new Candidate(beginning, Visible.line(beginning.strip()), null, null, null, null, false);
     }
 
     /**

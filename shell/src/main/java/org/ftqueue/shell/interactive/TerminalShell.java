@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ftqueue.shell.environment.ClusterChoice;
 import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.render.Visible;
 import org.ftqueue.shell.repl.LineRunner;
 import org.ftqueue.shell.repl.LineSource;
 import org.ftqueue.shell.repl.PromptLoop;
@@ -200,11 +201,11 @@ public final class TerminalShell {
         // With notes each word takes a line, and JLine asks before it lists more than the screen holds.
         boolean notesFit = suggestions.size() < terminal.getHeight() - 1;
         for (Suggestion suggestion : suggestions) {
-            String note = suggestion.note().isEmpty() || !notesFit ? null : suggestion.note();
+            String note = suggestion.note().isEmpty() || !notesFit ? null : Visible.line(suggestion.note());
             String word = suggestion.word();
             candidates.add(new Candidate(
                     word,
-                    word,
+                    Visible.line(word),
                     null,
                     note,
                     null,

@@ -77,8 +77,11 @@ public final class FailureReport {
         CommandLine command = thrown.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         Optional<String> option = DashedWords.unknownOption(command, words);
+        Optional<String> split = firstError(SplitValue.candidates(command, words));
         if (option.isPresent()) {
             report(unknownOption(command, option.get()));
+        } else if (split.isPresent() && thrown instanceof UnmatchedArgumentException) {
+            report(split.get());
         } else if (thrown instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             report(unmatched(unmatched, command, name));
@@ -88,8 +91,8 @@ public final class FailureReport {
         return ExitCode.USAGE.code();
     }
 
-    /** The exit code, if a word that was understood as a label or an item looks like a mistyped option. */
-    public Optional<Integer> unknownOption(ParseResult parsed) {
+    /** The exit code, if a word that was understood as a label or an item looks like a mistyped option or a unit. */
+    public Optional<Integer> misreadWord(ParseResult parsed) {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
             last = last.subcommand();
@@ -98,10 +101,23 @@ public final class FailureReport {
         if (command.isUsageHelpRequested()) {
             return Optional.empty();
         }
-        return DashedWords.unknownOption(command, words).map(option -> {
-            report(unknownOption(command, option));
-            return ExitCode.USAGE.code();
-        });
+        ParseResult own = last;
+        List<SplitValue> splits = SplitValue.candidates(command, words).stream()
+                .filter(split -> !split.precedesLabel(own))
+                .toList();
+        Optional<String> error = DashedWords.unknownOption(command, words)
+                .map(option -> unknownOption(command, option))
+                .or(() -> firstError(splits));
+        if (error.isPresent()) {
+            report(error.get());
+            return Optional.of(ExitCode.USAGE.code());
+        }
+        splits.forEach(split -> split.warning().ifPresent(line -> errors.remark("ftq: " + Secrets.hide(line))));
+        return Optional.empty();
+    }
+
+    private static Optional<String> firstError(List<SplitValue> splits) {
+        return splits.stream().flatMap(split -> split.error().stream()).findFirst();
     }
 
     private static String unknownOption(CommandLine command, String option) {

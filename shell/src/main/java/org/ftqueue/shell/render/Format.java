@@ -28,7 +28,7 @@ public enum Format {
     public void render(Result result, OptionalInt columns, PrintStream out) {
         switch (this) {
             case TABLE -> TableRenderer.render(result, columns, out);
-            case PLAIN -> PlainRenderer.render(result, out);
+            case PLAIN -> PlainRenderer.render(result, columns.isPresent(), out);
             case JSON -> JsonRenderer.render(result, out);
             case CSV -> CsvRenderer.render(result, columns.isPresent(), out);
         }

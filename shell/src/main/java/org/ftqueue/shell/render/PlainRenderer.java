@@ -9,7 +9,8 @@ final class PlainRenderer {
 
     private PlainRenderer() {}
 
-    static void render(Result result, PrintStream out) {
+    /** @param terminal whether the output is one; it then gets no character that it would obey */
+    static void render(Result result, boolean terminal, PrintStream out) {
         int[] shown = IntStream.range(0, result.columns().size())
                 .filter(i -> result.columns().get(i).inPlain())
                 .toArray();
@@ -17,7 +18,9 @@ final class PlainRenderer {
             return;
         }
         for (List<Cell> row : result.rows()) {
-            if (shown.length == 1) {
+            if (shown.length == 1 && terminal) {
+                out.print(Visible.lines(row.get(shown[0]).display()));
+            } else if (shown.length == 1) {
                 bare(row.get(shown[0]), out);
             } else {
                 for (int i = 0; i < shown.length; i++) {

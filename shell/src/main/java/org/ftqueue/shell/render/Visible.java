@@ -2,10 +2,14 @@ package org.ftqueue.shell.render;
 
 import java.util.Locale;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ftqueue.text.HiddenCharacters;
 
 /** Text of others on a terminal: what it would obey, or show nothing of, stands there as {@code \n} or {@code \u001b}. */
 public final class Visible {
+
+    private static final Pattern WITHIN_LINE = Pattern.compile("[^\\n\\t]+");
 
     private Visible() {}
 
@@ -20,6 +24,13 @@ public final class Visible {
      */
     public static String line(String sentence) {
         return escaped(sentence, c -> c != ' ' && Character.isSpaceChar(c));
+    }
+
+    /** Text that keeps its line feeds, tabs and backslashes. */
+    static String lines(String text) {
+        return WITHIN_LINE
+                .matcher(text)
+                .replaceAll(part -> Matcher.quoteReplacement(escaped(part.group(), c -> false)));
     }
 
     /** Most texts, of which a list may have hundreds of thousands. */

@@ -86,6 +86,7 @@ public final class BatchReader {
             if (statement.leaves()) {
                 return false;
             }
+            statement.warning().ifPresent(errors::remark);
             int code = runner.run(statement.words());
             boolean failed = code != 0 && !statement.ignoreFailure();
             firstFailure = failed && firstFailure == 0 ? code : firstFailure;

@@ -2,6 +2,7 @@ package org.ftqueue.shell.repl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Splits a line into statements and words. {@code ;} and a line feed separate statements, {@code #} at the start of a
@@ -19,6 +20,7 @@ public final class LineParser {
     private StringBuilder word;
     private int at;
     private int wordStart;
+    private Optional<String> warning = Optional.empty();
 
     private LineParser(String line) {
         this.line = line;
@@ -98,6 +100,10 @@ public final class LineParser {
 
     private void quoted(char quote) throws LineSyntaxException {
         int column = at;
+        if (quote == '"' && followsBracket()) {
+            warning = Optional.of("ftq: the \" in column " + column
+                    + " is removed, as in a shell; put JSON in single quotes: '{\"a\": 1}'");
+        }
         StringBuilder text = word();
         while (at < line.length()) {
             char c = line.charAt(at++);
@@ -114,6 +120,14 @@ public final class LineParser {
             }
         }
         throw LineSyntaxException.unfinished("the " + quote + " in column " + column + " is not closed");
+    }
+
+    private boolean followsBracket() {
+        int before = at - 2;
+        while (before >= 0 && line.charAt(before) == ' ') {
+            before--;
+        }
+        return before >= 0 && "{[".indexOf(line.charAt(before)) >= 0;
     }
 
     private char escaped() throws LineSyntaxException {
@@ -162,7 +176,8 @@ public final class LineParser {
         if (words.size() > 1 && words.get(0).equals("ftq")) {
             words.remove(0);
         }
-        statements.add(new Statement(words, ignoreFailure));
+        statements.add(new Statement(words, ignoreFailure, warning));
+        warning = Optional.empty();
         words = new ArrayList<>();
     }
 }

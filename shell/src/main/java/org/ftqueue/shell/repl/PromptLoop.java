@@ -68,6 +68,7 @@ public final class PromptLoop {
             if (statement.leaves()) {
                 return false;
             }
+            statement.warning().ifPresent(errors::remark);
             int code = runner.run(statement.words());
             // Who presses Ctrl-C means all that is left of the line.
             if (code == ExitCode.INTERRUPTED.code() || code != 0 && !statement.ignoreFailure()) {

@@ -1,14 +1,20 @@
 package org.ftqueue.shell.repl;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One command of a script.
  *
  * @param words         its arguments, at least one
  * @param ignoreFailure it was written with a {@code -} in front
+ * @param warning       to print before it runs
  */
-public record Statement(List<String> words, boolean ignoreFailure) {
+public record Statement(List<String> words, boolean ignoreFailure, Optional<String> warning) {
+    /** A statement without a warning. */
+    public Statement(List<String> words, boolean ignoreFailure) {
+        this(words, ignoreFailure, Optional.empty());
+    }
 
     public Statement {
         words = List.copyOf(words);

@@ -20,6 +20,7 @@ import org.ftqueue.shell.environment.ClusterView.Availability;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.TestEnvironment;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.AfterEach;
@@ -170,6 +171,19 @@ class TerminalShellTest {
     void tabCompletesTheOnlyPossibility() throws Exception {
         type("queue lis\t\r");
         assertThat(ran.take()).containsExactly("queue", "list");
+    }
+
+    @Test
+    void tabShowsEscapesInsteadOfSendingThem() throws Exception {
+        terminal.setSize(new Size(200, 40));
+        Files.createFile(state.resolve("xa\033[45mred"));
+        Files.createFile(state.resolve("xb"));
+        type("queue push q --file " + state + "/x\ta\t\r");
+
+        assertThat(ran.take()).last().isEqualTo(state + "/xa\033[45mred");
+        assertThat(screen.toString(StandardCharsets.UTF_8))
+                .contains("\\u001b[45mred")
+                .doesNotContain("\033[45m");
     }
 
     @Test

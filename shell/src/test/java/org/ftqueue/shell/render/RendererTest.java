@@ -43,6 +43,15 @@ class RendererTest {
             Field.onlyData("silent", new Cell.Names(List.of("n1", "n2"))));
 
     @Test
+    void plainIsEscapedOnlyOnATerminal() {
+        String item = "\033[2J\u009b\r\\a\tb\nc";
+        Result result = Result.one(Field.everywhere("item", item.getBytes(StandardCharsets.UTF_8)));
+        assertThat(Rendered.printed(Format.PLAIN, OptionalInt.of(80), result))
+                .isEqualTo("\\u001b[2J\\u009b\\r\\a\tb\nc\n");
+        assertThat(Rendered.printed(Format.PLAIN, result)).isEqualTo(item + "\n");
+    }
+
+    @Test
     void aSpanOfTimeHasItsUnitInATableAndIsANumberElsewhere() {
         Result oldest = Result.one(Field.everywhere("oldestMillis", new Cell.Millis(598_565)));
         assertThat(printed(Format.TABLE, oldest)).isEqualTo("9 min\n");

@@ -7,6 +7,7 @@ import org.ftqueue.api.AccessCommand;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
@@ -39,6 +40,7 @@ final class AccessKeyCommand extends ShellCommand {
 
     @Option(
             names = "--days",
+            converter = InUnit.Days.class,
             paramLabel = "N",
             description = "Validity of the key in days (default: until it is revoked).")
     private Integer days;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.CommandGroup;
+import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
@@ -75,6 +76,7 @@ public final class BenchCommands extends CommandGroup {
 
         @Option(
                 names = "--seconds",
+                converter = InUnit.Seconds.class,
                 paramLabel = "N",
                 defaultValue = "10",
                 description = "Measurement time in seconds (default: 10).")
@@ -82,6 +84,7 @@ public final class BenchCommands extends CommandGroup {
 
         @Option(
                 names = "--warmup",
+                converter = InUnit.Seconds.class,
                 paramLabel = "N",
                 defaultValue = "3",
                 description = "Warm-up time in seconds (default: 3).")
@@ -97,6 +100,7 @@ public final class BenchCommands extends CommandGroup {
 
         @Option(
                 names = "--size",
+                converter = InUnit.Bytes.class,
                 paramLabel = "BYTES",
                 defaultValue = "16",
                 description = "Item size in bytes (default: 16).")

@@ -10,6 +10,7 @@ import org.ftqueue.shell.bench.multicast.MulticastRun;
 import org.ftqueue.shell.command.sequencer.FaultOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -70,6 +71,7 @@ final class BenchSequencer extends ShellCommand {
 
     @Option(
             names = "--datagram",
+            converter = InUnit.Bytes.class,
             paramLabel = "BYTES",
             defaultValue = "60000",
             description = "Maximum datagram size in bytes, 512 to 60000 (default: 60000).")
@@ -82,6 +84,7 @@ final class BenchSequencer extends ShellCommand {
 
     @Option(
             names = "--size",
+            converter = InUnit.Bytes.class,
             paramLabel = "BYTES",
             defaultValue = "32",
             description = "Message size in bytes (default: 32).")
@@ -89,6 +92,7 @@ final class BenchSequencer extends ShellCommand {
 
     @Option(
             names = "--warmup",
+            converter = InUnit.Seconds.class,
             paramLabel = "N",
             defaultValue = "3",
             description = "Warm-up time in seconds, before measuring latency and again before measuring throughput "
@@ -97,6 +101,7 @@ final class BenchSequencer extends ShellCommand {
 
     @Option(
             names = "--low",
+            converter = InUnit.Seconds.class,
             paramLabel = "N",
             defaultValue = "3",
             description = "Seconds to measure latency at a low message rate (default: 3).")
@@ -104,6 +109,7 @@ final class BenchSequencer extends ShellCommand {
 
     @Option(
             names = "--seconds",
+            converter = InUnit.Seconds.class,
             paramLabel = "N",
             defaultValue = "5",
             description = "Seconds to measure throughput (default: 5).")

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import picocli.CommandLine.Command;
@@ -37,6 +38,7 @@ final class BenchWire extends ShellCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "SECONDS",
+            converter = InUnit.Seconds.class,
             defaultValue = "5",
             description = "Duration of each measurement in seconds (default: 5).")
     private int seconds;

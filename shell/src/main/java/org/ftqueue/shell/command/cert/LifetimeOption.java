@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.ftqueue.certificate.Validity;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.InUnit;
 import picocli.CommandLine.Option;
 
 /** How long a certificate is good. */
@@ -14,6 +15,7 @@ final class LifetimeOption {
 
     @Option(
             names = "--days",
+            converter = InUnit.Days.class,
             paramLabel = "N",
             description = "Validity in days (default: 3650 for a CA, 365 for other certificates).")
     private Integer days;

@@ -18,6 +18,7 @@ import org.ftqueue.lab.clock.log.SweepCsv;
 import org.ftqueue.lab.clock.report.Reports;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.InUnit;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -99,6 +100,7 @@ final class ClockSweep extends ShellCommand {
 
     @Option(
             names = "--seconds",
+            converter = InUnit.Seconds.class,
             paramLabel = "N",
             defaultValue = "600",
             description = "Duration of each run in seconds, at least 4 (default: 600).")

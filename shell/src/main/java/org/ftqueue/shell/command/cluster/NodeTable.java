@@ -12,7 +12,6 @@ import org.ftqueue.api.NodeStatus;
 import org.ftqueue.env.LinkFault;
 import org.ftqueue.shell.environment.ClusterView;
 import org.ftqueue.shell.environment.ClusterView.Member;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.local.LocalCluster;
 import org.ftqueue.shell.local.LocalLinks;
 import org.ftqueue.shell.local.LocalProcess;
@@ -21,6 +20,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.text.Durations;
 
 /** The table of nodes that several commands print. A node that does not answer is a row like the others. */
 public final class NodeTable {

@@ -6,7 +6,6 @@ import java.util.Map;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
@@ -14,6 +13,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.text.Durations;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Sends the releases or rejections of one command, and says what became of their items. For one thread. */

@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command.queue;
 
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.text.Unit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -15,9 +16,39 @@ abstract class NumberOrNone implements ITypeConverter<Long> {
     @Override
     public final Long convert(String text) {
         try {
-            return text.equalsIgnoreCase("none") ? none : Long.parseLong(text);
+            return text.equalsIgnoreCase("none") || text.equalsIgnoreCase("no limit") ? none : number(text);
         } catch (NumberFormatException e) {
             throw new TypeConversionException("'" + text + "' is not a whole number or 'none'");
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage() + "; 'none' lifts the limit");
+        }
+    }
+
+    long number(String text) {
+        return Long.parseLong(text);
+    }
+
+    /** As {@link OfCluster}, with units of size. */
+    static final class BytesOfCluster extends NumberOrNone {
+        BytesOfCluster() {
+            super(QueueLimits.NONE);
+        }
+
+        @Override
+        long number(String text) {
+            return Unit.BYTES.parse(text);
+        }
+    }
+
+    /** As {@link OfQueue}, with units of size. */
+    static final class BytesOfQueue extends NumberOrNone {
+        BytesOfQueue() {
+            super(0);
+        }
+
+        @Override
+        long number(String text) {
+            return Unit.BYTES.parse(text);
         }
     }
 

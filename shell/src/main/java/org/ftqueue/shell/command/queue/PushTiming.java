@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.text.Durations;
 import picocli.CommandLine.Option;
 
 /** When pushed items are ready, in which order, and when they expire; and whether they are pushed at all if they were before. */

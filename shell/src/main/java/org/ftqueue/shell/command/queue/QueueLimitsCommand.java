@@ -39,9 +39,9 @@ final class QueueLimitsCommand extends ShellCommand {
 
     @Option(
             names = "--max-bytes",
-            paramLabel = "N",
-            converter = NumberOrNone.OfCluster.class,
-            description = "Maximum bytes of items per queue, or none.")
+            paramLabel = "SIZE",
+            converter = NumberOrNone.BytesOfCluster.class,
+            description = "Maximum bytes of items per queue, such as 10GiB, or none.")
     private Long maxBytes;
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
-import org.ftqueue.shell.environment.Durations;
+import org.ftqueue.text.Durations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -41,7 +41,10 @@ final class QueueRelease extends LeaseCommand {
             description = "Why the work failed, for 'ftq queue items'; truncated to 1,024 bytes. Needs level 3.")
     private String reason = "";
 
-    @Option(names = "--uncounted", description = "Do not count this delivery: the items were not tried. Needs level 3.")
+    @Option(
+            names = "--uncounted",
+            description = "Do not count this delivery towards the delivery limit: the items were not tried. The "
+                    + "'delivery' of the next take still rises. Needs level 3.")
     private boolean uncounted;
 
     QueueRelease() {

@@ -82,8 +82,8 @@ final class QueueSet extends ShellCommand implements DashedWords {
 
     @Option(
             names = "--max-bytes",
-            paramLabel = "N",
-            converter = NumberOrNone.OfQueue.class,
+            paramLabel = "SIZE",
+            converter = NumberOrNone.BytesOfQueue.class,
             description = "Reject pushes beyond this many bytes of bodies and attributes. With 0 or none, only the "
                     + "cluster's limit applies.")
     private @Nullable Long maxBytes;

@@ -32,6 +32,8 @@ import picocli.CommandLine.Option;
             "Exit code 3 if no item is available.",
             "A take gets at most one item of each group.",
             "Plain output has three columns, separated by tabs: lease, delivery, item.",
+            "'delivery' counts every lease of the item, also those that ended with 'release --uncounted'.",
+            "The delivery limit, 'ftq queue items' and FTQ_DELIVERY of 'ftq work' leave those out.",
             "Needs a cluster at level 2 ('ftq cluster upgrade'); ids, attributes and the holder need level 3."
         },
         footer = {

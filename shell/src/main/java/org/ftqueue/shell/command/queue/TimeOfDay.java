@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ftqueue.schedule.Zones;
 import org.ftqueue.shell.render.Fitting;
 
 /** Parses a time of day as people and programs spell it. It must name one instant, whatever the zone of this machine is. */
@@ -70,7 +71,7 @@ final class TimeOfDay {
             throw new IllegalArgumentException("'" + text + "' has no time zone; add an offset, Z for UTC, or a zone: "
                     + local + "+01:00, " + local + "Z or '" + local + "[Europe/Berlin]'");
         }
-        return inZone(local, offset, zone(name), text);
+        return inZone(local, offset, Zones.parse(name), text);
     }
 
     private static Instant inZone(LocalDateTime local, Optional<ZoneOffset> offset, ZoneId zone, String text) {
@@ -94,16 +95,6 @@ final class TimeOfDay {
     private static ZoneOffset offset(String text) {
         // Java wants two digits for the hours if minutes follow.
         return ZoneOffset.of(text.replaceFirst("^([-+])([0-9]:?[0-9]{2})$", "$10$2"));
-    }
-
-    /** Abbreviations are refused: IST names three zones, and Java's CET has summer time. */
-    private static ZoneId zone(String name) {
-        return ZoneId.getAvailableZoneIds().stream()
-                .filter(id -> (id.contains("/") || id.equals("UTC")) && id.equalsIgnoreCase(name))
-                .findFirst()
-                .map(ZoneId::of)
-                .orElseThrow(() -> new IllegalArgumentException("'" + name
-                        + "' is not the name of a time zone; use one like Europe/Berlin, or an offset like +01:00"));
     }
 
     private static int number(Matcher parts, String group) {

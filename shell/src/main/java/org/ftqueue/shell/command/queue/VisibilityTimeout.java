@@ -11,13 +11,13 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.SqsAttribute;
 import org.ftqueue.api.SqsCommands;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.text.Durations;
 import org.ftqueue.wire.queue.SqsOps;
 
 /**

@@ -1,7 +1,6 @@
 package org.ftqueue.shell.command.schedule;
 
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.Iterator;
 import java.util.Objects;
 import org.ftqueue.api.Item;
@@ -11,6 +10,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.schedule.DueTimes;
+import org.ftqueue.schedule.Zones;
 import org.ftqueue.shell.command.queue.LevelThree;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -51,13 +51,13 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Option(
             names = "--cron",
             paramLabel = "EXPRESSION",
-            description = "Minute, hour, day, month and weekday, in quotes, as in a crontab.")
+            description = "Minute, hour, day, month and weekday, in quotes, as in a crontab; or @daily and the like.")
     private @Nullable String cron;
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            completionCandidates = Zones.class,
+            completionCandidates = ZoneNames.class,
             description = "Time zone of --cron, such as Europe/Berlin (default: UTC).")
     private @Nullable String zone;
 
@@ -71,19 +71,16 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     private boolean replace;
 
     /** The names of time zones, for completion. */
-    static final class Zones implements Iterable<String> {
+    static final class ZoneNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return ZoneId.getAvailableZoneIds().stream()
-                    .filter(id -> id.contains("/") || id.equals("UTC"))
-                    .sorted()
-                    .iterator();
+            return Zones.names().iterator();
         }
     }
 
     @Override
     protected ExitCode run(Invocation shell) {
-        Timetable timetable = Invocation.checked(this::timetable);
+        Timetable timetable = Invocation.checked(() -> DueTimes.portable(timetable()));
         DueTimes times = Invocation.checked(() -> DueTimes.of(timetable));
         AddSchedule add = Invocation.checked(() ->
                 new AddSchedule(new ScheduleDefinition(name, timetable, Label.of(label), Item.of(item)), replace));
@@ -97,6 +94,11 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
                             "schedule '" + name + "' exists with other times, another queue or another item; add"
                                     + " --replace, or choose another name (" + Reason.SCHEDULE_EXISTS + ")")
                     : failure;
+        }
+        if (timetable instanceof Timetable.Cron stored
+                && !stored.expression().equals(cron)
+                && shell.output().forPeople()) {
+            shell.output().remark("the expression is stored as '" + stored.expression() + "'");
         }
         boolean changed = done.number() > 0;
         if (!changed) {

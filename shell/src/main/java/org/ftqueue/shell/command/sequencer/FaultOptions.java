@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.text.Unit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -82,19 +83,21 @@ public final class FaultOptions {
 
     /** A range of milliseconds. */
     static final class DelayMillis implements ITypeConverter<DelayMillis.Range> {
-        private static final Pattern FORM = Pattern.compile("([0-9]{1,6})(?:ms)?(?:\\.\\.([0-9]{1,6})(?:ms)?)?");
 
         record Range(int min, int max) {}
 
         @Override
         public Range convert(String text) {
-            Matcher form = FORM.matcher(text);
-            if (!form.matches()) {
+            String[] bounds = text.split("\\.\\.", 2);
+            Range range;
+            try {
+                range = new Range(
+                        Math.toIntExact(Unit.MILLISECONDS.parse(bounds[0])),
+                        Math.toIntExact(Unit.MILLISECONDS.parse(bounds[bounds.length - 1])));
+            } catch (IllegalArgumentException | ArithmeticException wrong) {
                 throw new TypeConversionException(
                         "'" + text + "' is not a range of milliseconds; one looks like 5..20");
             }
-            int min = Integer.parseInt(form.group(1));
-            Range range = new Range(min, form.group(2) == null ? min : Integer.parseInt(form.group(2)));
             try {
                 new DatagramFaults(0, 0, 0, range.min, range.max, DatagramFaults.Direction.BOTH, 0);
             } catch (IllegalArgumentException e) {

@@ -3,12 +3,14 @@ package org.ftqueue.shell.command.sequencer;
 import java.util.Optional;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.InUnit;
 import picocli.CommandLine.Option;
 
 /** What all members of a group must have alike, besides who they are. */
 final class GroupShape {
     @Option(
             names = "--datagram",
+            converter = InUnit.Bytes.class,
             paramLabel = "BYTES",
             description = "Maximum datagram size in bytes, 512 to 60000 (default: 1400). Larger datagrams are faster on"
                     + " loopback.")

@@ -19,7 +19,6 @@ import org.ftqueue.client.Worker;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -28,6 +27,7 @@ import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.text.Durations;
 import org.ftqueue.text.ShellWord;
 import org.ftqueue.tls.Tls;
 import picocli.CommandLine.Command;
@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
             "Ctrl-C lets running programs finish; a second one ends them and gives their items back. What a",
             "program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
             "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP if the item has a group, and FTQ_ATTR_NAME for each attribute.",
+            "FTQ_DELIVERY counts from 1 and, unlike 'ftq queue take', leaves out uncounted deliveries.",
             "",
             "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
             "7 if the program cannot be run."

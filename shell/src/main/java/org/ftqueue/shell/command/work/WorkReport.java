@@ -13,12 +13,12 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.WorkItem;
 import org.ftqueue.client.WorkListener;
-import org.ftqueue.shell.environment.Durations;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.text.Durations;
 
 /**
  * What is told while programs run. People see what they print, what failed, and on a terminal a line that says how it goes; a

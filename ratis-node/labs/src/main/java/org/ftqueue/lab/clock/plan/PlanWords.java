@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.lab.clock.Choices;
 import org.ftqueue.lab.clock.Die;
 import org.ftqueue.lab.clock.MachineNames;
 import org.ftqueue.lab.clock.RunSettings;
+import org.ftqueue.text.Unit;
 
 /** What was said of a run, in words not yet understood. What was not said is as shipped. */
 public final class PlanWords {
@@ -197,16 +199,23 @@ public final class PlanWords {
 
     private OptionalLong number(PlanKey key, long least, long most) {
         Word word = words.get(key);
-        return word == null ? OptionalLong.empty() : OptionalLong.of(number(word, least, most));
+        ToLongFunction<String> parse = key == PlanKey.SECONDS
+                ? Unit.SECONDS::parse
+                : key == PlanKey.NETWORK_MICROS ? Unit.MICROSECONDS::parse : Long::parseLong;
+        return word == null ? OptionalLong.empty() : OptionalLong.of(number(word, least, most, parse));
     }
 
     private static long number(Word word, long least, long most) {
+        return number(word, least, most, Long::parseLong);
+    }
+
+    private static long number(Word word, long least, long most, ToLongFunction<String> parse) {
         try {
-            long value = Long.parseLong(word.text);
+            long value = parse.applyAsLong(word.text);
             if (value >= least && value <= most) {
                 return value;
             }
-        } catch (NumberFormatException none) {
+        } catch (IllegalArgumentException none) {
             // Told as any other value that is not wanted.
         }
         throw new IllegalArgumentException("%s is %s, not '%s'"
