@@ -81,7 +81,9 @@ public final class TerminalShell {
         built.setHistory(new KeptHistory());
         // ! and % are ordinary characters of items.
         built.option(Option.DISABLE_EVENT_EXPANSION, true);
-        built.option(Option.DISABLE_HIGHLIGHTER, true);
+        built.setHighlighter(new MaskedControls());
+        // JLine would draw longer lines without it.
+        built.setVariable(LineReader.FEATURES_MAX_BUFFER_SIZE, Integer.MAX_VALUE);
         built.setVariable(LineReader.SECONDARY_PROMPT_PATTERN, "  > ");
         // What does not begin as it was typed is no completion, only a guess.
         built.setVariable(LineReader.ERRORS, 0);

@@ -105,7 +105,7 @@ class BadInputTest {
             2 | 'ftq queue' has no command 'x' | help queue x
             2 | --clients is 1 to 10000, not 0 | bench queue --clients 0 --connect h:1
             2 | --interval 50ms is too short; 100ms | top --interval 50ms --connect h:1
-            2 | --interval 2h is too long; 1h | top --interval 2h --connect h:1
+            2 | --interval 120m is too long; 1h | top --interval 2h --connect h:1
             2 | 'fast' is not a duration; one looks like | top --interval fast
             2 | --count 0: at least one sample | top --count 0 --connect h:1
             2 | 'many' is not an int | top --count many
@@ -128,15 +128,15 @@ class BadInputTest {
             2 | 'one' is not an int | qPush one 2
             2 | 'x' is not a size; one looks like 4096, 64KiB or 10MB | queue limits --max-bytes x
             2 | write --delay 10min or --delay '10 min', or --delay 10s if | queue push q job --delay 10 min
-            2 | write --ttl 2h or --ttl '2 h'              | queue push q --ttl=2 h job
-            2 | write --for 24hours                        | queue push --id 1 --key k --for 24 hours job
-            2 | write --lease 5m                           | queue take q --lease 5 m
-            2 | write --every 5min                         | schedule add s q --every 5 min
-            2 | write --max-bytes 10MB                     | queue set q --max-bytes 10 MB
-            2 | write --seconds 2min                       | bench queue --seconds 2 min
-            2 | write --backoff 1..10min                   | work q --backoff 1..10 min -- true
-            2 | --size is 0 to 1048576, not 2097152        | bench queue --size 2MiB
-            2 | '36h' is not a whole number of days        | cert init --cluster x --days 36h --dir /nowhere
+            2 | write --ttl 2h or --ttl '2 h' | queue push q --ttl=2 h job
+            2 | write --for 24hours | queue push --id 1 --key k --for 24 hours job
+            2 | write --lease 5m | queue take q --lease 5 m
+            2 | write --every 5min | schedule add s q --every 5 min
+            2 | write --max-bytes 10MB | queue set q --max-bytes 10 MB
+            2 | write --seconds 2min | bench queue --seconds 2 min
+            2 | write --backoff 1..10min | work q --backoff 1..10 min -- true
+            2 | --size is 0 to 1048576, not 2097152 | bench queue --size 2MiB
+            2 | '36h' is not a whole number of days | cert init --cluster x --days 36h --dir /nowhere
             2 | a label has 1 to 255 bytes of UTF-8, this one has 0 | queue create ''
             2 | '99999999999h' is not a duration | queue pop q --wait 99999999999h
             2 | '-1s' is not a duration; one looks like | queue pop q --wait=-1s
