@@ -116,6 +116,9 @@ class ConsoleIT {
     @Test
     void theLimitsOfAQueueAndTheGroupOfAnItemAreShown() throws Exception {
         QueueRef events = create("events");
+        client.configure(new QueueCommand.Configure(
+                        events, Optional.empty(), Optional.of(true), OptionalLong.empty(), OptionalLong.of(3 << 19)))
+                .join();
         client.configure(QueueCommand.Configure.pace(events, Rate.perSecond(100), 20))
                 .join();
         List<ItemId> ids = push(events, PushOptions.NONE.inGroup(Label.of("<b>ann</b>")), mails(1));
@@ -123,7 +126,8 @@ class ConsoleIT {
 
         page.click("events");
         page.await("#figures dd", "100/s");
-        assertThat(page.texts("#figures dt")).contains("Rate limit", "Max leased");
+        assertThat(page.texts("#figures dt")).contains("Rate limit", "Max leased", "Max bytes", "Drop expired");
+        assertThat(page.texts("#figures dd")).contains("1.5 MiB", "yes");
         page.click("Ready");
         page.click(ids.get(0).toString());
         page.await("#item-record", "<b>ann</b>");

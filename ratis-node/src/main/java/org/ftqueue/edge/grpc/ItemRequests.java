@@ -3,8 +3,6 @@ package org.ftqueue.edge.grpc;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
@@ -17,7 +15,6 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.Rate;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ForgetKeyRequest;
 import org.ftqueue.grpc.v1.GiveBackRequest;
@@ -26,6 +23,7 @@ import org.ftqueue.grpc.v1.ListItemsRequest;
 import org.ftqueue.grpc.v1.PauseRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
 import org.ftqueue.grpc.v1.TakeItemsRequest;
+import org.ftqueue.wire.queue.SettingTable;
 
 /** Converts the requests of {@link WorkService} that need level 3 to commands and queries. Throws as {@link Requests} does. */
 final class ItemRequests {
@@ -102,20 +100,10 @@ final class ItemRequests {
     }
 
     static QueueCommand configure(ConfigureQueueRequest request) {
-        return new QueueCommand.Configure(
+        return SettingTable.change(
                 Requests.queue(request.getQueue()),
                 request.hasOptions() ? Optional.of(WorkRequests.options(request.getOptions())) : Optional.empty(),
-                request.hasDropExpired() ? Optional.of(request.getDropExpired()) : Optional.empty(),
-                request.hasMaxItems() ? OptionalLong.of(request.getMaxItems()) : OptionalLong.empty(),
-                request.hasMaxBytes() ? OptionalLong.of(request.getMaxBytes()) : OptionalLong.empty(),
-                request.hasRate() ? Optional.of(rate(request)) : Optional.empty(),
-                request.hasMaxLeased() ? OptionalInt.of(request.getMaxLeased()) : OptionalInt.empty());
-    }
-
-    private static Rate rate(ConfigureQueueRequest request) {
-        int count = request.getRate().getCount();
-        long periodMillis = request.getRate().getPeriodMillis();
-        return periodMillis == 0 ? Rate.perSecond(count) : new Rate(count, periodMillis);
+                new SettingFields(request));
     }
 
     private static List<ItemId> ids(ItemIdsRequest request) {

@@ -7,7 +7,6 @@ import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.api.Rate;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
 import org.ftqueue.grpc.v1.PushItemsResponse;
@@ -110,19 +109,7 @@ final class WorkResponses {
         QueueSummary queue = details.summary();
         QueueDetails.Builder shown = QueueDetails.newBuilder();
         if (described) {
-            shown.getSettingsBuilder()
-                    .setPaused(details.settings().paused())
-                    .setDropExpired(details.settings().dropExpired())
-                    .setMaxItems(details.settings().maxItems())
-                    .setMaxBytes(details.settings().maxBytes())
-                    .setMaxLeased(details.settings().maxLeased());
-            Rate rate = details.settings().rate();
-            if (rate.limits()) {
-                shown.getSettingsBuilder()
-                        .getRateBuilder()
-                        .setCount(rate.count())
-                        .setPeriodMillis(rate.periodMillis());
-            }
+            shown.setSettings(SettingFields.message(details.settings()));
         }
         details.traffic().pushesPerSecond().ifPresent(shown::setPushesPerSecond);
         details.traffic().popsPerSecond().ifPresent(shown::setPopsPerSecond);

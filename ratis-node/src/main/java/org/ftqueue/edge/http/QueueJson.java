@@ -2,12 +2,16 @@ package org.ftqueue.edge.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.wire.queue.SettingTable;
+import org.ftqueue.wire.queue.SettingTable.Setting;
 
 /** Writes the figures of queues for the console, under the names of {@code ftq queue show -o json}. Thread-safe. */
 public final class QueueJson {
@@ -42,18 +46,38 @@ public final class QueueJson {
         json.writeNumberField("bytes", queue.bytes());
         traffic(json, details.traffic());
         json.writeBooleanField("paused", details.settings().paused());
-        if (details.settings().rate().limits()) {
-            json.writeStringField("rate", details.settings().rate().toString());
-        }
-        if (details.settings().maxLeased() > 0) {
-            json.writeNumberField("maxLeased", details.settings().maxLeased());
-        }
+        settings(json, details.settings());
         json.writeBooleanField("forDeadLetters", details.isForDeadLetters());
         Optional<Label> deadLetters = deadLetters(details);
         if (deadLetters.isPresent()) {
             json.writeStringField("deadLetters", deadLetters.get().toString());
             json.writeNumberField("maxDeliveries", details.options().maxDeliveries());
         }
+    }
+
+    /** Writes each setting that is set, and a list that tells the console how to show them. */
+    private static void settings(JsonGenerator json, QueueSettings settings) throws IOException {
+        List<Setting> set = SettingTable.settings().stream()
+                .filter(each -> each.isSetIn(settings))
+                .toList();
+        if (set.isEmpty()) {
+            return;
+        }
+        for (Setting setting : set) {
+            Object value = setting.in(settings);
+            json.writeObjectField(
+                    setting.row().name(),
+                    value instanceof Number || value instanceof Boolean ? value : value.toString());
+        }
+        json.writeArrayFieldStart("settings");
+        for (Setting setting : set) {
+            json.writeStartObject();
+            json.writeStringField("name", setting.row().name());
+            json.writeStringField("title", setting.row().title());
+            json.writeStringField("kind", setting.row().kind().name());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     /** Returns the label of the dead-letter queue, while that has items. */

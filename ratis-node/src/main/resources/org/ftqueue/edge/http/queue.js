@@ -29,6 +29,12 @@ const diagnosis = queue => {
     + (queue.delayed ? ' A delayed item holds back the later items of its group, if it has one.' : '');
 };
 
+const SETTING_FORMATS = { BYTES: bytes, MILLIS: duration, SWITCH: on => on ? 'yes' : 'no' };
+
+const settingFigure = ({ name, title, kind }, queue) => [
+  title[0].toUpperCase() + title.slice(1) + (kind === 'RATE' ? ' limit' : ''),
+  (SETTING_FORMATS[kind] ?? String)(queue[name])];
+
 const show = (queue, level) => {
   paused = queue.paused;
   $('queue-figures').hidden = false;
@@ -37,8 +43,7 @@ const show = (queue, level) => {
   say($('queue-news'), diagnosis(queue));
   describe($('figures'), [
     ...FIGURES.map(figure => [figure.title, make('span', { className: figureClass(figure, queue) }, figureText(figure, queue))]),
-    Boolean(queue.rate) && ['Rate limit', queue.rate],
-    Boolean(queue.maxLeased) && ['Max leased', String(queue.maxLeased)],
+    ...(queue.settings ?? []).map(setting => settingFigure(setting, queue)),
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
   showCharts(queue.id);

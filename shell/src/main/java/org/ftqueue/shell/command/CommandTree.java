@@ -41,6 +41,7 @@ import org.ftqueue.shell.command.top.TopCommand;
 import org.ftqueue.shell.command.work.WorkCommand;
 import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.invocation.DashedWords;
+import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.text.Durations;
@@ -161,6 +162,9 @@ final class CommandTree {
     /** With those of its subcommands that are named, or all if none is. */
     private static CommandLine command(Class<?> type, List<String> arguments) {
         CommandLine command = new CommandLine(type);
+        if (command.getCommandSpec().userObject() instanceof ShellCommand leaf) {
+            leaf.addOptions(command.getCommandSpec());
+        }
         Subcommands group = type.getAnnotation(Subcommands.class);
         if (group != null) {
             List<Class<?>> named = Arrays.stream(group.value())

@@ -15,6 +15,9 @@ public abstract class ShellCommand implements Callable<Integer> {
         Invocation invocation();
     }
 
+    /** Adds the options that no field declares. Called once, before parsing. */
+    public void addOptions(CommandSpec command) {}
+
     /** Returns what the process tells its caller. */
     protected abstract ExitCode run(Invocation shell) throws Exception;
 

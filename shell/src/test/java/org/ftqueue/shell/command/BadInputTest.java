@@ -52,7 +52,7 @@ class BadInputTest {
             2 | '2027-01-04T09:00' has no time zone | queue push q a --at 2027-01-04T09:00
             2 | --delay and --at are given | queue push q a --at 2027-01-04T09:00Z --delay 1s
             2 | --ttl 0 leaves no time | queue push q a --ttl 0
-            2 | the key of a group has 1 to 255 bytes | queue push q a --group=
+            2 | --group takes 1 to 255 bytes | queue push q a --group=
             2 | such as 100/s | queue set q --rate 100
             2 | such as 100/s | queue set q --rate 5/2d
             2 | to deliver nothing, pause the queue | queue set q --rate 0/s

@@ -1,24 +1,17 @@
 package org.ftqueue.wire.queue;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.PushOptions;
-import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.GiveBack;
-import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueCommand.TakeItems;
@@ -31,93 +24,11 @@ import org.ftqueue.wire.WireWriter;
 
 /** The parts of the level-3 rows of {@link QueueOps} that take more than one expression. */
 final class ItemRows {
-    // The tags of a push.
-    private static final int DELAY = 1;
-    private static final int KEY = 2;
-    private static final int KEY_TIME = 3;
-    private static final int ATTRIBUTES = 4;
-    private static final int DUE_AT = 5;
-    private static final int TIME_TO_LIVE = 6;
-    private static final int GROUP = 7;
-
-    // The tags of a change of settings.
-    private static final int OPTIONS = 1;
-    private static final int DROP_EXPIRED = 2;
-    private static final int MAX_ITEMS = 3;
-    private static final int MAX_BYTES = 4;
-    private static final int RATE = 5;
-    private static final int MAX_LEASED = 6;
-
     // The tags of a listing.
     private static final int MATCH = 1;
     private static final int ID = 2;
 
     private ItemRows() {}
-
-    // ---- push
-
-    static void write(WireWriter out, Push push) {
-        PushOptions options = push.options();
-        QueueFields.ref(out, push.queue());
-        Tags.putNonZero(out, DELAY, options.delayMillis());
-        options.key().ifPresent(key -> Tags.putNonEmpty(out, KEY, key.utf8()));
-        Tags.putNonZero(out, KEY_TIME, options.keyMillis());
-        Tags.putNonEmpty(out, ATTRIBUTES, ItemCodec.attributes(options.attributes()));
-        options.dueAt().ifPresent(time -> Tags.put(out, DUE_AT, time.toEpochMilli()));
-        Tags.putNonZero(out, TIME_TO_LIVE, options.ttlMillis());
-        options.group().ifPresent(group -> Tags.putNonEmpty(out, GROUP, group.utf8()));
-        QueueFields.items(Tags.end(out), push.items());
-    }
-
-    static Push readPush(WireReader in) {
-        QueueRef queue = QueueFields.ref(in);
-        Tags tags = Tags.ofCommand(in, GROUP);
-        PushOptions options = new PushOptions(
-                tags.nonZero(DELAY, "delay"),
-                tags.get(KEY, "key", key -> Label.ofUtf8(key.rest())),
-                tags.nonZero(KEY_TIME, "key time"),
-                tags.get(ATTRIBUTES, "attributes", ItemCodec::attributes).orElse(Attributes.NONE),
-                tags.get(DUE_AT, "due at", time -> Instant.ofEpochMilli(time.i64("due at"))),
-                tags.nonZero(TIME_TO_LIVE, "time to live"),
-                tags.get(GROUP, "group", group -> Label.ofUtf8(group.rest())));
-        return new Push(queue, QueueFields.items(in), options);
-    }
-
-    /** Each push has one spelling, so that a retry has the same bytes. */
-    static Push readTaggedPush(WireReader in) {
-        Push push = readPush(in);
-        if (!push.options().needsLevel3()) {
-            throw new WireException("a push without attributes, a time of day, a time to live or a group has opcode "
-                    + QueueOps.of(push).opcode());
-        }
-        return push;
-    }
-
-    static Growth growth(Push push) {
-        PushOptions options = push.options();
-        int count = push.items().size();
-        boolean tracked = options.delayMillis() > 0 || options.dueAt().isPresent() || options.ttlMillis() > 0;
-        int records = (options.key().isPresent() ? 1 : 0)
-                + (options.attributes().isEmpty() && options.group().isEmpty() ? 0 : 1);
-        return new Growth(
-                Growth.Kind.ADDS,
-                0,
-                tracked ? count : 0,
-                records,
-                count * options.attributes().storedBytes());
-    }
-
-    static String text(Push push, boolean payload) {
-        PushOptions options = push.options();
-        Attributes attributes = options.attributes();
-        return LongRows.text(push, payload)
-                + options.dueAt().map(time -> ", ready at " + time).orElse("")
-                + (options.ttlMillis() == 0 ? "" : ", expires after " + options.ttlMillis() + " ms")
-                + options.group()
-                        .map(group -> ", in " + (payload ? "group '" + group + "'" : "a group"))
-                        .orElse("")
-                + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
-    }
 
     // ---- take and give back
 
@@ -197,47 +108,6 @@ final class ItemRows {
 
     static String text(QueueRef queue, List<ItemId> ids) {
         return ids.stream().map(ItemId::toString).collect(Collectors.joining(" ", queue + ": ", ""));
-    }
-
-    // ---- configure
-
-    static void write(WireWriter out, Configure change) {
-        QueueFields.ref(out, change.queue());
-        change.options()
-                .ifPresent(options -> Tags.putNonEmpty(
-                        out,
-                        OPTIONS,
-                        QueueFields.options(new WireWriter(16), options).toByteArray()));
-        change.dropExpired().ifPresent(drop -> out.u8(DROP_EXPIRED).u16(1).flag(drop));
-        change.maxItems().ifPresent(most -> Tags.put(out, MAX_ITEMS, most));
-        change.maxBytes().ifPresent(most -> Tags.put(out, MAX_BYTES, most));
-        change.rate().ifPresent(rate -> Tags.put(out, RATE, rate));
-        change.maxLeased().ifPresent(most -> Tags.put(out, MAX_LEASED, most));
-        Tags.end(out);
-    }
-
-    static Configure readConfigure(WireReader in) {
-        QueueRef queue = QueueFields.ref(in);
-        Tags tags = Tags.ofCommand(in, MAX_LEASED);
-        return new Configure(
-                queue,
-                tags.get(OPTIONS, "options", QueueFields::options),
-                tags.get(DROP_EXPIRED, "drop expired", drop -> drop.flag("drop expired")),
-                tags.number(MAX_ITEMS, "max items"),
-                tags.number(MAX_BYTES, "max bytes"),
-                tags.rate(RATE),
-                tags.maxLeased(MAX_LEASED));
-    }
-
-    static String text(Configure change) {
-        List<String> parts = new ArrayList<>();
-        change.options().ifPresent(options -> parts.add(LongRows.text(options)));
-        change.dropExpired().ifPresent(drop -> parts.add(drop ? "drops expired items" : "keeps expired items"));
-        change.maxItems().ifPresent(most -> parts.add("max items " + most));
-        change.maxBytes().ifPresent(most -> parts.add("max bytes " + most));
-        change.rate().ifPresent(rate -> parts.add("rate " + rate));
-        change.maxLeased().ifPresent(most -> parts.add("max leased " + most));
-        return change.queue() + ": " + String.join("; ", parts);
     }
 
     // ---- listing

@@ -90,7 +90,7 @@ final class LongRows {
         if (op != null && op.level().isAbove(level)) {
             throw QueueOps.unknown(op.opcode(), false);
         }
-        return QueueOps.decodeCommand(step);
+        return QueueOps.decodeCommand(step, level);
     }
 
     /** Returns the row with the highest level among a transaction and its steps, as far as the bytes can be read. */

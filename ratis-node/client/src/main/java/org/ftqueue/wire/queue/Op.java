@@ -1,6 +1,7 @@
 package org.ftqueue.wire.queue;
 
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -42,7 +43,7 @@ public final class Op<C, R> {
     private final Id id;
     private final Class<C> type;
     private final BiConsumer<WireWriter, C> write;
-    private final Function<WireReader, C> read;
+    private final BiFunction<WireReader, Level, C> read;
     private final Function<byte[], R> reply;
     private final Function<C, Growth> growth;
     private final Text<C> text;
@@ -52,6 +53,18 @@ public final class Op<C, R> {
             Class<C> type,
             BiConsumer<WireWriter, C> write,
             Function<WireReader, C> read,
+            Function<byte[], R> reply,
+            Function<C, Growth> growth,
+            Text<C> text) {
+        this(id, type, write, (in, level) -> read.apply(in), reply, growth, text);
+    }
+
+    /** For an operation with tags or steps, of which a replica reads only those of its cluster's level. */
+    Op(
+            Id id,
+            Class<C> type,
+            BiConsumer<WireWriter, C> write,
+            BiFunction<WireReader, Level, C> read,
             Function<byte[], R> reply,
             Function<C, Growth> growth,
             Text<C> text) {
@@ -115,8 +128,8 @@ public final class Op<C, R> {
     }
 
     /** Reads the fields after the opcode. */
-    C read(WireReader in) {
-        return read.apply(in);
+    C read(WireReader in, Level level) {
+        return read.apply(in, level);
     }
 
     Growth growth(Object command) {

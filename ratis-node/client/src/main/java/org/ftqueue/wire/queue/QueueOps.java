@@ -148,7 +148,7 @@ public final class QueueOps {
             LongRows::write,
             LongRows::readPush,
             NUMBER,
-            ItemRows::growth,
+            PushTable::growth,
             LongRows::text);
 
     public static final Op<Take, List<LeasedItem>> TAKE = command(
@@ -197,14 +197,14 @@ public final class QueueOps {
             (reject, payload) -> reject.lease().toString());
 
     /** Grows as its {@link #steps} do. */
-    public static final Op<Transaction, List<byte[]>> TRANSACTION = command(
+    public static final Op<Transaction, List<byte[]>> TRANSACTION = add(new Op<>(
             new Op.Id(0x0e, "transaction", SECOND),
             Transaction.class,
             LongRows::write,
-            in -> LongRows.readTransaction(in, Level.NEWEST),
+            (in, level) -> LongRows.readTransaction(in, level.isAtLeast(SECOND) ? level : Level.NEWEST),
             QueueReplies::decodeReplies,
             always(KEEPS, 0),
-            LongRows::text);
+            LongRows::text));
 
     public static final Op<SetOptions, Void> SET_OPTIONS = command(
             new Op.Id(0x0f, "set-options", SECOND),
@@ -215,23 +215,23 @@ public final class QueueOps {
             always(KEEPS, 0),
             (set, payload) -> set.queue() + ": " + LongRows.text(set.options()));
 
-    public static final Op<Push, Long> PUSH_TAGGED = command(
+    public static final Op<Push, Long> PUSH_TAGGED = add(new Op<>(
             new Op.Id(0x10, "push", " with attributes, a time of day or a time to live", THIRD),
             Push.class,
-            ItemRows::write,
-            ItemRows::readTaggedPush,
+            PushTable::write,
+            PushTable::readTagged,
             NUMBER,
-            ItemRows::growth,
-            ItemRows::text);
+            PushTable::growth,
+            PushTable::text));
 
-    public static final Op<PushForIds, Pushed> PUSH_FOR_IDS = command(
+    public static final Op<PushForIds, Pushed> PUSH_FOR_IDS = add(new Op<>(
             new Op.Id(0x11, "push", " that answers ids", THIRD),
             PushForIds.class,
-            (out, push) -> ItemRows.write(out, push.push()),
-            in -> new PushForIds(ItemRows.readPush(in)),
+            (out, push) -> PushTable.write(out, push.push()),
+            (in, level) -> new PushForIds(PushTable.read(in, level)),
             ItemCodec::decodePushed,
-            push -> ItemRows.growth(push.push()),
-            (push, payload) -> ItemRows.text(push.push(), payload));
+            push -> PushTable.growth(push.push()),
+            (push, payload) -> PushTable.text(push.push(), payload)));
 
     public static final Op<TakeItems, List<TakenItem>> TAKE_ITEMS = command(
             new Op.Id(0x12, "take", " with the records of the items", THIRD),
@@ -305,14 +305,14 @@ public final class QueueOps {
             always(KEEPS, 0),
             (forget, payload) -> forget.queue() + (payload ? ": '" + forget.key() + "'" : ""));
 
-    public static final Op<Configure, Void> CONFIGURE = command(
+    public static final Op<Configure, Void> CONFIGURE = add(new Op<>(
             new Op.Id(0x19, "configure", THIRD),
             Configure.class,
-            ItemRows::write,
-            ItemRows::readConfigure,
+            SettingTable::write,
+            SettingTable::read,
             NOTHING,
             always(KEEPS, 0),
-            (change, payload) -> ItemRows.text(change));
+            (change, payload) -> SettingTable.text(change)));
 
     public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = command(
             new Op.Id(0x20, "add-schedule", THIRD),
@@ -511,20 +511,25 @@ public final class QueueOps {
      * @throws WireException if the bytes are none
      */
     public static QueueCommand decodeCommand(byte[] bytes) {
-        return new WireReader(bytes).whole("queue command", in -> (QueueCommand) read(in, false));
+        return decodeCommand(bytes, Level.NEWEST);
     }
 
     /**
-     * Decodes a command as every replica of a cluster at this level does, whatever its version: a transaction with a step of a later
+     * Decodes a command as every replica of a cluster at this level does, whatever its version: a tag or a transaction's step of a later
      * level is malformed.
      *
      * @throws WireException if the bytes are no command
      */
     public static QueueCommand decodeCommand(byte[] bytes, Level level) {
-        return TRANSACTION.begins(bytes) && level.isAtLeast(SECOND)
-                ? new WireReader(bytes, 1, bytes.length - 1)
-                        .whole("queue command", in -> LongRows.readTransaction(in, level))
-                : decodeCommand(bytes);
+        // No lambda: one that captures the level would be allocated for each command.
+        WireReader in = new WireReader(bytes);
+        try {
+            QueueCommand command = (QueueCommand) read(in, false, level);
+            in.expectEnd("queue command");
+            return command;
+        } catch (IllegalArgumentException outOfBounds) {
+            throw new WireException(String.valueOf(outOfBounds.getMessage()));
+        }
     }
 
     /**
@@ -533,16 +538,16 @@ public final class QueueOps {
      * @throws WireException if the bytes are none
      */
     public static Query decodeQuery(byte[] bytes) {
-        return new WireReader(bytes).whole("queue query", in -> (Query) read(in, true));
+        return new WireReader(bytes).whole("queue query", in -> (Query) read(in, true, Level.NEWEST));
     }
 
-    private static Object read(WireReader in, boolean query) {
+    private static Object read(WireReader in, boolean query, Level level) {
         int opcode = in.u8("opcode");
         Op<?, ?> op = BY_OPCODE[opcode];
         if (op == null || op.isQuery() != query) {
             throw unknown(opcode, query);
         }
-        return op.read(in);
+        return op.read(in, level);
     }
 
     static WireException unknown(int opcode, boolean query) {

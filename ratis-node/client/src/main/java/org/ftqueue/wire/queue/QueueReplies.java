@@ -13,9 +13,9 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
-import org.ftqueue.api.Rate;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -43,12 +43,6 @@ public final class QueueReplies {
     private static final int RATE_SECONDS = 1_000;
 
     private static final long UNKNOWN_RATE = -1;
-
-    // The tags of a description.
-    private static final int MAX_ITEMS = 1;
-    private static final int MAX_BYTES = 2;
-    private static final int RATE = 3;
-    private static final int MAX_LEASED = 4;
 
     private QueueReplies() {}
 
@@ -253,29 +247,13 @@ public final class QueueReplies {
     }
 
     private static WireWriter description(WireWriter out, QueueDetails queue) {
-        QueueSettings settings = queue.settings();
-        details(out, queue).flag(settings.paused()).flag(settings.dropExpired());
-        Tags.putNonZero(out, MAX_ITEMS, settings.maxItems());
-        Tags.putNonZero(out, MAX_BYTES, settings.maxBytes());
-        if (settings.rate().limits()) {
-            Tags.put(out, RATE, settings.rate());
-        }
-        Tags.putNonZero(out, MAX_LEASED, settings.maxLeased());
-        return Tags.end(out);
+        return SettingTable.writeDescribed(details(out, queue), queue.settings());
     }
 
     private static QueueDetails description(WireReader in) {
         QueueDetails queue = details(in);
-        boolean paused = in.flag("paused");
-        boolean dropExpired = in.flag("drop expired");
-        Tags tags = Tags.ofReply(in, MAX_LEASED);
-        QueueSettings settings = new QueueSettings(
-                paused,
-                dropExpired,
-                tags.nonZero(MAX_ITEMS, "max items"),
-                tags.nonZero(MAX_BYTES, "max bytes"),
-                tags.rate(RATE).orElse(Rate.NONE),
-                tags.maxLeased(MAX_LEASED).orElse(0));
+        QueueSettings settings =
+                SettingTable.readDescribed(in, QueueRef.of(queue.summary().label()));
         return new QueueDetails(
                 queue.summary(),
                 queue.leased(),

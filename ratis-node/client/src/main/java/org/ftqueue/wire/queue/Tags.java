@@ -1,10 +1,11 @@
 package org.ftqueue.wire.queue;
 
+import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Rate;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -14,11 +15,14 @@ import org.ftqueue.wire.WireWriter;
  * Optional fields: each is a tag of one byte and a value after its length, in ascending order of the tags. Tag 0 ends them. A new
  * field thus needs no new opcode.
  */
-final class Tags {
+final class Tags implements OptionRow.Values {
     private static final int END = 0;
 
     /** By tag; null where a field is absent. */
     private final byte[][] values;
+
+    /** By how much the tag of an {@link OptionRow} is higher than its tag here. */
+    private int rowOffset;
 
     private Tags(int lastKnown) {
         values = new byte[lastKnown + 1][];
@@ -44,8 +48,18 @@ final class Tags {
         }
     }
 
-    static void put(WireWriter out, int tag, Rate rate) {
-        out.u8(tag).u16(2 * Integer.BYTES).u32(rate.count()).u32((int) rate.periodMillis());
+    /** Writes the value of a row; {@link OptionRow.Kind} names its type. */
+    static WireWriter put(WireWriter out, int tag, OptionRow.Kind kind, Object value) {
+        out.u8(tag);
+        return switch (kind) {
+            case SWITCH -> out.u16(1).flag((Boolean) value);
+            case COUNT, BYTES, MILLIS -> out.u16(Long.BYTES).u64(((Number) value).longValue());
+            case RATE ->
+                out.u16(2 * Integer.BYTES).u32(((Rate) value).count()).u32((int) ((Rate) value).periodMillis());
+            case KEY -> out.bytes16(((Label) value).utf8());
+            case TIME -> out.u16(Long.BYTES).u64(((Instant) value).toEpochMilli());
+            case ATTRIBUTES -> out.bytes16(ItemCodec.attributes((Attributes) value));
+        };
     }
 
     static WireWriter end(WireWriter out) {
@@ -62,6 +76,13 @@ final class Tags {
     /** Reads the fields of a reply, and skips those that a later version added. */
     static Tags ofReply(WireReader in, int lastKnown) {
         return read(in, lastKnown, true);
+    }
+
+    /** As {@link #ofReply(WireReader, int)}, for a reply whose tags are lower than those of its rows by {@code rowOffset}. */
+    static Tags ofReply(WireReader in, OptionRow last, int rowOffset) {
+        Tags tags = ofReply(in, last.tag() - rowOffset);
+        tags.rowOffset = rowOffset;
+        return tags;
     }
 
     private static Tags read(WireReader in, int lastKnown, boolean skipsUnknown) {
@@ -93,33 +114,62 @@ final class Tags {
 
     /** Reads what {@link #putNonZero} wrote. */
     long nonZero(int tag, String field) {
-        OptionalLong value = number(tag, field);
+        return nonZero(number(tag, field), field);
+    }
+
+    private static long nonZero(OptionalLong value, String field) {
         if (value.orElse(1) == 0) {
             throw new WireException(field + " is 0; leave it out");
         }
         return value.orElse(0);
     }
 
-    Optional<Rate> rate(int tag) {
-        return get(tag, "rate", in -> {
-            int count = in.i32("count of the rate");
-            int periodMillis = in.i32("period of the rate");
-            Rate rate = new Rate(count, periodMillis);
-            if (rate.periodMillis() != periodMillis) {
-                throw new WireException("a rate with the count 0 has a period of " + rate.periodMillis() + " ms");
-            }
-            return rate;
-        });
+    /** A row of a later level is beyond the known tags. */
+    private boolean has(OptionRow row) {
+        int tag = row.tag() - rowOffset;
+        return tag < values.length && values[tag] != null;
     }
 
-    /** Reads a field of eight bytes that limits leased items. */
-    OptionalInt maxLeased(int tag) {
-        OptionalLong most = number(tag, "max leased");
-        if (most.orElse(0) < 0 || most.orElse(0) > QueueCommand.MAX_UNREADY) {
-            throw new WireException(
-                    "max leased is " + most.orElse(0) + ", 0 to " + QueueCommand.MAX_UNREADY + " is allowed");
+    @Override
+    public <T> Optional<T> value(OptionRow row, Class<T> type) {
+        if (!has(row)) {
+            return Optional.empty();
         }
-        return most.isPresent() ? OptionalInt.of((int) most.getAsLong()) : OptionalInt.empty();
+        WireReader in = new WireReader(values[row.tag() - rowOffset]);
+        Object value = switch (row.kind()) {
+            case SWITCH -> in.flag(row.title());
+            case COUNT, BYTES, MILLIS -> in.i64(row.title());
+            case RATE -> rate(in);
+            case KEY -> Label.ofUtf8(in.rest());
+            case TIME -> Instant.ofEpochMilli(in.i64(row.title()));
+            case ATTRIBUTES -> ItemCodec.attributes(in);
+        };
+        in.expectEnd(row.title());
+        return Optional.of(type.cast(value));
+    }
+
+    private static Rate rate(WireReader in) {
+        int count = in.i32("count of the rate");
+        int periodMillis = in.i32("period of the rate");
+        Rate rate = new Rate(count, periodMillis);
+        if (rate.periodMillis() != periodMillis) {
+            throw new WireException("a rate with the count 0 has a period of " + rate.periodMillis() + " ms");
+        }
+        return rate;
+    }
+
+    @Override
+    public long numberOrZero(OptionRow row) {
+        return nonZero(number(row), row.title());
+    }
+
+    @Override
+    public OptionalLong number(OptionRow row) {
+        OptionalLong number = has(row) ? number(row.tag() - rowOffset, row.title()) : OptionalLong.empty();
+        if (row.most() < Long.MAX_VALUE && (number.orElse(0) < 0 || number.orElse(0) > row.most())) {
+            throw new WireException(row.title() + " is " + number.orElse(0) + ", 0 to " + row.most() + " is allowed");
+        }
+        return number;
     }
 
     OptionalLong number(int tag, String field) {

@@ -7,17 +7,13 @@ import org.ftqueue.api.Attributes;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.shell.render.Fitting;
-import picocli.CommandLine.Option;
 
 /** {@code --attr}, on a push. */
 final class PushAttributes {
-    @Option(
-            names = "--attr",
-            paramLabel = "NAME=VALUE",
-            description = "Attribute to set on each item. Repeatable: up to 16 attributes and 16 KiB in total.")
-    private List<String> typed = List.of();
+    private PushAttributes() {}
 
-    Attributes attributes() {
+    /** Returns the attributes for the values of that option, or throws a {@link Failure}. */
+    static Attributes parse(List<String> typed) {
         Map<String, String> values = new TreeMap<>();
         for (String each : typed) {
             int equals = each.indexOf('=');
@@ -36,10 +32,5 @@ final class PushAttributes {
             }
         }
         return Invocation.checked(() -> new Attributes(values));
-    }
-
-    /** Returns the options as they are typed. */
-    List<String> words() {
-        return typed.stream().map(each -> "--attr=" + each).toList();
     }
 }

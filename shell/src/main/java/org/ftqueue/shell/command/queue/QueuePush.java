@@ -23,9 +23,10 @@ import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.text.TextException;
 import org.ftqueue.text.TextLines;
+import org.ftqueue.wire.queue.PushTable;
 import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -89,11 +90,12 @@ final class QueuePush extends ShellCommand implements DashedWords {
     @Option(names = "--to-line", paramLabel = "N", description = "Stop after this line of the file.")
     private Long toLine;
 
-    @Mixin
-    private PushTiming timing;
+    private final RowOptions given = new RowOptions(PushTable.rows());
 
-    @Mixin
-    private PushAttributes attributes;
+    @Override
+    public void addOptions(CommandSpec command) {
+        given.addTo(command);
+    }
 
     @Override
     protected ExitCode run(Invocation shell) throws IOException {
@@ -119,8 +121,25 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
     }
 
+    private PushOptions options() {
+        if (given.has("--key") != given.has("--for")) {
+            throw Failure.usage(
+                    given.has("--for")
+                            ? "--for goes with --key: it says how long a key is remembered"
+                            : "how long is the key remembered? Say so with --for, such as --for 24h");
+        }
+        if (given.has("--delay") && given.has("--at")) {
+            throw Failure.usage("--delay and --at are given; use only one of them");
+        }
+        PushOptions options = Invocation.checked(() -> PushTable.options(given));
+        if (given.has("--ttl") && options.ttlMillis() == 0) {
+            throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");
+        }
+        return options;
+    }
+
     private ExitCode push(QueueRef queue, ItemBatches batches, Invocation shell) throws IOException {
-        PushOptions options = timing.options().withAttributes(attributes.attributes());
+        PushOptions options = options();
         Operations operations = new Operations(shell);
         // Each item stores the attributes, so they count for each.
         int attributeBytes = options.attributes().storedBytes();
@@ -138,8 +157,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (file != null && !raw) {
             batches.observe(suspects::examine);
         }
-        List<String> typed = new ArrayList<>(timing.words());
-        typed.addAll(attributes.words());
+        List<String> typed = new ArrayList<>(given.words());
         if (skipEmpty) {
             batches.skipEmpty();
             typed.add("--skip-empty");
@@ -181,7 +199,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("pushed", before ? 0 : steps.items()),
                 Field.notPlain("size", before ? Cell.ABSENT : Cell.of(requests.ready()))));
-        if (timing.options().key().isPresent()) {
+        if (given.has("--key")) {
             fields.add(Field.notPlain("storedBefore", before));
         }
         fields.add(requests.ids());

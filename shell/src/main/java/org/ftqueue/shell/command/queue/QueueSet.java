@@ -4,14 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
-import org.ftqueue.api.Rate;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -21,9 +18,11 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.wire.queue.SettingTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -63,75 +62,35 @@ final class QueueSet extends ShellCommand implements DashedWords {
     private Label deadLetters;
 
     @Option(
-            names = "--drop-expired",
-            description = "Drop items whose time to live ('push --ttl') expires, instead of dead-lettering them.")
-    private boolean dropExpired;
-
-    @Option(
-            names = "--keep-expired",
-            description = "Dead-letter items whose time to live expires (default for a new queue).")
-    private boolean keepExpired;
-
-    @Option(
-            names = "--max-items",
-            paramLabel = "N",
-            converter = NumberOrNone.OfQueue.class,
-            description = "Reject pushes beyond this number of items. With 0 or none, only the cluster's limit applies "
-                    + "('ftq queue limits').")
-    private @Nullable Long maxItems;
-
-    @Option(
-            names = "--max-bytes",
-            paramLabel = "SIZE",
-            converter = NumberOrNone.BytesOfQueue.class,
-            description = "Reject pushes beyond this many bytes of bodies and attributes. With 0 or none, only the "
-                    + "cluster's limit applies.")
-    private @Nullable Long maxBytes;
-
-    @Option(
-            names = "--rate",
-            paramLabel = "RATE",
-            description = "Rate limit for deliveries across all workers, such as 100/s, 5/m, 1000/h or 1/10s; none for "
-                    + "no limit.")
-    private @Nullable String rate;
-
-    @Option(
-            names = "--max-leased",
-            paramLabel = "N",
-            converter = NumberOrNone.OfQueue.class,
-            description =
-                    "Concurrency limit: maximum number of leased items across all workers; 0 or none for no limit.")
-    private @Nullable Long maxLeased;
-
-    @Option(
             names = "--visibility-timeout",
             paramLabel = "DURATION",
             description =
                     "Lease for SQS programs that name none in a receive, up to 12h (default for a new queue: 30s).")
     private @Nullable Duration visibilityTimeout;
 
+    private final RowOptions given = new RowOptions(SettingTable.rows());
+
+    @Override
+    public void addOptions(CommandSpec command) {
+        given.addTo(command);
+    }
+
     @Override
     protected ExitCode run(Invocation shell) {
         boolean setsOptions = maxDeliveries != null || deadLetters != null;
-        boolean setsSettings =
-                dropExpired || keepExpired || maxItems != null || maxBytes != null || rate != null || maxLeased != null;
+        boolean setsSettings = given.hasAny();
         if (!setsOptions && !setsSettings && visibilityTimeout == null) {
             throw Failure.usage(
-                    "set what? --max-deliveries N, --dead-letters LABEL, --max-items N, --max-bytes N,"
-                            + " --rate 100/s, --max-leased N, --visibility-timeout 5m or --drop-expired; 'ftq queue show' shows the settings");
+                    "set what? --max-deliveries, --dead-letters, " + given.names() + " or --visibility-timeout");
         }
-        if (dropExpired && keepExpired) {
-            throw Failure.usage("--drop-expired and --keep-expired are given; use one of them");
+        if (maxDeliveries != null) {
+            RowOptions.limit("--max-deliveries", maxDeliveries, Integer.MAX_VALUE);
         }
-        Optional<Rate> newRate =
-                Invocation.checked(() -> Optional.ofNullable(rate).map(Rate::parse));
-        OptionalInt newMaxDeliveries = smallLimit("--max-deliveries", maxDeliveries, Integer.MAX_VALUE);
-        OptionalInt newMaxLeased = smallLimit("--max-leased", maxLeased, QueueCommand.MAX_UNREADY);
-        OptionalLong newMaxItems = limit("--max-items", maxItems, Long.MAX_VALUE);
-        OptionalLong newMaxBytes = limit("--max-bytes", maxBytes, Long.MAX_VALUE);
         Optional<VisibilityTimeout> wanted =
                 Optional.ofNullable(visibilityTimeout).map(VisibilityTimeout::of);
         var queue = argument.queue();
+        QueueCommand.Configure onlySettings =
+                Invocation.checked(() -> SettingTable.change(queue, Optional.empty(), given));
         Operations operations = new Operations(shell);
         LevelThree.Described described = LevelThree.describe(queue, operations::readNow);
         QueueDetails now = described.details();
@@ -140,16 +99,10 @@ final class QueueSet extends ShellCommand implements DashedWords {
         VisibilityTimeout visibility = wanted.orElse(before);
         QueueOptions old = now.options();
         QueueOptions options = Invocation.checked(() -> new QueueOptions(
-                newMaxDeliveries.orElse(old.maxDeliveries()),
+                maxDeliveries == null ? old.maxDeliveries() : maxDeliveries.intValue(),
                 deadLetters == null ? old.deadLetters() : Optional.of(deadLetters)));
-        QueueCommand.Configure changes = Invocation.checked(() -> new QueueCommand.Configure(
-                queue,
-                setsOptions ? Optional.of(options) : Optional.empty(),
-                dropExpired || keepExpired ? Optional.of(dropExpired) : Optional.empty(),
-                newMaxItems,
-                newMaxBytes,
-                newRate,
-                newMaxLeased));
+        QueueCommand.Configure changes =
+                setsOptions ? SettingTable.change(queue, Optional.of(options), given) : onlySettings;
         QueueCommand command = setsSettings
                 ? changes
                 : setsOptions ? new QueueCommand.SetOptions(queue, options) : visibility.commandFor(label);
@@ -162,23 +115,7 @@ final class QueueSet extends ShellCommand implements DashedWords {
                 Field.notPlain("deadLetters", options.deadLettersOf(label)),
                 done.position(),
                 done.requestId()));
-        fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings())));
-        fields.add(visibility.field());
+        fields.addAll(SettingsColumns.fields(changes.appliedTo(now.settings()), visibility));
         return operations.print(done, Result.one(fields));
-    }
-
-    private static OptionalInt smallLimit(String option, @Nullable Long value, int most) {
-        return limit(option, value, most).stream().mapToInt(Math::toIntExact).findFirst();
-    }
-
-    private static OptionalLong limit(String option, @Nullable Long value, long most) {
-        if (value == null) {
-            return OptionalLong.empty();
-        }
-        if (value < 0 || value > most) {
-            String range = most == Long.MAX_VALUE ? "upwards" : "to " + most;
-            throw Failure.usage(option + " is a number from 1 " + range + ", or 0 or none, not " + value);
-        }
-        return OptionalLong.of(value);
     }
 }

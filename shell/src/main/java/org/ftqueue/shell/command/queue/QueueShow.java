@@ -68,9 +68,8 @@ final class QueueShow extends ShellCommand implements DashedWords {
             fields.add(new Field(TrafficColumns.COLUMNS.get(i), traffic.get(i)));
         }
         fields.add(described.done().position());
-        fields.addAll(SettingsColumns.fields(details.settings()));
-        fields.add(VisibilityTimeout.read(described, query -> operations.read(query, read.stale()))
-                .field());
+        fields.addAll(SettingsColumns.fields(
+                details.settings(), VisibilityTimeout.read(described, query -> operations.read(query, read.stale()))));
         return shell.print(Result.one(fields));
     }
 }

@@ -1,0 +1,186 @@
+package org.ftqueue.wire.queue;
+
+import static org.ftqueue.api.Level.THIRD;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Configure;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.Rate;
+import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.OptionRow.Kind;
+
+/**
+ * The settings of a queue, one row each. From it follow the bytes of a change and of a description, their gRPC fields, the flags of
+ * {@code ftq queue set}, the columns of the shell, and the console.
+ */
+public final class SettingTable {
+    /** In the order of their tags. */
+    private static final List<Setting> SETTINGS = new ArrayList<>();
+
+    /** The tag of the {@link QueueOptions}, which change only as a whole. */
+    private static final int OPTIONS = 1;
+
+    private static final OptionRow DROP_EXPIRED = add(
+            QueueSettings::dropExpired,
+            change -> change.dropExpired().isPresent(),
+            OptionRow.of(2, THIRD, "dropExpired", "drop expired", Kind.SWITCH)
+                    .flag(
+                            "--drop-expired",
+                            "Drop items whose time to live ('push --ttl') expires, instead of dead-lettering them.")
+                    .flag("--keep-expired", "Dead-letter items whose time to live expires (default for a new queue)."));
+
+    private static final OptionRow MAX_ITEMS = add(
+            QueueSettings::maxItems,
+            change -> change.maxItems().isPresent(),
+            OptionRow.of(3, THIRD, "maxItems", "max items", Kind.COUNT)
+                    .flag(
+                            "--max-items",
+                            "Reject pushes beyond this number of items. With 0 or none, only the cluster's limit "
+                                    + "applies ('ftq queue limits')."));
+
+    private static final OptionRow MAX_BYTES = add(
+            QueueSettings::maxBytes,
+            change -> change.maxBytes().isPresent(),
+            OptionRow.of(4, THIRD, "maxBytes", "max bytes", Kind.BYTES)
+                    .flag(
+                            "--max-bytes",
+                            "Reject pushes beyond this size of bodies and attributes, such as 10GiB. With 0 or none, "
+                                    + "only the cluster's limit applies."));
+
+    private static final OptionRow RATE = add(
+            QueueSettings::rate,
+            change -> change.rate().isPresent(),
+            OptionRow.of(5, THIRD, "rate", "rate", Kind.RATE)
+                    .flag(
+                            "--rate",
+                            "Rate limit for deliveries across all workers, such as 100/s, 5/m, 1000/h or 1/10s; none "
+                                    + "for no limit."));
+
+    private static final OptionRow MAX_LEASED = add(
+            QueueSettings::maxLeased,
+            change -> change.maxLeased().isPresent(),
+            OptionRow.of(6, THIRD, "maxLeased", "max leased", Kind.COUNT)
+                    .atMost(QueueCommand.MAX_UNREADY)
+                    .flag(
+                            "--max-leased",
+                            "Concurrency limit: maximum number of leased items across all workers; 0 or none for no "
+                                    + "limit."));
+
+    private SettingTable() {}
+
+    /** Returns the command that changes the given values; throws {@link IllegalArgumentException} if one is out of bounds. */
+    public static Configure change(QueueRef queue, Optional<QueueOptions> options, OptionRow.Values given) {
+        return new Configure(
+                queue,
+                options,
+                given.value(DROP_EXPIRED, Boolean.class),
+                given.number(MAX_ITEMS),
+                given.number(MAX_BYTES),
+                given.value(RATE, Rate.class),
+                given.smallNumber(MAX_LEASED));
+    }
+
+    // ---- what follows from the rows
+
+    /** A row, and where the records of the API hold its value. */
+    public record Setting(OptionRow row, Function<QueueSettings, Object> getter, Predicate<Configure> isChanged) {
+        /** Returns its value; {@link Kind} names the type. */
+        public Object in(QueueSettings settings) {
+            return getter.apply(settings);
+        }
+
+        /** Returns whether it differs from that of a new queue. */
+        public boolean isSetIn(QueueSettings settings) {
+            return !in(settings).equals(in(QueueSettings.DEFAULT));
+        }
+    }
+
+    private static OptionRow add(
+            Function<QueueSettings, Object> getter, Predicate<Configure> isChanged, OptionRow row) {
+        SETTINGS.add(new Setting(row, getter, isChanged));
+        return row;
+    }
+
+    /** Returns all settings, in the order of their tags. */
+    public static List<Setting> settings() {
+        return Collections.unmodifiableList(SETTINGS);
+    }
+
+    /** Returns the rows of all {@link #settings}. */
+    public static List<OptionRow> rows() {
+        return SETTINGS.stream().map(Setting::row).toList();
+    }
+
+    private static void forEachChanged(Configure change, BiConsumer<OptionRow, Object> action) {
+        QueueSettings after = change.appliedTo(QueueSettings.DEFAULT);
+        for (Setting setting : SETTINGS) {
+            if (setting.isChanged().test(change)) {
+                action.accept(setting.row(), setting.in(after));
+            }
+        }
+    }
+
+    static void write(WireWriter out, Configure change) {
+        QueueFields.ref(out, change.queue());
+        change.options()
+                .ifPresent(options -> Tags.putNonEmpty(
+                        out,
+                        OPTIONS,
+                        QueueFields.options(new WireWriter(16), options).toByteArray()));
+        forEachChanged(change, (row, value) -> Tags.put(out, row.tag(), row.kind(), value));
+        Tags.end(out);
+    }
+
+    static Configure read(WireReader in, Level level) {
+        QueueRef queue = QueueFields.ref(in);
+        int lastKnown = rows().stream()
+                .filter(row -> row.isKnownAt(level))
+                .mapToInt(OptionRow::tag)
+                .max()
+                .orElseThrow();
+        Tags tags = Tags.ofCommand(in, lastKnown);
+        return change(queue, tags.get(OPTIONS, "options", QueueFields::options), tags);
+    }
+
+    static String text(Configure change) {
+        List<String> parts = new ArrayList<>();
+        change.options().ifPresent(options -> parts.add(LongRows.text(options)));
+        forEachChanged(
+                change,
+                (row, value) -> parts.add(
+                        row.equals(DROP_EXPIRED)
+                                ? ((Boolean) value ? "drops" : "keeps") + " expired items"
+                                : row.title() + " " + value));
+        return change.queue() + ": " + String.join("; ", parts);
+    }
+
+    /** Writes the end of a description: two flags, then those later settings that are set, with tags from 1 on. */
+    static WireWriter writeDescribed(WireWriter out, QueueSettings settings) {
+        out.flag(settings.paused()).flag(settings.dropExpired());
+        for (Setting setting : SETTINGS) {
+            int tag = setting.row().tag() - DROP_EXPIRED.tag();
+            if (tag > 0 && setting.isSetIn(settings)) {
+                Tags.put(out, tag, setting.row().kind(), setting.in(settings));
+            }
+        }
+        return Tags.end(out);
+    }
+
+    static QueueSettings readDescribed(WireReader in, QueueRef queue) {
+        QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
+        Tags tags = Tags.ofReply(in, SETTINGS.get(SETTINGS.size() - 1).row(), DROP_EXPIRED.tag());
+        return change(queue, Optional.empty(), tags).appliedTo(flags);
+    }
+}

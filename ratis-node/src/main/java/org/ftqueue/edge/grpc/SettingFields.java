@@ -1,0 +1,59 @@
+package org.ftqueue.edge.grpc;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.MessageOrBuilder;
+import java.util.Optional;
+import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.Rate;
+import org.ftqueue.grpc.v1.ConfigureQueueRequest;
+import org.ftqueue.wire.queue.OptionRow;
+import org.ftqueue.wire.queue.SettingTable;
+
+/** Maps the rows of {@link SettingTable} to the fields of the same names in {@code work.proto}. */
+record SettingFields(ConfigureQueueRequest request) implements OptionRow.Values {
+    @Override
+    public <T> Optional<T> value(OptionRow row, Class<T> type) {
+        FieldDescriptor field = field(request, row);
+        return request.hasField(field)
+                ? Optional.of(type.cast(fromMessage(request.getField(field))))
+                : Optional.empty();
+    }
+
+    /** Returns the message with these settings. */
+    static org.ftqueue.grpc.v1.QueueSettings message(QueueSettings settings) {
+        org.ftqueue.grpc.v1.QueueSettings.Builder message = org.ftqueue.grpc.v1.QueueSettings.newBuilder();
+        for (SettingTable.Setting setting : SettingTable.settings()) {
+            if (setting.isSetIn(settings)) {
+                message.setField(field(message, setting.row()), toMessage(setting.in(settings)));
+            }
+        }
+        return message.setPaused(settings.paused()).build();
+    }
+
+    private static Object fromMessage(Object value) {
+        if (value instanceof org.ftqueue.grpc.v1.Rate rate) {
+            return rate.getPeriodMillis() == 0
+                    ? Rate.perSecond(rate.getCount())
+                    : new Rate(rate.getCount(), rate.getPeriodMillis());
+        }
+        return value;
+    }
+
+    private static Object toMessage(Object value) {
+        return value instanceof Rate rate
+                ? org.ftqueue.grpc.v1.Rate.newBuilder()
+                        .setCount(rate.count())
+                        .setPeriodMillis(rate.periodMillis())
+                        .build()
+                : value;
+    }
+
+    /** Returns the field for a row; throws {@link IllegalStateException} if the message lacks it. */
+    static FieldDescriptor field(MessageOrBuilder message, OptionRow row) {
+        return message.getDescriptorForType().getFields().stream()
+                .filter(field -> field.getJsonName().equals(row.name()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        message.getDescriptorForType().getName() + " has no field for " + row.name()));
+    }
+}

@@ -1,0 +1,149 @@
+package org.ftqueue.edge.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.Rate;
+import org.ftqueue.grpc.v1.ConfigureQueueRequest;
+import org.ftqueue.grpc.v1.PushItemsRequest;
+import org.ftqueue.statemachine.machine.StateMachine.Reading;
+import org.ftqueue.statemachine.queue.QueueStateMachine;
+import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.wire.queue.OptionRow;
+import org.ftqueue.wire.queue.PushTable;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SettingTable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each row of the tables reaches the places that are written by hand: the API's records, the snapshot and gRPC. */
+class OptionTablesTest {
+    private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
+
+    /** Gives a value to one row, and to the row that it cannot do without. */
+    private record Sample(OptionRow only) implements OptionRow.Values {
+        boolean has(OptionRow row) {
+            return row.equals(only) || Set.of("key", "keyMillis").containsAll(List.of(row.name(), only.name()));
+        }
+
+        @Override
+        public <T> Optional<T> value(OptionRow row, Class<T> type) {
+            return Stream.of(
+                            7L,
+                            true,
+                            Rate.perSecond(7),
+                            Label.of("k"),
+                            Instant.ofEpochMilli(7),
+                            Attributes.NONE.with("a", "b"))
+                    .filter(value -> has(row) && type.isInstance(value))
+                    .map(type::cast)
+                    .findFirst();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.ftqueue.wire.queue.PushTable#rows")
+    void aPushOptionIsSentAndComesThroughGrpc(OptionRow row) {
+        Sample sample = new Sample(row);
+        PushOptions options = PushTable.options(sample);
+        assertThat(options).isNotEqualTo(PushOptions.NONE);
+        QueueCommand.Push push = new QueueCommand.Push(JOBS, List.of(new byte[0]), options);
+        assertThat(((QueueCommand.Push) QueueOps.decodeCommand(QueueOps.encode(push))).options())
+                .isEqualTo(options);
+        assertBeginsAtItsLevel(row, new QueueCommand.Transaction(List.of(push)));
+
+        PushItemsRequest.Builder request = PushItemsRequest.newBuilder().addItems(ByteString.EMPTY);
+        request.getQueueBuilder().setLabel("jobs");
+        for (OptionRow each : PushTable.rows().stream().filter(sample::has).toList()) {
+            FieldDescriptor field = SettingFields.field(request, each);
+            switch (each.kind()) {
+                case ATTRIBUTES -> request.putAttributes("a", "b");
+                case KEY -> request.setField(field, "k");
+                case SWITCH -> request.setField(field, true);
+                default -> request.setField(field, 7L);
+            }
+        }
+        assertThat(((QueueCommand.PushForIds) ItemRequests.push(request.build()))
+                        .push()
+                        .options())
+                .isEqualTo(options);
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.ftqueue.wire.queue.SettingTable#rows")
+    void aSettingSurvivesAPauseAndASnapshotAndComesThroughGrpc(OptionRow row) throws IOException {
+        QueueCommand.Configure change = SettingTable.change(JOBS, Optional.empty(), new Sample(row));
+        assertBeginsAtItsLevel(row, change);
+        QueueSettings settings = afterPauseAndRestart(change);
+        assertThat(SettingTable.settings())
+                .filteredOn(each -> each.isSetIn(settings))
+                .extracting(SettingTable.Setting::row)
+                .containsExactly(row);
+
+        Message shown = SettingFields.message(settings);
+        ConfigureQueueRequest.Builder request = ConfigureQueueRequest.newBuilder();
+        request.getQueueBuilder().setLabel("jobs");
+        request.setField(SettingFields.field(request, row), shown.getField(SettingFields.field(shown, row)));
+        assertThat(ItemRequests.configure(request.build())).isEqualTo(change);
+    }
+
+    private static void assertBeginsAtItsLevel(OptionRow row, QueueCommand command) {
+        byte[] bytes = QueueOps.encode(command);
+        assertThat(QueueOps.encode(QueueOps.decodeCommand(bytes, row.level()))).isEqualTo(bytes);
+        if (row.level().isAbove(Level.THIRD)) {
+            assertThatThrownBy(() -> QueueOps.decodeCommand(bytes, Level.THIRD))
+                    .hasMessageStartingWith("tag " + row.tag() + " is unknown");
+        }
+    }
+
+    private static QueueSettings afterPauseAndRestart(QueueCommand change) throws IOException {
+        QueueStateMachine before = machine();
+        for (QueueCommand command :
+                List.of(new QueueCommand.Create(Label.of("jobs")), change, new QueueCommand.Pause(JOBS))) {
+            assertThat(before.apply(Position.NONE, 0, QueueOps.encode(command))).isInstanceOf(Outcome.Applied.class);
+        }
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        before.freeze().writeTo(new DataOutputStream(snapshot));
+        QueueStateMachine after = machine();
+        after.restore(new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray())));
+        Reading.Later reading =
+                (Reading.Later) after.read(Position.NONE, QueueOps.encode(new QueueCommand.Query.Describe(JOBS)));
+        return QueueOps.DESCRIBE
+                .decodeReply(((Outcome.Applied) reading.evaluation().get()).reply())
+                .settings();
+    }
+
+    private static QueueStateMachine machine() {
+        QueueStateMachine machine = new QueueStateMachine(new QueueChanges() {
+            @Override
+            public void itemsArrived(int queueId) {}
+
+            @Override
+            public void queueDestroyed(int queueId) {}
+        });
+        machine.setLevel(Level.NEWEST);
+        return machine;
+    }
+}

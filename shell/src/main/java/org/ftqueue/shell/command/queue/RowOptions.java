@@ -1,0 +1,128 @@
+package org.ftqueue.shell.command.queue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Rate;
+import org.ftqueue.shell.environment.Failure;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.text.Durations;
+import org.ftqueue.wire.queue.OptionRow;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The options of a command that follow from the rows of a table, and what was typed for them. A wrong value is a {@link Failure}. */
+final class RowOptions implements OptionRow.Values {
+    private final Map<String, OptionSpec> byFlag = new LinkedHashMap<>();
+
+    RowOptions(List<OptionRow> rows) {
+        for (OptionRow row : rows) {
+            row.flags()
+                    .forEach(flag ->
+                            byFlag.put(flag.name(), option(row.kind(), flag).build()));
+        }
+    }
+
+    private static OptionSpec.Builder option(OptionRow.Kind kind, OptionRow.Flag flag) {
+        OptionSpec.Builder option = OptionSpec.builder(flag.name()).description(flag.help());
+        return switch (kind) {
+            case SWITCH -> option.type(boolean.class).initialValue(false);
+            case COUNT -> option.paramLabel("N").type(Long.class).converters(new NumberOrNone.OfQueue());
+            case BYTES -> option.paramLabel("SIZE").type(Long.class).converters(new NumberOrNone.BytesOfQueue());
+            case MILLIS -> option.paramLabel("DURATION").type(Duration.class);
+            case RATE, KEY, TIME -> option.paramLabel(kind.name()).type(String.class);
+            case ATTRIBUTES -> option.paramLabel("NAME=VALUE").type(List.class).auxiliaryTypes(String.class);
+        };
+    }
+
+    void addTo(CommandSpec command) {
+        byFlag.values().forEach(command::addOption);
+    }
+
+    /** Returns all flags, for a message. */
+    String names() {
+        return String.join(", ", byFlag.keySet());
+    }
+
+    /** Returns whether this flag was typed. */
+    boolean has(String flag) {
+        Object value = spec(flag).getValue();
+        return value != null && !value.equals(false);
+    }
+
+    /** Returns whether any flag was typed. */
+    boolean hasAny() {
+        return byFlag.keySet().stream().anyMatch(this::has);
+    }
+
+    private OptionSpec spec(String flag) {
+        return Objects.requireNonNull(byFlag.get(flag), flag);
+    }
+
+    /** Returns the options for another command line. */
+    List<String> words() {
+        List<String> words = new ArrayList<>();
+        byFlag.forEach((flag, option) -> {
+            for (String value : option.originalStringValues()) {
+                words.addAll(
+                        option.arity().max() == 0 || option.isMultiValue()
+                                ? List.of(flag + "=" + value)
+                                : List.of(flag, value));
+            }
+        });
+        return words;
+    }
+
+    @Override
+    public <T> Optional<T> value(OptionRow row, Class<T> type) {
+        List<String> typed =
+                row.flags().stream().map(OptionRow.Flag::name).filter(this::has).toList();
+        if (typed.size() > 1) {
+            throw Failure.usage(String.join(" and ", typed) + " are given; use one of them");
+        }
+        return typed.stream().findFirst().map(flag -> type.cast(Invocation.checked(() -> parse(row, flag))));
+    }
+
+    private Object parse(OptionRow row, String flag) {
+        OptionSpec option = spec(flag);
+        return switch (row.kind()) {
+            case SWITCH -> flag.equals(row.flags().get(0).name());
+            case COUNT, BYTES -> limit(flag, option.<Long>getValue(), row.most());
+            case MILLIS -> millis(flag, option.getValue(), Duration.ofMillis(row.most()));
+            case RATE -> Rate.parse(option.getValue());
+            case KEY -> key(flag, option.getValue());
+            case TIME -> TimeOfDay.parse(option.getValue());
+            case ATTRIBUTES -> PushAttributes.parse(option.getValue());
+        };
+    }
+
+    /** Returns the value of an option for a limit, if it is 0 to {@code most}. */
+    static long limit(String flag, long value, long most) {
+        if (value < 0 || value > most) {
+            String range = most == Long.MAX_VALUE ? "upwards" : "to " + most;
+            throw Failure.usage(flag + " is a number from 1 " + range + ", or 0 or none, not " + value);
+        }
+        return value;
+    }
+
+    private static long millis(String flag, Duration value, Duration most) {
+        if (value.compareTo(most) > 0) {
+            throw Failure.usage(flag + " is at most " + Durations.format(most) + ", not " + Durations.format(value));
+        }
+        return value.toMillis();
+    }
+
+    private static Label key(String flag, String text) {
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes == 0 || bytes > Label.MAX_BYTES) {
+            throw Failure.usage(flag + " takes 1 to " + Label.MAX_BYTES + " bytes of UTF-8, not " + bytes);
+        }
+        return Label.of(text);
+    }
+}
