@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -66,7 +67,7 @@ public final class PushKeys implements PushKeysView {
 
     /** Forgets a key that is here. */
     public void forget(Label key) {
-        forget(new End(ends.get(key), key));
+        forget(new End(Objects.requireNonNull(ends.get(key)), key));
     }
 
     private void forget(End end) {
