@@ -126,6 +126,30 @@ final class BinaryMessages {
                 new SqsCommands.SqsReceive(Label.of("no such queue"), "t", 10, 30, "w"),
                 new SqsCommands.SqsSettle(
                         Label.of("no such queue"), "t", List.of(new SqsCommands.Change(7, new Lease(3, 1042, 1), -1))),
+                new SqsCommands.SqsDelete(
+                        Label.of("no such queue"),
+                        List.of(new SqsCommands.Handle(7, new Lease(3, 1042, 1), Optional.of(new ItemId(2, 5, 0))))),
+                new SqsCommands.SqsSetQueue(
+                        Label.of("no such queue"),
+                        "t",
+                        false,
+                        Map.of(),
+                        Optional.of(new QueueOptions(3, Optional.of(Label.of("dead")))),
+                        Map.of(),
+                        List.of(),
+                        "arn:aws:sqs:r:1:dead"),
+                new SqsCommands.SqsSend(
+                        Label.of("no such queue"),
+                        "t",
+                        List.of(new SqsCommands.Message(
+                                Item.of(42),
+                                Attributes.NONE,
+                                10,
+                                -1,
+                                Optional.empty(),
+                                "",
+                                false,
+                                List.of(new SqsCommands.LargeAttribute("k", "String", Item.of("v")))))),
                 new SqsCommands.SqsStartMove(Label.of("no such queue"), "t", Optional.of(Label.of("next")), 50),
                 new SqsCommands.SqsCancelMove(Label.of("no such queue"), 7),
                 new QueueCommand.Configure(

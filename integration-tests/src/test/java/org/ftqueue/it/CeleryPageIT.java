@@ -217,4 +217,28 @@ class CeleryPageIT {
         assertThat(count(worker, "] received")).isEqualTo(3);
         assertThat(directory.resolve("celery-task-meta-" + task)).content().contains("FAILURE");
     }
+
+    @Test
+    @Tag("full")
+    void aTaskThatOutlastsItsVisibilityTimeoutIsDeletedWhenItSucceeds() throws Exception {
+        createQueue("celery-slow");
+        ftq("ftq queue set celery-slow --visibility-timeout 2s");
+        writeApplication("""
+                import os, time
+                app.conf.task_default_queue = "celery-slow"
+
+                @app.task
+                def slow():
+                    while not os.path.exists("finish"):
+                        time.sleep(0.05)
+                    os.remove("finish")
+                """);
+        SqsPrograms.Running worker = startWorker();
+        celery("celery -A tasks call tasks.slow").finish();
+        awaitOutput(worker, "] received", 2);
+
+        Files.createFile(directory.resolve("finish"));
+
+        await().until(() -> items("celery-slow").isEmpty());
+    }
 }

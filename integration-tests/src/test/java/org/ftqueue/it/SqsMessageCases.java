@@ -98,14 +98,13 @@ abstract class SqsMessageCases {
     }
 
     @Test
-    void onlyTheNewestReceiptHandleHasAnEffect() {
+    void anOlderReceiptHandleDeletesButChangesNoVisibility() {
         SqsTestQueue queue = SqsTestQueue.standard(sqs());
         queue.send("job");
         Message old = queue.next();
         queue.changeVisibility(old, 0);
         Message newest = queue.next();
 
-        queue.delete(old);
         assertInvalidParameter(() -> queue.changeVisibility(old, 0));
         assertError(
                 ReceiptHandleIsInvalidException.class,
@@ -113,10 +112,37 @@ abstract class SqsMessageCases {
                 () -> SqsTestQueue.standard(sqs()).delete(newest));
         assertThat(queue.counts()).containsExactly(0, 1, 0);
 
-        queue.changeVisibility(newest, 0);
+        queue.delete(old);
+        assertThat(queue.counts()).containsOnly(0);
+        queue.delete(newest);
+    }
+
+    @Test
+    void anOlderReceiptHandleOfAFifoMessageIsRefused() {
+        SqsTestQueue queue = SqsTestQueue.fifo(sqs());
+        queue.send("job", "g");
+        Message old = queue.next();
+        queue.changeVisibility(old, 0);
+        Message newest = queue.next();
+        assertInvalidParameter(() -> queue.delete(old));
         queue.delete(newest);
         queue.delete(newest);
         assertThat(queue.counts()).containsOnly(0);
+    }
+
+    @Test
+    void oneAttributeCanFillAMessage() {
+        SqsTestQueue queue = SqsTestQueue.standard(sqs());
+        Map<String, MessageAttributeValue> attributes = Map.of(
+                "k",
+                MessageAttributeValue.builder()
+                        .dataType("Binary")
+                        .binaryValue(SdkBytes.fromByteArray(new byte[MEBIBYTE - "xkBinary".length()]))
+                        .build());
+        sqs().sendMessage(r -> r.queueUrl(queue.url()).messageBody("x").messageAttributes(attributes));
+        Message message = queue.next();
+        assertThat(message.messageAttributes()).isEqualTo(attributes);
+        queue.delete(message);
     }
 
     @Test

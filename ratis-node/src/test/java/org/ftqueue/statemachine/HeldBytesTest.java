@@ -149,6 +149,26 @@ class HeldBytesTest {
                                 Optional.empty(),
                                 Map.of("team", "billing", "stage", "test"),
                                 List.of()))));
+        all.put(
+                "large attributes of SQS",
+                test -> times(
+                        100,
+                        i -> test.apply(new SqsCommands.SqsSend(
+                                Label.of("jobs"),
+                                "",
+                                List.of(new SqsCommands.Message(
+                                        new byte[1],
+                                        Attributes.NONE,
+                                        30_000,
+                                        i % 2,
+                                        Optional.empty(),
+                                        "",
+                                        false,
+                                        List.of(new SqsCommands.LargeAttribute("k", "Binary", new byte[20_000]))))))));
+        all.put("queues to which an item was moved", test -> {
+            test.push(JOBS, 500, 1);
+            times(500, i -> test.apply(new QueueCommand.Move(JOBS, test.create(name(i, 8)), 1)));
+        });
         all.put("dead letters", test -> {
             test.push(JOBS, MANY, 100);
             test.apply(new Take(List.of(JOBS), MANY, HOUR));

@@ -73,7 +73,7 @@ public final class RandomRequests {
         if (dice < 30) {
             return chat.command();
         } else if (dice >= 85 && level.isAtLeast(Level.THIRD)) {
-            return sqs.command();
+            return sqs.command(level);
         }
         return dice < 35 && level.isAbove(Level.FIRST) ? access.command(level) : queues.command(level);
     }

@@ -34,7 +34,10 @@ enum Decoders {
     COMMAND("QueueOps.decodeCommand", QueueOps::decodeCommand, GoldenQueueTest.commandNames()),
     QUERY("QueueOps.decodeQuery", QueueOps::decodeQuery, GoldenQueueTest.queryNames()),
     SQS_STORED("SqsCodec.decodeStored", SqsCodec::decodeStored, Stream.of("reply-sqs-stored")),
-    SQS_RECEIVED("SqsCodec.decodeReceived", SqsCodec::decodeReceived, Stream.of("reply-sqs-received")),
+    SQS_RECEIVED(
+            "SqsCodec.decodeReceived",
+            SqsCodec::decodeReceived,
+            Stream.of("reply-sqs-received", "reply-sqs-received-large")),
     SQS_STATUSES("SqsCodec.decodeStatuses", SqsCodec::decodeStatuses, Stream.of("reply-sqs-statuses")),
     SQS_LABELS("SqsCodec.decodeLabels", SqsCodec::decodeLabels, Stream.of("reply-sqs-labels")),
     SQS_DESCRIPTION("SqsCodec.decodeDescription", SqsCodec::decodeDescription, Stream.of("reply-sqs-queue")),

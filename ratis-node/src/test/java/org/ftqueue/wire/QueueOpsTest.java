@@ -92,6 +92,7 @@ class QueueOpsTest {
                         "'push' that answers ids",
                         "'sqs-set-queue'",
                         "'sqs-send'",
+                        "'sqs-send' with more than 16000 bytes of attributes",
                         "'transaction'");
     }
 }

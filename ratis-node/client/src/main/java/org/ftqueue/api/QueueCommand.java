@@ -354,6 +354,7 @@ public sealed interface QueueCommand {
                     SqsCommands.SqsSend,
                     SqsCommands.SqsReceive,
                     SqsCommands.SqsSettle,
+                    SqsCommands.SqsDelete,
                     SqsCommands.SqsStartMove,
                     SqsCommands.SqsCancelMove {
         /** Returns the label of the queue that it is about. */

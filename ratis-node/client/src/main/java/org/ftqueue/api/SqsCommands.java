@@ -40,6 +40,9 @@ public final class SqsCommands {
     /** The attribute in which the cluster stores the sender's identity, while access control is on. */
     public static final String SENDER = "AWS.SenderId";
 
+    /** The name under which a queue's definition has {@link SqsSetQueue#targetArn}. */
+    public static final String TARGET_ARN = "deadLetterTargetArn";
+
     private SqsCommands() {}
 
     private static void require(String what, long value, long least, long most) {
@@ -52,6 +55,14 @@ public final class SqsCommands {
         require("the length of " + what, text.codePointCount(0, text.length()), least, most);
     }
 
+    private static long sizeOf(List<LargeAttribute> attributes) {
+        long size = 0;
+        for (LargeAttribute attribute : attributes) {
+            size += attribute.size();
+        }
+        return size;
+    }
+
     private static Map<String, String> sorted(Map<String, String> values) {
         return Collections.unmodifiableMap(new TreeMap<>(values));
     }
@@ -62,6 +73,7 @@ public final class SqsCommands {
      * @param attributes canonical values by {@link SqsAttribute#title}; an empty value removes the attribute
      * @param redrive    empty to keep the queue's; a new queue then has no limit on deliveries
      * @param untagged   the keys of tags to remove
+     * @param targetArn  the dead-letter queue of {@code redrive} as the program spelled it, from level 4 on; otherwise empty
      */
     public record SqsSetQueue(
             Label queue,
@@ -70,12 +82,26 @@ public final class SqsCommands {
             Map<String, String> attributes,
             Optional<QueueOptions> redrive,
             Map<String, String> tags,
-            List<String> untagged)
+            List<String> untagged,
+            String targetArn)
             implements QueueCommand.Sqs {
         /** The options of a queue without a redrive policy. */
         public static final QueueOptions NO_REDRIVE = new QueueOptions(0, Optional.empty());
 
+        /** Creates one without an ARN, which level 3 accepts. */
+        public SqsSetQueue(
+                Label queue,
+                String token,
+                boolean create,
+                Map<String, String> attributes,
+                Optional<QueueOptions> redrive,
+                Map<String, String> tags,
+                List<String> untagged) {
+            this(queue, token, create, attributes, redrive, tags, untagged, "");
+        }
+
         public SqsSetQueue {
+            requireText("the ARN of the dead-letter queue", targetArn, 0, redrive.isPresent() ? 1_024 : 0);
             attributes = sorted(attributes);
             tags = sorted(tags);
             untagged = List.copyOf(untagged);
@@ -98,12 +124,35 @@ public final class SqsCommands {
     public record SqsClear(Label queue, String token, boolean destroy) implements QueueCommand.Sqs {}
 
     /**
+     * A message attribute that does not fit into the {@link Attributes} of its item. Only SQS programs receive it.
+     *
+     * @param type  its {@code DataType}
+     * @param value UTF-8, or the bytes of a binary value
+     */
+    public record LargeAttribute(String name, String type, byte[] value) {
+        /** Most attributes of a message. */
+        public static final int MAX_COUNT = 10;
+
+        public LargeAttribute {
+            var unused = Attributes.NONE.with(name, "");
+            requireText("the type of an attribute", type, 1, 256);
+            require("the size of an attribute", value.length, 1, Item.MAX_BYTES);
+        }
+
+        /** Returns the bytes that it adds to the size of its message. */
+        public int size() {
+            return name.length() + type.getBytes(StandardCharsets.UTF_8).length + value.length;
+        }
+    }
+
+    /**
      * One message to send.
      *
      * @param size            as SQS counts it, which the queue may limit
      * @param delaySeconds    or {@link #OF_QUEUE}
      * @param deduplicationId empty for none
      * @param idFromContent   whether that id is a hash of the body, which the queue must allow
+     * @param large           its other attributes, from level 4 on
      */
     public record Message(
             byte[] body,
@@ -112,15 +161,37 @@ public final class SqsCommands {
             int delaySeconds,
             Optional<Label> group,
             String deduplicationId,
-            boolean idFromContent) {
+            boolean idFromContent,
+            List<LargeAttribute> large) {
         /** Most {@link Attributes#storedBytes}; the rest is kept free for the sender. */
         public static final int MAX_ATTRIBUTE_BYTES = 16_000;
 
+        /** The same bound for a message with large attributes, whose lengths must be stored too. */
+        public static final int MAX_ATTRIBUTE_BYTES_BESIDE_LARGE = 15_000;
+
+        /** Creates one without large attributes, which level 3 accepts. */
+        public Message(
+                byte[] body,
+                Attributes attributes,
+                int size,
+                int delaySeconds,
+                Optional<Label> group,
+                String deduplicationId,
+                boolean idFromContent) {
+            this(body, attributes, size, delaySeconds, group, deduplicationId, idFromContent, List.of());
+        }
+
         public Message {
+            large = List.copyOf(large);
+            require("the number of large attributes", large.size(), 0, LargeAttribute.MAX_COUNT);
             require("the size of a body", body.length, 0, Item.MAX_BYTES);
-            require("the size of a message", size, body.length, Item.MAX_BYTES);
+            require("the size of a message", size, body.length + sizeOf(large), Item.MAX_BYTES);
             require("the number of attributes", attributes.values().size(), 0, Attributes.MAX_COUNT - 1);
-            require("the stored size of a message's attributes", attributes.storedBytes(), 0, MAX_ATTRIBUTE_BYTES);
+            require(
+                    "the stored size of a message's attributes",
+                    attributes.storedBytes(),
+                    0,
+                    large.isEmpty() ? MAX_ATTRIBUTE_BYTES : MAX_ATTRIBUTE_BYTES_BESIDE_LARGE);
             require("the delay", delaySeconds, OF_QUEUE, MAX_DELAY_SECONDS);
         }
     }
@@ -147,7 +218,7 @@ public final class SqsCommands {
             long bytes = 0;
             for (Message message : messages) {
                 size += message.size();
-                bytes += message.body().length + message.attributes().storedBytes();
+                bytes += message.body().length + message.attributes().storedBytes() + sizeOf(message.large());
             }
             require("the size of a batch", size, 0, MAX_BATCH_BYTES);
             require("the stored size of a batch", bytes, 0, Envelope.MAX_COMMAND_BYTES - OTHER_BYTES);
@@ -213,6 +284,25 @@ public final class SqsCommands {
         public SqsSettle {
             changes = List.copyOf(changes);
             require("the number of changes", changes.size(), 1, MAX_BATCH);
+        }
+    }
+
+    /**
+     * The content of a receipt handle.
+     *
+     * @param epoch of the answer that had the lease
+     * @param id    if the message had been moved before it was received; otherwise its id follows from the lease
+     */
+    public record Handle(long epoch, Lease lease, Optional<ItemId> id) {}
+
+    /**
+     * Deletes messages that may have left the queue, from level 4 on. Answer: a {@link SqsReplies.Status} for each: {@code DONE} if no
+     * queue has the message afterwards, and {@code LEASE_LOST} if it stays.
+     */
+    public record SqsDelete(Label queue, List<Handle> handles) implements QueueCommand.Sqs {
+        public SqsDelete {
+            handles = List.copyOf(handles);
+            require("the number of handles", handles.size(), 1, MAX_BATCH);
         }
     }
 

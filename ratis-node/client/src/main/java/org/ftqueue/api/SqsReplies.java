@@ -43,8 +43,21 @@ public final class SqsReplies {
      * One message that was received.
      *
      * @param dead whether it is a dead letter of the queue that its failure names
+     * @param moved whether its receipt handle needs its id; never below level 4, whose listeners refuse such a handle
+     * @param large the attributes that the item lacks
      */
-    public record Delivery(Lease lease, long firstReceivedMillis, boolean dead, QueuedItem item) {}
+    public record Delivery(
+            Lease lease,
+            long firstReceivedMillis,
+            boolean dead,
+            QueuedItem item,
+            boolean moved,
+            List<SqsCommands.LargeAttribute> large) {
+        /** Creates one as level 3 has it. */
+        public Delivery(Lease lease, long firstReceivedMillis, boolean dead, QueuedItem item) {
+            this(lease, firstReceivedMillis, dead, item, false, List.of());
+        }
+    }
 
     /**
      * The messages of a receive.

@@ -23,6 +23,7 @@ import org.ftqueue.api.SqsReplies.Received;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
 import org.ftqueue.wire.queue.SqsCodec;
+import org.ftqueue.wire.queue.SqsItemFields;
 import org.junit.jupiter.api.Test;
 
 class GoldenSqsTest {
@@ -64,5 +65,14 @@ class GoldenSqsTest {
         assertThat(item)
                 .extracting(QueuedItem::id, QueuedItem::state, QueuedItem::body)
                 .containsExactly(ID, ItemState.LEASED, Item.of(42));
+    }
+
+    @Test
+    void largeAttributesAreStoredAsTheyAreReceived() {
+        byte[] reply = Golden.bytes("reply-sqs-received-large");
+        Delivery delivery = SqsCodec.decodeReceived(reply).deliveries().get(0);
+        assertThat(delivery.moved()).isTrue();
+        assertThat(delivery.large().get(0).value()).isEqualTo(Item.of("v"));
+        assertThat(reply).containsSequence(SqsItemFields.stored(delivery.large(), 0, 2));
     }
 }

@@ -49,6 +49,7 @@ import org.ftqueue.statemachine.queue.command.ScheduledPushes;
 import org.ftqueue.statemachine.queue.command.Takes;
 import org.ftqueue.statemachine.queue.command.Transactions;
 import org.ftqueue.statemachine.queue.paging.QueueBacklog;
+import org.ftqueue.statemachine.queue.sqs.SqsDeletes;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
 import org.ftqueue.statemachine.queue.sqs.SqsQueues;
 import org.ftqueue.statemachine.queue.sqs.SqsReceives;
@@ -121,7 +122,6 @@ public final class QueueStateMachine implements StateMachine {
         this.traffic = traffic;
         this.bookkeeping = new Bookkeeping(queues, changes);
         this.handlers = new Handlers(queues, bookkeeping);
-        this.sends = new SqsSends(queues, handlers, sqs);
         DeadLetters deadLetters = new DeadLetters(queues);
         this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
         this.expiries = new Expiries(bookkeeping, deadLetters, new Failures(queues));
@@ -129,7 +129,9 @@ public final class QueueStateMachine implements StateMachine {
         this.scheduled = new ScheduledPushes(queues, handlers);
         this.tasks = new SqsTasks(queues, bookkeeping, pushes, sqs);
         Takes takes = new Takes(queues, bookkeeping.heads());
-        this.receives = new SqsReceives(queues, handlers, takes, sqs);
+        this.sends = new SqsSends(queues, pushes, sqs);
+        SqsDeletes deletes = new SqsDeletes(queues, sqs);
+        this.receives = new SqsReceives(queues, handlers, takes, deliveries, deletes, sqs);
         handlers.set(List.of(
                 pushes.handlers(),
                 scheduled.handlers(),
@@ -138,6 +140,7 @@ public final class QueueStateMachine implements StateMachine {
                 new SqsQueues(queues, handlers, sqs).handlers(),
                 sends.handlers(),
                 receives.handlers(),
+                deletes.handlers(),
                 deliveries.handlers(),
                 new Pops(queues, pushes, bookkeeping.heads()).handlers(),
                 new ItemCommands(queues, pushes).handlers(),

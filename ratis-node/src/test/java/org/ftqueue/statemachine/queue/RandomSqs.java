@@ -9,12 +9,16 @@ import java.util.stream.Stream;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.Handle;
+import org.ftqueue.api.SqsCommands.LargeAttribute;
 import org.ftqueue.api.SqsCommands.Message;
 import org.ftqueue.api.SqsCommands.SqsCancelMove;
 import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsCommands.SqsSetQueue;
@@ -29,14 +33,17 @@ public final class RandomSqs {
     private final Random random;
     private final List<QueueCommand> earlier = new ArrayList<>();
     private final List<SqsSettle> held = new ArrayList<>();
+    private final List<SqsDelete> late = new ArrayList<>();
     private SqsCancelMove cancel = new SqsCancelMove(Label.of(0), 1);
     private int serial;
+    private boolean fourth;
 
     public RandomSqs(Random random) {
         this.random = random;
     }
 
-    public QueueCommand command() {
+    public QueueCommand command(Level level) {
+        fourth = level.isAtLeast(Level.FOURTH);
         if (!earlier.isEmpty() && random.nextInt(6) == 0) {
             return recent(earlier);
         }
@@ -68,6 +75,9 @@ public final class RandomSqs {
                     Stream.generate(this::message).limit(1 + random.nextInt(4)).toList());
         } else if (dice < 75 || held.isEmpty()) {
             return new SqsReceive(label(), token, 1 + random.nextInt(10), random.nextInt(6) - 1, "w");
+        }
+        if (fourth && random.nextInt(3) == 0) {
+            return late.get(late.size() - 1 - random.nextInt(Math.min(late.size(), 30)));
         }
         SqsSettle undo = recent(held);
         return random.nextInt(8) == 0
@@ -109,14 +119,17 @@ public final class RandomSqs {
     private Message message() {
         byte[] body = Item.of(++serial + (random.nextBoolean() ? "" : ".".repeat(ColdBody.SHORT_BYTES)));
         boolean fifo = random.nextInt(3) > 0;
+        List<LargeAttribute> large =
+                fourth && serial % 3 == 0 ? List.of(new LargeAttribute("l", "String", body)) : List.of();
         return new Message(
                 body,
                 random.nextBoolean() ? Attributes.NONE : Attributes.NONE.with("a", "b"),
-                body.length,
+                body.length + large.stream().mapToInt(LargeAttribute::size).sum(),
                 random.nextInt(8) == 0 ? 2 : -1,
                 fifo ? Optional.of(Label.of("g" + random.nextInt(2))) : Optional.empty(),
                 fifo ? "d" + serial / (1 + random.nextInt(2)) : "",
-                random.nextInt(10) == 0);
+                random.nextInt(10) == 0,
+                large);
     }
 
     private Label label() {
@@ -127,6 +140,14 @@ public final class RandomSqs {
     public void answered(QueueCommand command, byte[] reply) {
         if (command instanceof SqsReceive receive) {
             Received received = SqsOps.RECEIVE.decodeReply(reply);
+            late.add(new SqsDelete(
+                    receive.queue(),
+                    received.deliveries().stream()
+                            .map(each -> new Handle(
+                                    received.epoch(),
+                                    each.lease(),
+                                    Optional.of(each.item().id()).filter(id -> each.moved())))
+                            .toList()));
             held.add(new SqsSettle(
                     receive.queue(),
                     receive.token(),

@@ -2,12 +2,15 @@ package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
@@ -19,17 +22,22 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.Handle;
+import org.ftqueue.api.SqsCommands.LargeAttribute;
 import org.ftqueue.api.SqsCommands.Message;
 import org.ftqueue.api.SqsCommands.SqsCancelMove;
 import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsDescribe;
 import org.ftqueue.api.SqsCommands.SqsList;
 import org.ftqueue.api.SqsCommands.SqsReceive;
@@ -222,6 +230,143 @@ class SqsCommandsTest {
         assertThat(settle(batch.get(1), 30)).isEqualTo(Status.LEASE_LOST);
     }
 
+    private static SqsDelete late(Change held) {
+        return new SqsDelete(JOBS, List.of(new Handle(held.epoch(), held.lease(), Optional.empty())));
+    }
+
+    @Test
+    void theRestOfAnExpiredBatchCannotBeDeletedOnceItsGroupWasDeliveredAgain() {
+        for (boolean byPop : List.of(false, true)) {
+            send("", fifo("open" + byPop), fifo("close" + byPop));
+            List<Change> slow = receive("", 2);
+            pass(31);
+            if (byPop) {
+                queue.apply(new QueueCommand.Pop(PagedQueue.JOBS, 1, false));
+            } else {
+                Change again = receive("", 1).get(0);
+                assertThat(slow).allMatch(held -> settle(held, Change.DELETE) == Status.LEASE_LOST);
+                settle(again, Change.DELETE);
+            }
+            queue.restart();
+            assertThat(settle(slow.get(1), 30)).isEqualTo(Status.LEASE_LOST);
+            assertThat(call(SqsOps.DELETE, late(slow.get(1)))).containsExactly(Status.LEASE_LOST);
+            assertThat(settle(receive("", 1).get(0), Change.DELETE)).isEqualTo(Status.DONE);
+        }
+    }
+
+    @Test
+    void anExpiredBatchThatNobodyElseReceivedIsDeletedInItsOrder() {
+        send("", fifo("a"), fifo("b"));
+        List<Change> slow = receive("", 2);
+        pass(31);
+        assertThat(settle(slow.get(1), Change.DELETE)).isEqualTo(Status.LEASE_LOST);
+        assertThat(slow).allMatch(held -> settle(held, Change.DELETE) == Status.DONE);
+    }
+
+    @Test
+    void levelThreeSettlesAsItsReleaseDoes() {
+        pass(1);
+        queue.machine.setLevel(Level.THIRD);
+        send("", plain(1), fifo("open"), fifo("close"));
+        List<Change> slow = receive("", 3);
+        slow.forEach(held -> settle(held, 0));
+        receive("", 2);
+        assertThat(queue.list(Optional.empty()).items())
+                .extracting(item -> item.failure().orElseThrow().reason())
+                .containsOnly("lease expired");
+        assertThat(slow)
+                .map(held -> settle(held, Change.DELETE))
+                .containsExactly(Status.LEASE_LOST, Status.LEASE_LOST, Status.DONE);
+    }
+
+    @Test
+    void aLateDeleteRemovesADeadLetterFromDiskUnlessItWasReceivedThere() {
+        queue.apply(redrive(JOBS, false));
+        send("", plain(5_000), plain(5_000), fifo("a"));
+        List<Change> slow = receive("", 3);
+        slow.forEach(held -> settle(held, 0));
+        assertThat(call(SqsOps.RECEIVE, new SqsReceive(DEAD, "", 1, 30, "w")).deliveries())
+                .extracting(each -> each.item().failure().orElseThrow().reason())
+                .containsExactly("released");
+        queue.spill(Long.MAX_VALUE, 0);
+        queue.restart();
+        assertThat(slow)
+                .flatMap(held -> call(SqsOps.DELETE, late(held)))
+                .containsExactly(Status.LEASE_LOST, Status.DONE, Status.DONE);
+        assertThat(queue.loadedBytes).isPositive();
+        assertThat(queue.machine.itemCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aLateDeleteNeedsARightOnAnotherQueueExceptForADeadLetter() {
+        send("", plain(1), plain(1));
+        List<Change> slow = receive("", 2);
+        settle(slow.get(0), 0);
+        queue.apply(new QueueCommand.Create(Label.of("other")));
+        queue.apply(new QueueCommand.Move(PagedQueue.JOBS, QueueRef.of(Label.of("other")), 1));
+        queue.apply(redrive(JOBS, false));
+        settle(slow.get(1), 0);
+        assertThat(deleteWith(slow.get(0), "TAKE jobs")).isEqualTo(Status.LEASE_LOST);
+        assertThat(deleteWith(slow.get(0), "TAKE jobs", "TAKE other")).isEqualTo(Status.DONE);
+        assertThat(deleteWith(slow.get(1), "TAKE jobs")).isEqualTo(Status.DONE);
+        assertThat(queue.machine.itemCount()).isZero();
+    }
+
+    private Status deleteWith(Change held, String... grants) {
+        Outcome outcome = queue.machine.apply(
+                Position.NONE, queue.nowNanos, QueueOps.encode(late(held)), having(List.of(grants)));
+        return SqsOps.DELETE.decodeReply(((Outcome.Applied) outcome).reply()).get(0);
+    }
+
+    private static Message withLarge(Attributes small, byte[] value, int delaySeconds) {
+        LargeAttribute large = new LargeAttribute("k", "Binary", value);
+        return new Message(
+                Item.of(7), small, 1 + large.size(), delaySeconds, Optional.empty(), "", false, List.of(large));
+    }
+
+    @Test
+    void theLargestAttributeComesBackFromDiskAndOtherClientsGetTheRest() {
+        byte[] value = new byte[Item.MAX_BYTES - 8];
+        new Random(1).nextBytes(value);
+        Attributes small = Attributes.NONE.with("s", "x".repeat(Message.MAX_ATTRIBUTE_BYTES_BESIDE_LARGE - 5));
+        for (int delaySeconds = 0; delaySeconds < 2; delaySeconds++) {
+            send("", withLarge(small, value, delaySeconds));
+            queue.restart();
+            queue.spill(Long.MAX_VALUE, 0);
+            queue.restart();
+            pass(1);
+            assertThat(queue.list(Optional.empty()).items().get(0).attributes()).isEqualTo(small);
+            Received received = call(SqsOps.RECEIVE, new SqsReceive(JOBS, "", 1, 0, "w"));
+            assertThat(received.deliveries().get(0).large().get(0).value()).isEqualTo(value);
+            LeasedItem taken = queue.take(1).get(0);
+            assertThat(taken.item()).isEqualTo(Item.of(7));
+            queue.apply(new QueueCommand.Acknowledge(taken.lease()));
+        }
+        assertThat(queue.loadedBytes).isGreaterThan(2L * value.length);
+    }
+
+    @Test
+    void theSnapshotOfLevelThreeGainsLargeAttributesAndAnArnAtLevelFour() throws IOException {
+        queue.machine.setLevel(Level.THIRD);
+        try (DataInputStream in =
+                new DataInputStream(Files.newInputStream(Path.of("src/test/resources/sqs-snapshot-level-3.bin")))) {
+            queue.machine.restore(in);
+        }
+        queue.nowNanos = 2_000_000_000;
+        queue.machine.setLevel(Level.FOURTH);
+        send("", withLarge(Attributes.NONE, Item.of("v"), 0));
+        queue.apply(
+                new SqsSetQueue(JOBS, "", false, Map.of(), redrive(JOBS, false).redrive(), Map.of(), List.of(), "arn"));
+        assertThat(Path.of("src/test/resources/sqs-snapshot-level-4.bin"))
+                .hasBinaryContent(QueueModelTest.write(queue.machine.freeze()));
+        queue.restart();
+        assertThat(describe(JOBS).definition().attributes()).containsValue("arn");
+        assertThat(call(SqsOps.RECEIVE, new SqsReceive(JOBS, "", 10, 30, "w")).deliveries())
+                .flatMap(each -> each.large())
+                .extracting(LargeAttribute::value)
+                .containsExactly(Item.of("v"));
+    }
+
     @Test
     void aRestoredClusterRejectsOldReceiptHandles() {
         send("", plain(1));
@@ -313,6 +458,8 @@ class SqsCommandsTest {
                         new SqsReceive(JOBS, "", 1, 1, ""),
                         List.of("TAKE jobs"),
                         new SqsSettle(JOBS, "", List.of(new Change(0, new Lease(1, 0, 1), 0))),
+                        List.of("TAKE jobs"),
+                        new SqsDelete(JOBS, List.of(new Handle(0, new Lease(1, 0, 1), Optional.empty()))),
                         List.of("TAKE jobs"),
                         new SqsStartMove(DEAD, "", Optional.of(JOBS), 0),
                         List.of("TAKE dead", "PUSH jobs"),

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
@@ -30,7 +31,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.LargeAttribute;
 import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.api.SqsCommands.SqsSend;
 import org.ftqueue.api.SqsCommands.SqsSettle;
@@ -58,6 +61,7 @@ class SqsPropertyTest {
         }
         assertThat(seen)
                 .contains("SqsReceive waits for a load", "several of a group", "repeated receive", "expired")
+                .contains("SqsDelete waits for a load", "deleted in another queue", "not deleted", "large attribute")
                 .containsAll(Stream.of(QueueCommand.Sqs.class.getPermittedSubclasses())
                         .map(Class::getSimpleName)
                         .toList());
@@ -92,7 +96,7 @@ class SqsPropertyTest {
         void run() throws IOException {
             for (int i = 1; i <= 600; i++) {
                 nextEntry(i);
-                QueueCommand command = commands.command();
+                QueueCommand command = commands.command(Level.NEWEST);
                 Outcome outcome = paging.answer(
                         machine, command, () -> machine.apply(Position.NONE, nowNanos, QueueOps.encode(command)));
                 Map<ItemId, QueuedItem> before = list();
@@ -166,6 +170,8 @@ class SqsPropertyTest {
                                 .filter(change -> change.seconds() == Change.DELETE)
                                 .map(change -> leases.get(change.lease()))
                                 .toList());
+            } else if (command instanceof SqsDelete delete) {
+                checkDelete(delete, SqsOps.DELETE.decodeReply(reply), gone);
             } else {
                 assertThat(gone).isEmpty();
             }
@@ -177,7 +183,39 @@ class SqsPropertyTest {
                         .isTrue();
             }
             if (command instanceof SqsReceive) {
+                SqsOps.RECEIVE.decodeReply(reply).deliveries().forEach(this::checkAttributes);
                 checkOrder(SqsOps.RECEIVE.decodeReply(reply).deliveries(), before);
+            }
+        }
+
+        private void checkDelete(SqsDelete delete, List<Status> statuses, List<QueuedItem> gone) {
+            List<ItemId> named = delete.handles().stream()
+                    .map(handle -> leases.get(handle.lease()))
+                    .toList();
+            assertThat(gone).extracting(QueuedItem::id).isSubsetOf(named);
+            if (gone.stream().anyMatch(item -> !item.queue().equals(delete.queue()))) {
+                seen.add("deleted in another queue");
+            }
+            for (int i = 0; i < statuses.size(); i++) {
+                QueuedItem left = items.get(named.get(i));
+                if (statuses.get(i) == Status.DONE) {
+                    assertThat(left).isNull();
+                } else if (statuses.get(i) == Status.LEASE_LOST) {
+                    assertThat(left)
+                            .isNotNull()
+                            .matches(item ->
+                                    item.group().isPresent() || !item.queue().equals(delete.queue()));
+                    seen.add("not deleted");
+                }
+            }
+        }
+
+        private void checkAttributes(Delivery delivery) {
+            byte[] body = delivery.item().body();
+            assertThat(body).startsWith(items.get(delivery.item().id()).body());
+            if (Integer.parseInt(Item.text(body).replace(".", "")) % 3 == 0) {
+                assertThat(delivery.large()).extracting(LargeAttribute::value).containsExactly(body);
+                seen.add("large attribute");
             }
         }
 

@@ -76,11 +76,23 @@ final class SqsUser implements UserThreads.User {
             String body = text(message, "Body");
             history.add(new SqsCheck.Received(
                     body, text(message, "MessageId"), attribute(message, "ApproximateReceiveCount")));
-            call("DeleteMessage", "\"ReceiptHandle\":\"" + text(message, "ReceiptHandle") + "\"", UUID.randomUUID());
-            if (System.nanoTime() - begun < VISIBILITY.toNanos()) {
+            if (deleteInTime(text(message, "ReceiptHandle"), begun)) {
                 history.add(new SqsCheck.Deleted(body));
             }
         }
+    }
+
+    /** Returns whether the delete was answered within the visibility timeout. After that, a FIFO queue may refuse it. */
+    private boolean deleteInTime(String handle, long receivedNanos) throws InterruptedException {
+        Map<?, ?> answer = call(
+                "DeleteMessageBatch",
+                "\"Entries\":[{\"Id\":\"a\",\"ReceiptHandle\":\"" + handle + "\"}]",
+                UUID.randomUUID());
+        boolean inTime = System.nanoTime() - receivedNanos < VISIBILITY.toNanos();
+        if (answer.get("Failed") instanceof List<?> failed && !failed.isEmpty() && (inTime || !fifo)) {
+            throw new IllegalStateException(queue + " refused a delete: " + failed);
+        }
+        return inTime;
     }
 
     @Override

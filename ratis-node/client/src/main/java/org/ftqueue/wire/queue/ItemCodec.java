@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.ftqueue.api.Attributes;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
@@ -140,6 +141,11 @@ public final class ItemCodec {
 
         /** Writes it for an item of whose body so many bytes are sent. */
         public WireWriter writeTo(WireWriter out, int bodyBytes) {
+            return endHead(writeFieldsTo(out), attributeBytes, bodyBytes);
+        }
+
+        /** Writes it up to its last tagged field, which those of {@link SqsItemFields} may follow. */
+        public WireWriter writeFieldsTo(WireWriter out) {
             ItemCodec.id(out, id)
                     .bytes8(queue.utf8())
                     .u8(state.code())
@@ -151,20 +157,29 @@ public final class ItemCodec {
             Tags.putNonEmpty(out, HOLDER, holder);
             Tags.putNonEmpty(out, FAILURE, failure);
             group.ifPresent(name -> Tags.putNonEmpty(out, GROUP, name.utf8()));
-            return Tags.end(out).u16(attributeBytes).u32(bodyBytes);
+            return out;
         }
     }
 
+    /** Writes the end of a {@link Head}, after its tagged fields. */
+    public static WireWriter endHead(WireWriter out, int attributeBytes, int bodyBytes) {
+        return Tags.end(out).u16(attributeBytes).u32(bodyBytes);
+    }
+
     static QueuedItem item(WireReader in) {
+        return item(in, GROUP, (item, tags) -> item);
+    }
+
+    static <T> T item(WireReader in, int lastKnownTag, BiFunction<QueuedItem, Tags, T> result) {
         ItemId id = id(in);
         Label queue = QueueFields.label(in);
         ItemState state = state(in.u8("state"));
         int deliveries = in.i32("deliveries");
         int length = in.count32("length", Item.MAX_BYTES);
-        Tags tags = Tags.ofReply(in, GROUP);
+        Tags tags = Tags.ofReply(in, lastKnownTag);
         int attributeBytes = in.u16("attribute bytes");
         int bodyBytes = in.count32("body bytes", length);
-        return new QueuedItem(
+        QueuedItem item = new QueuedItem(
                 id,
                 queue,
                 state,
@@ -178,6 +193,7 @@ public final class ItemCodec {
                 attributes(new WireReader(in.raw(attributeBytes, "attributes"))),
                 length,
                 in.raw(bodyBytes, "body"));
+        return result.apply(item, tags);
     }
 
     static ItemState state(int code) {

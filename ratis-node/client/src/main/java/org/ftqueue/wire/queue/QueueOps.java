@@ -58,6 +58,7 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -481,6 +482,11 @@ public final class QueueOps {
     public static Op<?, ?> of(QueueCommand command) {
         if (command instanceof Push push && !PushOptions.NONE.equals(push.options())) {
             return push.options().needsLevel3() ? PUSH_TAGGED : PUSH_WITH;
+        } else if (command instanceof SqsCommands.SqsSend send && SqsOps.hasLargeAttributes(send)) {
+            return SqsOps.SEND_LARGE;
+        } else if (command instanceof SqsCommands.SqsSetQueue set
+                && !set.targetArn().isEmpty()) {
+            return SqsOps.SET_QUEUE_WITH_ARN;
         }
         return ofType(command);
     }

@@ -100,7 +100,19 @@ public final class SqsCodec {
     }
 
     private static Delivery delivery(WireReader in) {
-        return new Delivery(QueueFields.lease(in), in.i64("first received"), in.flag("dead"), ItemCodec.item(in));
+        Lease lease = QueueFields.lease(in);
+        long firstReceivedMillis = in.i64("first received");
+        boolean dead = in.flag("dead");
+        return ItemCodec.item(
+                in,
+                SqsItemFields.LAST_TAG,
+                (item, tags) -> new Delivery(
+                        lease,
+                        firstReceivedMillis,
+                        dead,
+                        item,
+                        SqsItemFields.isMoved(tags),
+                        SqsItemFields.large(tags)));
     }
 
     /** Returns the reply of {@link SqsOps#SETTLE}. */

@@ -12,9 +12,11 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.Handle;
 import org.ftqueue.api.SqsCommands.Message;
 import org.ftqueue.api.SqsCommands.SqsCancelMove;
 import org.ftqueue.api.SqsCommands.SqsClear;
+import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsDescribe;
 import org.ftqueue.api.SqsCommands.SqsList;
 import org.ftqueue.api.SqsCommands.SqsReceive;
@@ -27,6 +29,7 @@ import org.ftqueue.api.SqsReplies.Received;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
 import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
@@ -38,16 +41,10 @@ public final class SqsOps {
     /** All numbers and choices of a queue together have fewer characters. */
     private static final int SHORT_SETTINGS = 80;
 
-    public static final Op<SqsSetQueue, String> SET_QUEUE = new Op<>(
-            id(0x28, "sqs-set-queue"),
-            SqsSetQueue.class,
-            SqsOps::writeSetQueue,
-            SqsOps::readSetQueue,
-            reply -> new WireReader(reply).restAsText("attribute"),
-            SqsOps::growth,
-            (set, payload) -> text(set)
-                    + (set.create() ? ", create " : " ")
-                    + set.attributes().keySet());
+    public static final Op<SqsSetQueue, String> SET_QUEUE = setQueue(id(0x28, "sqs-set-queue"), false);
+
+    public static final Op<SqsSetQueue, String> SET_QUEUE_WITH_ARN =
+            setQueue(new Op.Id(0x39, "sqs-set-queue", " with an ARN", Level.FOURTH), true);
 
     public static final Op<SqsClear, Long> CLEAR = new Op<>(
             id(0x29, "sqs-clear"),
@@ -58,22 +55,10 @@ public final class SqsOps {
             Growth.always(Growth.Kind.KEEPS, 0),
             (clear, payload) -> text(clear) + (clear.destroy() ? ": destroy" : ": purge"));
 
-    public static final Op<SqsSend, Stored> SEND = new Op<>(
-            id(0x2a, "sqs-send"),
-            SqsSend.class,
-            SqsOps::writeSend,
-            in -> new SqsSend(
-                    label(in),
-                    in.text8("token"),
-                    in.list(in.u8("message count"), SqsOps::readMessage),
-                    in.u8("halvings")),
-            SqsCodec::decodeStored,
-            send -> new Growth(Growth.Kind.ADDS, 0, send.messages().size(), 1),
-            (send, payload) -> LongRows.text(
-                    new QueueCommand.Push(
-                            QueueRef.of(send.queue()),
-                            send.messages().stream().map(Message::body).toList()),
-                    payload));
+    public static final Op<SqsSend, Stored> SEND = send(id(0x2a, "sqs-send"), false);
+
+    public static final Op<SqsSend, Stored> SEND_LARGE =
+            send(new Op.Id(0x3a, "sqs-send", " with more than 16000 bytes of attributes", Level.FOURTH), true);
 
     public static final Op<SqsReceive, Received> RECEIVE = new Op<>(
             id(0x2b, "sqs-receive"),
@@ -108,6 +93,18 @@ public final class SqsOps {
             Growth.always(Growth.Kind.KEEPS, 0),
             (settle, payload) -> text(settle) + ": "
                     + settle.changes().stream().map(SqsOps::text).collect(Collectors.joining(", ")));
+
+    public static final Op<SqsDelete, List<Status>> DELETE = new Op<>(
+            new Op.Id(0x38, "sqs-delete", Level.FOURTH),
+            SqsDelete.class,
+            SqsOps::writeDelete,
+            in -> new SqsDelete(label(in), in.list(in.u8("handle count"), SqsOps::readHandle)),
+            SqsCodec::decodeStatuses,
+            Growth.always(Growth.Kind.KEEPS, 0),
+            (delete, payload) -> text(delete) + ": "
+                    + delete.handles().stream()
+                            .map(handle -> handle.lease().toString())
+                            .collect(Collectors.joining(", ")));
 
     public static final Op<SqsStartMove, Long> START_MOVE = new Op<>(
             id(0x2d, "sqs-start-move"),
@@ -148,15 +145,60 @@ public final class SqsOps {
             Growth.always(Growth.Kind.KEEPS, 0),
             (list, payload) -> "");
 
-    static final List<Op<?, ?>> ALL =
-            List.of(SET_QUEUE, CLEAR, SEND, RECEIVE, SETTLE, START_MOVE, CANCEL_MOVE, DESCRIBE, LIST);
+    static final List<Op<?, ?>> ALL = List.of(
+            SET_QUEUE,
+            CLEAR,
+            SEND,
+            RECEIVE,
+            SETTLE,
+            START_MOVE,
+            CANCEL_MOVE,
+            DESCRIBE,
+            LIST,
+            DELETE,
+            SET_QUEUE_WITH_ARN,
+            SEND_LARGE);
 
     private SqsOps() {}
+
+    private static Op<SqsSetQueue, String> setQueue(Op.Id id, boolean withArn) {
+        return new Op<>(
+                id,
+                SqsSetQueue.class,
+                SqsOps::writeSetQueue,
+                in -> readSetQueue(in, withArn),
+                reply -> new WireReader(reply).restAsText("attribute"),
+                SqsOps::growth,
+                (set, payload) -> text(set)
+                        + (set.create() ? ", create " : " ")
+                        + set.attributes().keySet());
+    }
+
+    private static Op<SqsSend, Stored> send(Op.Id id, boolean withLarge) {
+        return new Op<>(
+                id,
+                SqsSend.class,
+                (out, send) -> writeSend(out, send, withLarge),
+                in -> readSend(in, withLarge),
+                SqsCodec::decodeStored,
+                send -> new Growth(Growth.Kind.ADDS, 0, send.messages().size(), 1),
+                (send, payload) -> LongRows.text(
+                        new QueueCommand.Push(
+                                QueueRef.of(send.queue()),
+                                send.messages().stream().map(Message::body).toList()),
+                        payload));
+    }
+
+    static boolean hasLargeAttributes(SqsSend send) {
+        return send.messages().stream().anyMatch(message -> !message.large().isEmpty());
+    }
 
     /** Returns a send or a receive with these {@link SqsSend#halvings}; empty if it has them already, or is another command. */
     public static Optional<byte[]> withHalvings(byte[] command, int halvings) {
         int last = command.length - 1;
-        if (last < 1 || !(SEND.begins(command) || RECEIVE.begins(command)) || command[last] == halvings) {
+        if (last < 1
+                || !(SEND.begins(command) || SEND_LARGE.begins(command) || RECEIVE.begins(command))
+                || command[last] == halvings) {
             return Optional.empty();
         }
         byte[] changed = command.clone();
@@ -187,7 +229,8 @@ public final class SqsOps {
     /** A full cluster still accepts the short settings that help to drain it. A text may take two bytes for each character. */
     private static Growth growth(SqsSetQueue set) {
         int characters =
-                set.attributes().values().stream().mapToInt(String::length).sum();
+                set.attributes().values().stream().mapToInt(String::length).sum()
+                        + set.targetArn().length();
         boolean adds = set.create() || !set.tags().isEmpty() || characters > SHORT_SETTINGS;
         return adds
                 ? new Growth(Growth.Kind.ADDS, 0, 0, 2 + set.tags().size(), characters)
@@ -200,30 +243,53 @@ public final class SqsOps {
         set.redrive().ifPresent(options -> QueueFields.options(out, options));
         SqsCodec.texts(out, set.tags()).u8(set.untagged().size());
         set.untagged().forEach(out::text16);
+        if (!set.targetArn().isEmpty()) {
+            out.text16(set.targetArn());
+        }
     }
 
-    private static SqsSetQueue readSetQueue(WireReader in) {
-        return new SqsSetQueue(
+    private static SqsSetQueue readSetQueue(WireReader in, boolean withArn) {
+        SqsSetQueue set = new SqsSetQueue(
                 label(in),
                 in.text8("token"),
                 in.flag("create"),
                 SqsCodec.texts(in),
                 in.flag("redrive") ? Optional.of(QueueFields.options(in)) : Optional.empty(),
                 SqsCodec.texts(in),
-                in.list(in.u8("key count"), each -> each.text16("key")));
+                in.list(in.u8("key count"), each -> each.text16("key")),
+                withArn ? in.text16("ARN") : "");
+        if (withArn && set.targetArn().isEmpty()) {
+            throw new WireException("the ARN is empty; use the opcode without one");
+        }
+        return set;
     }
 
-    private static void writeSend(WireWriter out, SqsSend send) {
+    private static void writeSend(WireWriter out, SqsSend send, boolean withLarge) {
         head(out, send, send.token()).u8(send.messages().size());
         for (Message message : send.messages()) {
             out.bytes32(message.body()).bytes16(ItemCodec.attributes(message.attributes()));
             out.u32(message.size()).u32(message.delaySeconds());
             optionalLabel(out, message.group()).text8(message.deduplicationId()).flag(message.idFromContent());
+            if (withLarge) {
+                SqsItemFields.write(out, message.large());
+            }
         }
         out.u8(send.halvings());
     }
 
-    private static Message readMessage(WireReader in) {
+    private static SqsSend readSend(WireReader in, boolean withLarge) {
+        SqsSend send = new SqsSend(
+                label(in),
+                in.text8("token"),
+                in.list(in.u8("message count"), each -> readMessage(each, withLarge)),
+                in.u8("halvings"));
+        if (withLarge && !hasLargeAttributes(send)) {
+            throw new WireException("no message has large attributes; use the opcode without them");
+        }
+        return send;
+    }
+
+    private static Message readMessage(WireReader in, boolean withLarge) {
         return new Message(
                 in.bytes32("body", Item.MAX_BYTES),
                 ItemCodec.attributes(new WireReader(in.bytes16("attributes"))),
@@ -231,7 +297,8 @@ public final class SqsOps {
                 in.i32("delay"),
                 optionalLabel(in),
                 in.text8("deduplication id"),
-                in.flag("id from content"));
+                in.flag("id from content"),
+                withLarge ? SqsItemFields.read(in) : List.of());
     }
 
     private static void writeSettle(WireWriter out, SqsSettle settle) {
@@ -243,6 +310,22 @@ public final class SqsOps {
 
     private static Change readChange(WireReader in) {
         return new Change(in.i64("epoch"), QueueFields.lease(in), in.i32("seconds"));
+    }
+
+    private static void writeDelete(WireWriter out, SqsDelete delete) {
+        out.bytes8(delete.queue().utf8()).u8(delete.handles().size());
+        for (Handle handle : delete.handles()) {
+            QueueFields.lease(out.u64(handle.epoch()), handle.lease())
+                    .flag(handle.id().isPresent());
+            handle.id().ifPresent(id -> ItemCodec.id(out, id));
+        }
+    }
+
+    private static Handle readHandle(WireReader in) {
+        return new Handle(
+                in.i64("epoch"),
+                QueueFields.lease(in),
+                in.flag("moved") ? Optional.of(ItemCodec.id(in)) : Optional.empty());
     }
 
     private static void writeList(WireWriter out, SqsList list) {

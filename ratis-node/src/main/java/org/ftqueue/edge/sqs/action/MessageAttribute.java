@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.SqsCommands.LargeAttribute;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ record MessageAttribute(String name, String type, String value) {
     /** The group of a message in a standard queue, where it holds nothing back. */
     static final String TENANT = "AWS.MessageGroupId";
 
-    private static final int MOST = 10;
+    private static final int MOST = LargeAttribute.MAX_COUNT;
     private static final String STRING = "String";
     private static final String BINARY = "Binary";
     private static final Pattern NAME =
@@ -109,6 +110,14 @@ record MessageAttribute(String name, String type, String value) {
             }
         });
         return attributes;
+    }
+
+    /** Returns a large attribute as it was sent; as binary if a client of the binary protocol stored what SQS does not allow. */
+    static MessageAttribute of(LargeAttribute large) {
+        MessageAttribute typed = large.type().startsWith(BINARY)
+                ? binary(large.name(), large.type(), large.value())
+                : new MessageAttribute(large.name(), large.type(), new String(large.value(), UTF_8));
+        return typed.problem() == null ? typed : binary(large.name(), BINARY, large.value());
     }
 
     private static String valueField(String type) {

@@ -5,6 +5,7 @@ import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +15,9 @@ import java.util.Optional;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.SqsAttribute;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.SqsSetQueue;
+import org.ftqueue.api.SqsReplies.Description;
 
 /** Reads and writes the attributes of a queue that are JSON. Each method throws {@link SqsException} for a wrong value. */
 final class Policies {
@@ -70,12 +73,28 @@ final class Policies {
         return new QueueOptions(fields.number("maxReceiveCount", 1, 1_000).orElse(10), Optional.of(target));
     }
 
-    /** Returns the redrive policy that these options stand for; empty if there is none. */
-    static String redrive(Call call, Label queue, QueueOptions options) {
+    /** Returns the ARN in a valid redrive policy; empty for the empty policy. */
+    static String targetArn(String policy) {
+        return policy.isEmpty()
+                ? ""
+                : fields(REDRIVE, policy, INVALID_PARAMETER).text(SqsCommands.TARGET_ARN);
+    }
+
+    /** Terraform waits until it reads the ARN that it wrote. Another client may have changed the target since. */
+    private static String arn(Call call, Label target, Description source) {
+        String given = source.definition().attributes().getOrDefault(SqsCommands.TARGET_ARN, "");
+        return given.endsWith(":" + QueueNames.escape(target)) && Parameters.isAllowed(given)
+                ? new String(JsonStringEncoder.getInstance().quoteAsString(given))
+                : call.arn(target);
+    }
+
+    /** Returns the redrive policy of a queue; empty if there is none. */
+    static String redrive(Call call, Label queue, Description description) {
+        QueueOptions options = description.options();
         return options.deadLettersOf(queue)
                 .filter(target -> options.maxDeliveries() > 0 && !target.equals(queue))
-                .map(target -> "{\"deadLetterTargetArn\":\"" + call.arn(target) + "\",\"maxReceiveCount\":"
-                        + options.maxDeliveries() + "}")
+                .map(target -> "{\"deadLetterTargetArn\":\"" + arn(call, target, description)
+                        + "\",\"maxReceiveCount\":" + options.maxDeliveries() + "}")
                 .orElse("");
     }
 

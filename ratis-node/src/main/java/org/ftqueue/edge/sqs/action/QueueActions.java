@@ -90,7 +90,28 @@ record QueueActions(Call call) {
         return redrive.flatMap(QueueOptions::deadLetters)
                 .map(target -> requireAccepts(target, queue))
                 .orElse(CompletableFuture.completedFuture(null))
-                .thenCompose(accepted -> call.submit(SqsOps.SET_QUEUE, command));
+                .thenCompose(
+                        accepted -> submit(command, Policies.targetArn(attributes.getOrDefault(Policies.REDRIVE, ""))));
+    }
+
+    /** Stores the ARN too, if it has another region or account, and the cluster's level allows that. */
+    private CompletableFuture<String> submit(SqsSetQueue set, String targetArn) {
+        if (targetArn.equals(
+                set.redrive().flatMap(QueueOptions::deadLetters).map(call::arn).orElse(""))) {
+            return call.submit(SqsOps.SET_QUEUE, set);
+        }
+        SqsSetQueue withArn = Call.bounded(
+                INVALID_PARAMETER,
+                () -> new SqsSetQueue(
+                        set.queue(),
+                        set.token(),
+                        set.create(),
+                        set.attributes(),
+                        set.redrive(),
+                        set.tags(),
+                        set.untagged(),
+                        targetArn));
+        return call.submitOr(SqsOps.SET_QUEUE_WITH_ARN, withArn, () -> call.submit(SqsOps.SET_QUEUE, set));
     }
 
     private CompletableFuture<Void> requireAccepts(Label deadLetters, Label source) {
@@ -173,7 +194,7 @@ record QueueActions(Call call) {
         all.put("CreatedTimestamp", Long.toString(definition.createdMillis() / 1_000));
         all.put("LastModifiedTimestamp", Long.toString(definition.modifiedMillis() / 1_000));
         all.put(FIFO, fifo ? "true" : "");
-        all.put(Policies.REDRIVE, Policies.redrive(call, queue, description.options()));
+        all.put(Policies.REDRIVE, Policies.redrive(call, queue, description));
         for (SqsAttribute attribute : SqsAttribute.values()) {
             all.put(attribute.title(), attribute.isOfFifo() && !fifo ? "" : attribute.in(definition.attributes()));
         }

@@ -114,7 +114,7 @@ final class Receive {
 
     private Map<String, Object> message(Received received, Delivery delivery) {
         QueuedItem item = delivery.item();
-        List<MessageAttribute> attributes = MessageAttribute.of(item.attributes());
+        List<MessageAttribute> attributes = new StoredAttributes(item.attributes(), delivery.large()).ofMessage();
         attributes.removeIf(attribute -> attributeNames.stream().noneMatch(attribute::matches));
         byte[] bytes = item.body();
         String body = new String(bytes, UTF_8);
@@ -127,7 +127,7 @@ final class Receive {
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("MessageId", Checksums.messageId(received.salt(), item.id()));
-        fields.put("ReceiptHandle", Settlements.handle(received.epoch(), delivery.lease()));
+        fields.put("ReceiptHandle", Settlements.handle(received.epoch(), delivery));
         fields.put("MD5OfBody", Checksums.hex("MD5", bytes));
         fields.put("Body", body);
         Map<String, String> system = systemNames.isEmpty() ? Map.of() : systemAttributes(delivery);

@@ -5,12 +5,12 @@ import static org.ftqueue.edge.sqs.action.SqsError.BATCH_TOO_LONG;
 import static org.ftqueue.edge.sqs.action.SqsError.INVALID_MESSAGE_CONTENTS;
 import static org.ftqueue.edge.sqs.action.SqsError.INVALID_PARAMETER;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -59,7 +59,7 @@ final class Sends {
             throw (request.action().endsWith("Batch") ? BATCH_TOO_LONG : INVALID_PARAMETER)
                     .because("a message or a batch has at most " + Item.MAX_BYTES + " bytes, not " + size);
         }
-        Map<String, String> stored = MessageAttribute.stored(attributes);
+        Map<String, String> stored = new HashMap<>();
         request.traceHeader()
                 .filter(Parameters::isAllowed)
                 .ifPresent(trace -> stored.put(MessageAttribute.TRACE, trace));
@@ -79,7 +79,9 @@ final class Sends {
         return new Outgoing(
                 Call.bounded(
                         INVALID_PARAMETER,
-                        () -> fifo ? ofFifo(entry, body, stored, size) : ofStandard(entry, body, stored, size)),
+                        () -> fifo
+                                ? ofFifo(entry, body, attributes, stored, size)
+                                : ofStandard(entry, body, attributes, stored, size)),
                 checksums);
     }
 
@@ -87,7 +89,8 @@ final class Sends {
         return entry.number("DelaySeconds", 0, SqsCommands.MAX_DELAY_SECONDS).orElse(SqsCommands.OF_QUEUE);
     }
 
-    private static Message ofStandard(Parameters entry, byte[] body, Map<String, String> stored, int size) {
+    private static Message ofStandard(
+            Parameters entry, byte[] body, List<MessageAttribute> attributes, Map<String, String> stored, int size) {
         if (!entry.text("MessageDeduplicationId").isEmpty()) {
             throw INVALID_PARAMETER.because("only a FIFO queue accepts a MessageDeduplicationId; leave it out");
         }
@@ -95,17 +98,12 @@ final class Sends {
         if (!tenant.isEmpty()) {
             stored.put(MessageAttribute.TENANT, tenant);
         }
-        return new Message(
-                body,
-                stored.isEmpty() ? Attributes.NONE : new Attributes(stored),
-                size,
-                delay(entry),
-                Optional.empty(),
-                "",
-                false);
+        StoredAttributes all = StoredAttributes.split(attributes, stored);
+        return new Message(body, all.ofItem(), size, delay(entry), Optional.empty(), "", false, all.large());
     }
 
-    private static Message ofFifo(Parameters entry, byte[] body, Map<String, String> stored, int size) {
+    private static Message ofFifo(
+            Parameters entry, byte[] body, List<MessageAttribute> attributes, Map<String, String> stored, int size) {
 
         if (delay(entry) > 0) {
             throw INVALID_PARAMETER.because(
@@ -114,14 +112,16 @@ final class Sends {
         String given = entry.id("MessageDeduplicationId");
         String id = given.isEmpty() ? Checksums.hex("SHA-256", body) : given;
         stored.put(MessageAttribute.DEDUPLICATION_ID, id);
+        StoredAttributes all = StoredAttributes.split(attributes, stored);
         return new Message(
                 body,
-                new Attributes(stored),
+                all.ofItem(),
                 size,
                 SqsCommands.OF_QUEUE,
                 Optional.of(Label.of(entry.id("MessageGroupId"))),
                 id,
-                given.isEmpty());
+                given.isEmpty(),
+                all.large());
     }
 
     private static CompletableFuture<List<Result>> send(Call call, Label queue, List<Outgoing> entries) {

@@ -81,18 +81,32 @@ public final class Deliveries {
                 endLease(queue, stampNanos, item, excused, 0, false);
                 return;
             }
-            StoredItem after = item.leaseHolds() ? failures.failed(queue, item, "", Failure.LEASE_EXPIRED) : item;
-            if (isExhausted(queue, item) && item.leaseHolds() && queues.isAt(Level.THIRD)) {
-                endLease(queue, stampNanos, item, after, 0, true);
-            } else if (!isExhausted(queue, item)
-                    || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
-                queue.makeReady(item, after);
-            }
+            expire(queue, stampNanos, item, Failure.LEASE_EXPIRED);
         });
         bookkeeping.runDue(Timer.TIME_OF_DAY, queues.timeOfDay().nanos(), queue -> {
             StoredItem item = queue.tracked().nextByTimeOfDay();
             queue.makeReady(item, item.releasedUntil(stampNanos));
         });
+    }
+
+    private void expire(Queue queue, long stampNanos, StoredItem item, String reason) {
+        StoredItem after = item.leaseHolds() ? failures.failed(queue, item, "", reason) : item;
+        if (isExhausted(queue, item) && item.leaseHolds() && queues.isAt(Level.THIRD)) {
+            endLease(queue, stampNanos, item, after, 0, true);
+        } else if (!isExhausted(queue, item)
+                || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
+            queue.makeReady(item, after);
+        }
+    }
+
+    /** Returns an item as released. Unlike a release, it leaves the lease valid until the item is delivered again. */
+    public Result expireNow(Lease lease, long stampNanos) {
+        Result result = extend(new Extend(lease, 1), stampNanos - TimeUnit.MILLISECONDS.toNanos(1));
+        // Below level 4 the next entry expires it.
+        if (!Result.isRejected(result) && queues.isAt(Level.FOURTH)) {
+            expire(queues.write(lease.queueId()), stampNanos, held(lease), Failure.RELEASED);
+        }
+        return result;
     }
 
     /** An extension proves access, so only a lockout after the last one excuses. */

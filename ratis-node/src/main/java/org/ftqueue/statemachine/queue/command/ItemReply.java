@@ -13,6 +13,7 @@ import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireWriter;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.SqsItemFields;
 
 /** Collects items with their records for one reply, as many as it carries. Reads no body. */
 public final class ItemReply {
@@ -44,38 +45,62 @@ public final class ItemReply {
      * @param shown that state, or {@link ItemState#DEAD}
      */
     public boolean add(WireWriter head, QueueView queue, StoredItem item, ItemState state, ItemState shown) {
+        Body visible = item.body().after(item.extras().largeBytes());
+        ItemCodec.Head fields = headOf(queue, item, state, shown);
+        int sent = Math.min(fields.length(), bodyBytes);
+        return addIfItFits(
+                fields.writeTo(head, sent),
+                visible.before(fields.attributeBytes() + sent),
+                item.extras().largeBytes());
+    }
+
+    /** As {@link #add}, for a leased item with its whole body and the {@link SqsItemFields}. */
+    public boolean addForSqs(WireWriter head, QueueView queue, StoredItem item, boolean moved) {
+        ItemCodec.Head fields = headOf(queue, item, ItemState.LEASED, ItemState.LEASED);
+        fields.writeFieldsTo(head);
+        if (moved) {
+            SqsItemFields.putMoved(head);
+        }
+        if (item.extras().largeBytes() == 0) {
+            ItemCodec.endHead(head, fields.attributeBytes(), fields.length());
+        }
+        return addIfItFits(head, item.body(), 0);
+    }
+
+    private ItemCodec.Head headOf(QueueView queue, StoredItem item, ItemState state, ItemState shown) {
         int attributeBytes = item.extras().attributeBytes();
-        int length = item.body().length() - attributeBytes;
-        int sent = Math.min(length, bodyBytes);
         StoredFailure failure = item.extras().failure();
-        new ItemCodec.Head(
-                        queue.idOf(item),
-                        queue.label(),
-                        shown,
-                        shown == ItemState.DEAD && failure != null ? failure.deliveries() : item.counted(),
-                        item.pushedAtMillis(),
-                        state == ItemState.READY ? TimeOfDay.UNKNOWN : timeOfDay(item, item.readyAtNanos()),
-                        item.extras().expires() ? timeOfDay(item, item.expiresAtNanos()) : TimeOfDay.UNKNOWN,
-                        state == ItemState.LEASED ? item.holder() : StoredItem.NOBODY,
-                        failure == null
-                                ? new byte[0]
-                                : ItemCodec.failure(
-                                        failure.atMillis(),
-                                        failure.queue(),
-                                        failure.deliveries(),
-                                        failure.reason(),
-                                        failure.holder()),
-                        Optional.ofNullable(item.extras().group()),
-                        attributeBytes,
-                        length)
-                .writeTo(head, sent);
-        long withIt = bytes + head.length() + attributeBytes + sent;
+        return new ItemCodec.Head(
+                queue.idOf(item),
+                queue.label(),
+                shown,
+                shown == ItemState.DEAD && failure != null ? failure.deliveries() : item.counted(),
+                item.pushedAtMillis(),
+                state == ItemState.READY ? TimeOfDay.UNKNOWN : timeOfDay(item, item.readyAtNanos()),
+                item.extras().expires() ? timeOfDay(item, item.expiresAtNanos()) : TimeOfDay.UNKNOWN,
+                state == ItemState.LEASED ? item.holder() : StoredItem.NOBODY,
+                failure == null
+                        ? new byte[0]
+                        : ItemCodec.failure(
+                                failure.atMillis(),
+                                failure.queue(),
+                                failure.deliveries(),
+                                failure.reason(),
+                                failure.holder()),
+                Optional.ofNullable(item.extras().group()),
+                attributeBytes - item.extras().largeBytes(),
+                item.body().length() - attributeBytes);
+    }
+
+    /** Bytes that are left out count too, since the item must be in the heap with them. */
+    private boolean addIfItFits(WireWriter head, Body sent, int omittedBytes) {
+        long withIt = bytes + head.length() + sent.length() + omittedBytes;
         if (!heads.isEmpty() && withIt > QueueCommand.MAX_BATCH_BYTES) {
             return false;
         }
         bytes = withIt;
         heads.add(head.toByteArray());
-        return stored.add(item.body().before(attributeBytes + sent));
+        return stored.add(sent);
     }
 
     /** Converts a time on the item's clock, assuming that replicated time goes on like the time of day. */

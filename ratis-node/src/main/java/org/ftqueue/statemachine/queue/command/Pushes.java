@@ -12,8 +12,10 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.ForgetKey;
 import org.ftqueue.api.QueueCommand.Push;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -25,6 +27,7 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SqsItemFields;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * because replicas of FTQueue 0.2.0 do so.
  */
 public final class Pushes {
+    private static final byte[] NO_LARGE_ATTRIBUTES = {};
+
     private final QueueTable queues;
     private final ItemStore store;
     private final Bookkeeping bookkeeping;
@@ -46,7 +51,7 @@ public final class Pushes {
 
     public List<Handler<?>> handlers() {
         Handler.Rule<Push> rule = (access, push) -> access.needs(Right.PUSH, push.queue());
-        Handler.Effect<Push> effect = (call, push) -> push(call, push, false);
+        Handler.Effect<Push> effect = (call, push) -> push(call, push, NO_LARGE_ATTRIBUTES, false);
         return List.of(
                 new Handler<>(QueueOps.PUSH, rule, effect),
                 new Handler<>(QueueOps.PUSH_WITH, rule, effect),
@@ -54,14 +59,21 @@ public final class Pushes {
                 new Handler<>(
                         QueueOps.PUSH_FOR_IDS,
                         (access, push) -> rule.lacking(access, push.push()),
-                        (call, push) -> push(call, push.push(), true)),
+                        (call, push) -> push(call, push.push(), NO_LARGE_ATTRIBUTES, true)),
                 new Handler<>(
                         QueueOps.FORGET_KEY,
                         (access, forget) -> access.needs(Right.PUSH, forget.queue()),
                         this::forget));
     }
 
-    private Result push(Handler.Call call, Push push, boolean answersIds) {
+    /** Pushes one message of an SQS program, whose rights were checked. */
+    public Result pushMessage(Handler.Call call, QueueRef queue, SqsCommands.Message message, PushOptions options) {
+        byte[] large =
+                SqsItemFields.stored(message.large(), options.attributes().storedBytes(), message.body().length);
+        return push(call, new Push(queue, List.of(message.body()), options), large, false);
+    }
+
+    private Result push(Handler.Call call, Push push, byte[] large, boolean answersIds) {
         long stampNanos = call.stampNanos();
         Queue queue = queues.write(push.queue());
         if (queue == null) {
@@ -78,7 +90,8 @@ public final class Pushes {
                 queues,
                 queue,
                 count,
-                bytes(push.items()) + (long) count * options.attributes().storedBytes());
+                bytes(push.items())
+                        + (long) count * (large.length + options.attributes().storedBytes()));
         if (refusal != null) {
             return refusal;
         }
@@ -95,7 +108,7 @@ public final class Pushes {
             return refusal;
         }
         long first = queue.pushed();
-        add(queue, stampNanos, push);
+        add(queue, stampNanos, push, large);
         if (key != null) {
             queue.rememberKey(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
         }
@@ -174,41 +187,40 @@ public final class Pushes {
                                 > queues.timeOfDay().millis());
     }
 
-    private void add(Queue queue, long stampNanos, Push push) {
+    private void add(Queue queue, long stampNanos, Push push, byte[] large) {
         PushOptions options = push.options();
-        int attributeBytes = options.attributes().storedBytes();
-        List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push);
+        int attributeBytes = large.length + options.attributes().storedBytes();
+        ItemExtras extras = ItemExtras.of(
+                        null,
+                        attributeBytes,
+                        ItemExtras.NO_TTL,
+                        null,
+                        options.group().orElse(null))
+                .withLarge(large.length);
+        List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
         boolean delayed = isDelayed(options);
         if (delayed || options.ttlMillis() > 0) {
-            stored.forEach(
-                    item -> queue.pushTracked(tracked(queue, stampNanos, item, attributeBytes, options), !delayed));
+            stored.forEach(item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed));
         } else {
-            queue.push(
-                    stored,
-                    ItemExtras.of(
-                            null,
-                            attributeBytes,
-                            ItemExtras.NO_TTL,
-                            null,
-                            options.group().orElse(null)),
-                    stampNanos);
+            queue.push(stored, extras, stampNanos);
         }
     }
 
     /** Attributes lie with each body, so that they are stored, moved and counted with it. */
-    private static List<byte[]> withAttributes(Push push) {
+    private static List<byte[]> withAttributes(Push push, byte[] large) {
         byte[] attributes = ItemCodec.attributes(push.options().attributes());
         return push.items().stream()
                 .map(body -> {
-                    byte[] stored = Arrays.copyOf(attributes, attributes.length + body.length);
-                    System.arraycopy(body, 0, stored, attributes.length, body.length);
+                    byte[] stored = Arrays.copyOf(large, large.length + attributes.length + body.length);
+                    System.arraycopy(attributes, 0, stored, large.length, attributes.length);
+                    System.arraycopy(body, 0, stored, stored.length - body.length, body.length);
                     return stored;
                 })
                 .toList();
     }
 
     private StoredItem tracked(
-            QueueView queue, long stampNanos, byte[] stored, int attributeBytes, PushOptions options) {
+            QueueView queue, long stampNanos, byte[] stored, ItemExtras extras, PushOptions options) {
         long ttlNanos =
                 options.ttlMillis() == 0 ? ItemExtras.NO_TTL : TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
         StoredItem item = StoredItem.of(
@@ -216,8 +228,7 @@ public final class Pushes {
                 store.add(stored),
                 stampNanos + TimeUnit.MILLISECONDS.toNanos(options.delayMillis()),
                 queues.timeOfDay().millis(),
-                ItemExtras.of(
-                        null, attributeBytes, ttlNanos, null, options.group().orElse(null)));
+                extras.withTtl(ttlNanos));
         return options.dueAt().isPresent() && isDelayed(options)
                 ? item.delayedUntilTimeOfDay(
                         TimeUnit.MILLISECONDS.toNanos(options.dueAt().get().toEpochMilli()))

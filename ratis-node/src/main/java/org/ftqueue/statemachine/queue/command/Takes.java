@@ -201,7 +201,9 @@ public final class Takes {
         @Override
         public boolean add(QueueView queue, Lease lease, StoredItem item) {
             WireWriter head = QueueFields.lease(new WireWriter(128), lease);
-            return reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED);
+            boolean added = reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED);
+            queues.totals().countUnsent(added ? item.extras().largeBytes() : 0);
+            return added;
         }
 
         @Override

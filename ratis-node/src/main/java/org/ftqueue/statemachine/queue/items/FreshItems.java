@@ -352,4 +352,9 @@ public final class FreshItems implements FreshItemsView {
         }
         return read;
     }
+
+    @Override
+    public boolean hasMoved() {
+        return !runs.byId().isEmpty();
+    }
 }

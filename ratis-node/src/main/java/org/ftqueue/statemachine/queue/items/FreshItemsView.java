@@ -44,4 +44,7 @@ public interface FreshItemsView {
 
     /** Writes the bodies alone, also those of tombstones. */
     void writeBodiesTo(DataOutputStream out) throws IOException;
+
+    /** Returns whether an item in the heap may have come from another queue. */
+    boolean hasMoved();
 }

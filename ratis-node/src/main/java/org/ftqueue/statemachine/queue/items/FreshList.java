@@ -303,4 +303,9 @@ public final class FreshList implements FreshListView {
         }
         return list;
     }
+
+    @Override
+    public boolean hasMoved() {
+        return tail.hasMoved() || loaded.values().stream().anyMatch(FreshItems::hasMoved);
+    }
 }

@@ -69,4 +69,7 @@ public interface FreshListView {
 
     /** Writes the tail, and from level 3 on the parts. */
     void writeTo(DataOutputStream out, RecordFormat format) throws IOException;
+
+    /** Returns whether an item in the heap may have come from another queue. */
+    boolean hasMoved();
 }

@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.TreeMap;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -28,6 +29,7 @@ public final class RecordFormat {
     private static final int FAILURE = 8;
     private static final int GROUP = 16;
     private static final int FIRST_RECEIVED = 32;
+    private static final int LARGE_ATTRIBUTES = 64;
 
     private final boolean hasRecords;
     private final ItemStore store;
@@ -148,7 +150,8 @@ public final class RecordFormat {
                 | (extras.expires() ? TIME_TO_LIVE : 0)
                 | (failure == null ? 0 : FAILURE)
                 | (group == null ? 0 : GROUP)
-                | (extras.firstReceivedMillis() == 0 ? 0 : FIRST_RECEIVED));
+                | (extras.firstReceivedMillis() == 0 ? 0 : FIRST_RECEIVED)
+                | (extras.largeBytes() == 0 ? 0 : LARGE_ATTRIBUTES));
         if (id != null) {
             out.writeInt(id.queueId());
             out.writeLong(id.number());
@@ -156,6 +159,9 @@ public final class RecordFormat {
         }
         if (extras.attributeBytes() > 0) {
             out.writeInt(extras.attributeBytes());
+        }
+        if (extras.largeBytes() > 0) {
+            out.writeInt(extras.largeBytes());
         }
         if (extras.expires()) {
             out.writeLong(extras.ttlNanos());
@@ -178,19 +184,24 @@ public final class RecordFormat {
 
     ItemExtras readExtras(DataInputStream in) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP | FIRST_RECEIVED)) {
+        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP | FIRST_RECEIVED | LARGE_ATTRIBUTES)) {
             throw new IOException("snapshot is damaged: the parts of a record are " + parts);
         }
+        ItemId id = (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt());
+        boolean hasLarge = (parts & LARGE_ATTRIBUTES) != 0;
+        int mostBytes = Attributes.MAX_STORED_BYTES + (hasLarge ? Item.MAX_BYTES : 0);
+        int attributeBytes =
+                (parts & ATTRIBUTES) == 0 ? 0 : SnapshotFormat.readCount(in, "bytes of attributes", mostBytes);
+        int largeBytes = hasLarge ? SnapshotFormat.readCount(in, "bytes of large attributes", attributeBytes) : 0;
         return ItemExtras.of(
-                        (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt()),
-                        (parts & ATTRIBUTES) == 0
-                                ? 0
-                                : SnapshotFormat.readCount(in, "bytes of attributes", Attributes.MAX_STORED_BYTES),
+                        id,
+                        attributeBytes,
                         (parts & TIME_TO_LIVE) == 0 ? ItemExtras.NO_TTL : in.readLong(),
                         (parts & FAILURE) == 0 ? null : readFailure(in),
                         (parts & GROUP) == 0
                                 ? null
                                 : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)))
+                .withLarge(largeBytes)
                 .receivedAt((parts & FIRST_RECEIVED) == 0 ? 0 : in.readLong());
     }
 

@@ -518,4 +518,9 @@ public final class TrackedItems implements TrackedItemsView {
         }
         return items;
     }
+
+    @Override
+    public boolean hasMoved() {
+        return !moved.isEmpty();
+    }
 }

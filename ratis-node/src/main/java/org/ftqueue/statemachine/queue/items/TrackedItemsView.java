@@ -116,4 +116,7 @@ public interface TrackedItemsView {
     long nextExpiryNanos();
 
     void writeTo(DataOutputStream out, RecordFormat format) throws IOException;
+
+    /** Returns whether an item in the heap may have come from another queue. */
+    boolean hasMoved();
 }

@@ -47,6 +47,7 @@ public final class SqsQueues {
     public List<Handler<?>> handlers() {
         return List.of(
                 new Handler<>(SqsOps.SET_QUEUE, this::lacking, this::set),
+                new Handler<>(SqsOps.SET_QUEUE_WITH_ARN, this::lacking, this::set),
                 new Handler<>(
                         SqsOps.CLEAR,
                         (access, clear) -> access.needs(Right.MANAGE, QueueRef.of(clear.queue())),
@@ -136,6 +137,7 @@ public final class SqsQueues {
     private static Definition changed(Definition before, SqsSetQueue set, long dayMillis) {
         Map<String, String> attributes = new TreeMap<>(before.attributes());
         attributes.putAll(set.attributes());
+        set.redrive().ifPresent(options -> attributes.put(SqsCommands.TARGET_ARN, set.targetArn()));
         attributes.values().removeIf(String::isEmpty);
         Map<String, String> tags = new TreeMap<>(before.tags());
         tags.putAll(set.tags());

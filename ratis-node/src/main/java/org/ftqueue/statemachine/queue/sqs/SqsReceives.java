@@ -9,6 +9,7 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
@@ -17,6 +18,7 @@ import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.api.SqsCommands.SqsSettle;
 import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.statemachine.queue.command.Deliveries;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Handlers;
 import org.ftqueue.statemachine.queue.command.ItemReply;
@@ -39,12 +41,22 @@ public final class SqsReceives {
     private final QueueTable queues;
     private final Handlers handlers;
     private final Takes takes;
+    private final Deliveries deliveries;
+    private final SqsDeletes deletes;
     private final SqsMemory memory;
 
-    public SqsReceives(QueueTable queues, Handlers handlers, Takes takes, SqsMemory memory) {
+    public SqsReceives(
+            QueueTable queues,
+            Handlers handlers,
+            Takes takes,
+            Deliveries deliveries,
+            SqsDeletes deletes,
+            SqsMemory memory) {
         this.queues = queues;
         this.handlers = handlers;
         this.takes = takes;
+        this.deliveries = deliveries;
+        this.deletes = deletes;
         this.memory = memory;
     }
 
@@ -202,15 +214,13 @@ public final class SqsReceives {
     private Result apply(Handler.Call call, Change change) {
         Lease lease = change.lease();
         return switch (change.seconds()) {
-            case Change.DELETE -> handlers.apply(call, new QueueCommand.Acknowledge(lease));
+            case Change.DELETE ->
+                queues.isAt(Level.FOURTH)
+                        ? deletes.inPlace(lease)
+                        : handlers.apply(call, new QueueCommand.Acknowledge(lease));
             case Change.UNDO ->
                 handlers.apply(call, new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.UNCOUNTED, 0, ""));
-            // A release would end the lease. This one expires now, and so stays valid until the item is delivered
-            // again.
-            case 0 ->
-                handlers.apply(
-                        new Handler.Call(call.stampNanos() - TimeUnit.MILLISECONDS.toNanos(1), call.caller()),
-                        new QueueCommand.Extend(lease, 1));
+            case 0 -> deliveries.expireNow(lease, call.stampNanos());
             default ->
                 handlers.apply(call, new QueueCommand.Extend(lease, TimeUnit.SECONDS.toMillis(change.seconds())));
         };
@@ -254,7 +264,7 @@ public final class SqsReceives {
         public boolean add(QueueView queue, Lease lease, StoredItem item) {
             ItemExtras extras = item.extras();
             WireWriter head = SqsCodec.beforeItem(lease, extras.firstReceivedMillis(), extras.isDead());
-            if (!reply.add(head, queue, item, ItemState.LEASED, ItemState.LEASED)) {
+            if (!reply.addForSqs(head, queue, item, extras.id() != null && queues.isAt(Level.FOURTH))) {
                 return false;
             }
             if (extras.group() != null) {

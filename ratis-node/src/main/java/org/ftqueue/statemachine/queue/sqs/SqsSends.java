@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsAttribute;
@@ -18,7 +17,7 @@ import org.ftqueue.api.SqsReplies.Receipt;
 import org.ftqueue.api.SqsReplies.Status;
 import org.ftqueue.api.SqsReplies.Stored;
 import org.ftqueue.statemachine.queue.command.Handler;
-import org.ftqueue.statemachine.queue.command.Handlers;
+import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -31,18 +30,19 @@ import org.jspecify.annotations.Nullable;
 /** Handles the sends of SQS programs: each message becomes a push, unless it is a retry or a duplicate. */
 public final class SqsSends {
     private final QueueTable queues;
-    private final Handlers handlers;
+    private final Pushes pushes;
     private final SqsMemory memory;
 
-    public SqsSends(QueueTable queues, Handlers handlers, SqsMemory memory) {
+    public SqsSends(QueueTable queues, Pushes pushes, SqsMemory memory) {
         this.queues = queues;
-        this.handlers = handlers;
+        this.pushes = pushes;
         this.memory = memory;
     }
 
     public List<Handler<?>> handlers() {
-        return List.of(new Handler<>(
-                SqsOps.SEND, (access, send) -> access.needs(Right.PUSH, QueueRef.of(send.queue())), this::send));
+        Handler.Rule<SqsSend> rule = (access, send) -> access.needs(Right.PUSH, QueueRef.of(send.queue()));
+        return List.of(
+                new Handler<>(SqsOps.SEND, rule, this::send), new Handler<>(SqsOps.SEND_LARGE, rule, this::send));
     }
 
     /**
@@ -146,8 +146,7 @@ public final class SqsSends {
                 Optional.empty(),
                 0,
                 message.group());
-        Result result =
-                handlers.apply(call, new QueueCommand.Push(QueueRef.of(queue.id()), List.of(message.body()), options));
+        Result result = pushes.pushMessage(call, QueueRef.of(queue.id()), message, options);
         return result instanceof Result.Rejected ? failed(Status.QUEUE_FULL) : done(queue, queue.pushed() - 1);
     }
 

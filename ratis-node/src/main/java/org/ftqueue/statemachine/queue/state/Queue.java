@@ -159,6 +159,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Adds an item of another queue as a ready one with no deliveries. From level 3 on, its extras have its id. */
     public void arrive(StoredItem item, long stampNanos) {
+        context.moveTargets.add(id);
         if (!item.extras().expires()) {
             noteArrival(stampNanos);
         }
@@ -389,6 +390,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Delivers a ready item under a lease, which counts towards the queue's rate. */
     public void lease(StoredItem item, StoredItem leased, long stampNanos) {
         holdUntilDue(item, leased);
+        GroupLeases.endAfter(this, item, context.level);
         pace = pace.delivered(settings.rate(), stampNanos);
     }
 
@@ -418,6 +420,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         }
         StoredItem first = firstReady();
         remove(first, Departure.POPPED);
+        GroupLeases.endAfter(this, first, context.level);
         context.totals.countUnsent(first.extras().attributeBytes());
         return first.content();
     }

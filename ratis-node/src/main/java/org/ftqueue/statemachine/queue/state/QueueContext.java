@@ -10,6 +10,7 @@ public final class QueueContext {
     final Totals totals = new Totals();
     final TimeOfDay timeOfDay = new TimeOfDay();
     final IdEra idEra = new IdEra();
+    final MoveTargets moveTargets = new MoveTargets();
     Level level = Level.FIRST;
 
     QueueContext(ItemStore store) {

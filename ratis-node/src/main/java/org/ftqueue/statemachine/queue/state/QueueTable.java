@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,6 +130,11 @@ public final class QueueTable {
         return context;
     }
 
+    /** Returns at least the queues that hold an item which was moved there. Must not be called in a transaction. */
+    public List<QueueView> moveTargets() {
+        return context.moveTargets.in(this);
+    }
+
     public int size() {
         return queues.size();
     }
@@ -207,6 +213,7 @@ public final class QueueTable {
     public void destroy(QueueView queue) {
         write(queue).removeAll(Departure.DESTROYED);
         queues.remove(queue.id());
+        context.moveTargets.remove(queue.id());
         ids = ids.minus(queue.label());
     }
 
@@ -273,6 +280,7 @@ public final class QueueTable {
         queues.put(queue.id(), queue);
         ids = ids.plus(queue.label(), queue.id());
         queue.joinTotals();
+        context.moveTargets.restore(queue);
     }
 
     public Header header() {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id             null while the item has the place that it was pushed to, from which its id follows
  * @param attributeBytes how many of the stored bytes are attributes
+ * @param largeBytes     how many of those, at their beginning, only SQS programs receive
  * @param ttlNanos       how long it may be ready without being delivered, or {@link #NO_TTL}
  * @param failure        null if no attempt has failed
  * @param group          null if it is in none
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record ItemExtras(
         @Nullable ItemId id,
         int attributeBytes,
+        int largeBytes,
         long ttlNanos,
         @Nullable StoredFailure failure,
         @Nullable Label group,
@@ -25,7 +27,7 @@ public record ItemExtras(
     public static final long NO_TTL = -1;
 
     /** Shared by all items without extras. */
-    public static final ItemExtras NONE = new ItemExtras(null, 0, NO_TTL, null, null, 0);
+    public static final ItemExtras NONE = new ItemExtras(null, 0, 0, NO_TTL, null, null, 0);
 
     private static final int OBJECT_BYTES = 48;
     private static final int ID_BYTES = 32;
@@ -37,7 +39,7 @@ public record ItemExtras(
             long ttlNanos,
             @Nullable StoredFailure failure,
             @Nullable Label group) {
-        ItemExtras extras = new ItemExtras(id, attributeBytes, ttlNanos, failure, group, 0);
+        ItemExtras extras = new ItemExtras(id, attributeBytes, 0, ttlNanos, failure, group, 0);
         return extras.isEmpty() ? NONE : extras;
     }
 
@@ -65,24 +67,33 @@ public record ItemExtras(
     public ItemExtras withTtl(long nanos) {
         return nanos == ttlNanos
                 ? this
-                : of(id, attributeBytes, nanos, failure, group).receivedAt(firstReceivedMillis);
+                : of(id, attributeBytes, nanos, failure, group)
+                        .withLarge(largeBytes)
+                        .receivedAt(firstReceivedMillis);
     }
 
     /** Returns them with this time of the first receive, unless they have one. */
     public ItemExtras receivedAt(long millis) {
         return firstReceivedMillis != 0 || millis == 0
                 ? this
-                : new ItemExtras(id, attributeBytes, ttlNanos, failure, group, millis);
+                : new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, group, millis);
+    }
+
+    /** Returns them with so many of the bytes of attributes as large ones. */
+    public ItemExtras withLarge(int bytes) {
+        return bytes == largeBytes
+                ? this
+                : new ItemExtras(id, attributeBytes, bytes, ttlNanos, failure, group, firstReceivedMillis);
     }
 
     /** Returns them with another last failure. */
     public ItemExtras withFailure(StoredFailure last) {
-        return new ItemExtras(id, attributeBytes, ttlNanos, last, group, firstReceivedMillis);
+        return new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, last, group, firstReceivedMillis);
     }
 
     /** Returns them with this object for the name of their group, so that items share it. */
     public ItemExtras withGroup(Label name) {
-        return new ItemExtras(id, attributeBytes, ttlNanos, failure, name, firstReceivedMillis);
+        return new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, name, firstReceivedMillis);
     }
 
     /** Returns them for an item that leaves its queue, keeps this id, and is a dead letter where it arrives or not. */
@@ -90,6 +101,7 @@ public record ItemExtras(
         return new ItemExtras(
                 lasting,
                 attributeBytes,
+                largeBytes,
                 dead ? NO_TTL : ttlNanos,
                 failure == null ? null : failure.asDead(dead),
                 group,
@@ -100,7 +112,8 @@ public record ItemExtras(
     public ItemExtras plus(long places) {
         return id == null || places == 0
                 ? this
-                : new ItemExtras(id.plus(places), attributeBytes, ttlNanos, failure, group, firstReceivedMillis);
+                : new ItemExtras(
+                        id.plus(places), attributeBytes, largeBytes, ttlNanos, failure, group, firstReceivedMillis);
     }
 
     /** Returns the bytes of heap that they take if no other item shares them, without the name of the group. */

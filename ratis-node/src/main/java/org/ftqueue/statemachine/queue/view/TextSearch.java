@@ -57,15 +57,15 @@ final class TextSearch {
         StoredFailure failure = item.extras().failure();
         Label group = item.extras().group();
         return isIn(buffer, attributeBytes, length)
-                || (attributeBytes > 0 && isInAttributes(attributeBytes))
+                || (attributeBytes > 0 && isInAttributes(item.extras().largeBytes(), attributeBytes))
                 || (group != null && group.toString().contains(text))
                 || (failure != null && isIn(failure.reason(), 0, failure.reason().length))
                 || (leased && item.holder().length > 0 && isInHolder(item.holder()));
     }
 
     /** Names and values are searched one by one: their lengths are no text. */
-    private boolean isInAttributes(int attributeBytes) {
-        int at = 0;
+    private boolean isInAttributes(int largeBytes, int attributeBytes) {
+        int at = largeBytes;
         while (at < attributeBytes) {
             int from = at + Short.BYTES;
             at = from + new WireReader(buffer, at, Short.BYTES).u16("length");

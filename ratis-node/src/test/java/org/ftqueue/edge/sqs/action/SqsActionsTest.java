@@ -13,13 +13,17 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.Ignored;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
@@ -29,11 +33,13 @@ import org.junit.jupiter.api.Test;
 
 /** The actions on one state machine. Real SDKs test their meaning; this tests what an SDK would not send. */
 class SqsActionsTest implements SqsBackend {
+    private static final long NOW_NANOS = 1_000_000_000;
     private static final String ARN = "arn:aws:sqs:r:0:";
 
     private final QueueStateMachine machine = new QueueStateMachine(Ignored.CHANGES);
     private CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private Optional<String> invocationId = Optional.empty();
+    private Level level = Level.NEWEST;
     private Optional<String> traceHeader = Optional.empty();
 
     @BeforeEach
@@ -45,7 +51,10 @@ class SqsActionsTest implements SqsBackend {
 
     @Override
     public CompletableFuture<Outcome> submit(QueueCommand command) {
-        return CompletableFuture.completedFuture(machine.apply(Position.NONE, 0, QueueOps.encode(command)));
+        if (QueueOps.of(command).level().isAbove(level)) {
+            return CompletableFuture.completedFuture(Outcome.rejected(Reason.NOT_YET, "upgrade"));
+        }
+        return CompletableFuture.completedFuture(machine.apply(Position.NONE, NOW_NANOS, QueueOps.encode(command)));
     }
 
     @Override
@@ -146,6 +155,107 @@ class SqsActionsTest implements SqsBackend {
                 "SetQueueAttributes",
                 Map.of("QueueUrl", "q.fifo", "Attributes", Map.of("ContentBasedDeduplication", "true")));
         assertThat(ask("SendMessageBatch", mixed).objects("Successful")).hasSize(2);
+    }
+
+    private String receiveAndReturn() {
+        String handle = receive().get(0).text("ReceiptHandle");
+        ask("ChangeMessageVisibility", Map.of("QueueUrl", "q", "ReceiptHandle", handle, "VisibilityTimeout", "0"));
+        machine.timePasses(NOW_NANOS);
+        return handle;
+    }
+
+    private static String policy(String arn) {
+        return "{\"deadLetterTargetArn\":\"" + arn + "\",\"maxReceiveCount\":1}";
+    }
+
+    private String setPolicy(String arn) {
+        ask("SetQueueAttributes", Map.of("QueueUrl", "q", "Attributes", Map.of("RedrivePolicy", policy(arn))));
+        return shownPolicy();
+    }
+
+    private String shownPolicy() {
+        return ask("GetQueueAttributes", Map.of("QueueUrl", "q", "AttributeNames", List.of("All")))
+                .object("Attributes")
+                .text("RedrivePolicy");
+    }
+
+    @Test
+    void aRedrivePolicyKeepsItsArnUntilItsTargetChanges() {
+        for (String arn : List.of(ARN + "dead", "arn:aws:sqs:r:000000000000:dead", "arn:aws:sqs:\\\":1:dead")) {
+            assertThat(setPolicy(arn)).isEqualTo(policy(arn));
+        }
+        submit(new QueueCommand.SetOptions(QueueRef.of(1), new QueueOptions(1, Optional.of(Label.of("other")))))
+                .join();
+        assertThat(shownPolicy()).isEqualTo(policy("arn:aws:sqs:r:000000000000:other"));
+    }
+
+    /** Returns the last handle of a message that has become a dead letter twice. */
+    private String handleAfterARedrive() {
+        setPolicy(ARN + "dead");
+        ask("SendMessage", Map.of("QueueUrl", "q", "MessageBody", "a"));
+        receiveAndReturn();
+        submit(new QueueCommand.Move(QueueRef.of(2), QueueRef.of(1), 1)).join();
+        return receiveAndReturn();
+    }
+
+    @Test
+    void eachEntryOfALateDeleteGetsItsOwnAnswer() {
+        String dead = handleAfterARedrive();
+        ask("SendMessage", Map.of("QueueUrl", "q", "MessageBody", "b"));
+        String held = receive().get(0).text("ReceiptHandle");
+        List<Object> entries = List.of(
+                Map.of("Id", "never", "ReceiptHandle", held + "9"),
+                Map.of("Id", "dead", "ReceiptHandle", dead),
+                Map.of("Id", "repeated", "ReceiptHandle", dead));
+        assertThat(ask("DeleteMessageBatch", Map.of("QueueUrl", "q", "Entries", entries))
+                        .objects("Failed"))
+                .extracting(entry -> entry.text("Id") + " " + entry.text("Code"))
+                .containsExactly("never InvalidParameterValue");
+        assertThat(machine.itemCount()).isEqualTo(1);
+    }
+
+    private static Map<String, Object> withAttributes(int length, String... names) {
+        Map<String, Object> attributes =
+                new TreeMap<>(Map.of("small", Map.of("DataType", "Number", "StringValue", "1")));
+        for (String name : names) {
+            attributes.put(name, Map.of("DataType", "String", "StringValue", "x".repeat(length)));
+        }
+        return Map.of("QueueUrl", "q", "MessageBody", "a", "MessageAttributes", attributes);
+    }
+
+    @Test
+    void attributesOfAnySizeComeBackAsTheyWereSent() {
+        for (int length : List.of(4_900, 5_400, 15_000, 65_535, 349_000)) {
+            Map<String, Object> send = withAttributes(length, "a", "z", StoredAttributes.OMITTED);
+            String checksum = ask("SendMessage", send).text("MD5OfMessageAttributes");
+            Parameters message = receive().get(0);
+            assertThat(message.object("MessageAttributes").values()).isEqualTo(send.get("MessageAttributes"));
+            assertThat(message.text("MD5OfMessageAttributes")).isEqualTo(checksum);
+        }
+        assertFails(SqsError.INVALID_PARAMETER, "SendMessage", withAttributes(1 << 20, "a"));
+    }
+
+    @Test
+    void otherClientsAreToldWhichAttributesTheyLack() {
+        ask("SendMessage", withAttributes(20_000, "trace"));
+        ItemPage page = QueueOps.ITEMS.decodeReply(Call.reply(query(new QueueCommand.Query.Items(
+                        QueueRef.of(1), ItemFilter.ALL.matching("small"), Optional.empty(), 1, 10))
+                .join()));
+        assertThat(page.items().get(0).attributes().values())
+                .containsEntry("small", "1")
+                .containsEntry(StoredAttributes.OMITTED, "trace");
+    }
+
+    @Test
+    void atLevelThreeHandlesAndAnswersAreThoseOfItsRelease() {
+        level = Level.THIRD;
+        machine.setLevel(level);
+        String handle = handleAfterARedrive();
+        assertThat(handle).matches("[0-9a-f]{16}-1-1-1");
+        ask("DeleteMessage", Map.of("QueueUrl", "q", "ReceiptHandle", handle));
+        assertThat(shownPolicy()).isEqualTo(policy("arn:aws:sqs:r:000000000000:dead"));
+        ask("SendMessage", withAttributes(15_900, "a"));
+        assertFails(SqsError.UNSUPPORTED_OPERATION, "SendMessage", withAttributes(16_000, "a"));
     }
 
     @Test

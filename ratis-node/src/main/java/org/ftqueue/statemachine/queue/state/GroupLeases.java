@@ -1,0 +1,31 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.NavigableSet;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+
+/**
+ * Keeps a group in order when a batch of it has expired. An SQS receive can lease several items of one group. If the first is delivered
+ * again, the others must follow it, so the late worker may no longer settle them.
+ */
+final class GroupLeases {
+    private GroupLeases() {}
+
+    /** Ends the expired leases that follow an item in its group, from level 4 on; {@code item} is as it was before its delivery. */
+    static void endAfter(Queue queue, StoredItem item, Level level) {
+        Label group = item.extras().group();
+        if (group == null || item.deliveries() == 0 || !level.isAtLeast(Level.FOURTH)) {
+            return;
+        }
+        NavigableSet<Long> numbers = queue.groups().get(group).tracked();
+        for (Long number = numbers.higher(item.number()); number != null; number = numbers.higher(number)) {
+            StoredItem later = queue.tracked().get(number);
+            if (later.deliveries() == 0) {
+                return;
+            } else if (later.leaseHolds()) {
+                queue.makeReady(later, later.releasedUntil(later.readyAtNanos()));
+            }
+        }
+    }
+}
