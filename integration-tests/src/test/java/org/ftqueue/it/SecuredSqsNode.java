@@ -41,6 +41,7 @@ record SecuredSqsNode(TestCluster cluster, InProcessFtq admin, Path adminCertifi
                 new ClusterSpec(1, RaftConfig.DEFAULT, Set.of(ClusterSpec.Own.SQS_PORT), 0, 0),
                 Optional.of(new TlsConfig(certs, TlsConfig.Mode.REQUIRED)));
         cluster.reachAs(Tls.ofClient(certs.resolve("ann.pem")));
+        cluster.awaitLeader();
         InProcessFtq admin = new InProcessFtq(user.with("FTQ_CONNECT", NodeAddress.join(cluster.addresses()))
                 .with("FTQ_CERTIFICATE", certs.resolve("ann.pem").toString()));
         admin.done("access", "grant", "ann", "admin");
