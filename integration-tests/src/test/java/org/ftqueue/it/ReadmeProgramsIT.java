@@ -45,6 +45,7 @@ class ReadmeProgramsIT {
                         for (int i = 0; i < 1_000; i++) {
                             neverClosed.push(QueueRef.of(Label.of(args[0])), List.of(Item.of(1)));
                         }
+                        neverClosed.purge(QueueRef.of(Label.of("missing")));
                         return;
                     }
                     System.out.println(io.netty.util.Version.identify().get("netty-transport"));
@@ -139,7 +140,7 @@ class ReadmeProgramsIT {
 
         assertThat(terminate(java)).as(Files.readString(output)).isEqualTo(TERMINATED);
 
-        assertThat(output).content().contains("netty-transport-4.1.", "run threw NO_SUCH_QUEUE");
+        assertThat(output).content().contains("netty-transport-4.1.", "run threw NO_SUCH_QUEUE", "went back uncounted");
         assertThat(ftq.done("queue", "size", "many").strip()).isEqualTo("1500");
         assertThat(ftq.done("queue", "items", "slow", "-o", "json"))
                 .contains("\"hangs\"", "\"state\":\"ready\"", "\"deliveries\":0")
@@ -155,6 +156,7 @@ class ReadmeProgramsIT {
         assertThat(ftq.done("queue", "size", "kept").strip())
                 .as(Files.readString(output))
                 .isEqualTo("1000");
+        assertThat(output).content().contains("were not read: 1");
     }
 
     private static String onlyBlock(String language) throws IOException {

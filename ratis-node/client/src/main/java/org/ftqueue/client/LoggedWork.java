@@ -1,6 +1,5 @@
 package org.ftqueue.client;
 
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -8,7 +7,7 @@ import org.ftqueue.api.Label;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
 final class LoggedWork implements WorkListener {
-    private static final Logger LOG = System.getLogger(Worker.class.getName());
+    private static final ClientLog LOG = new ClientLog(Worker.class);
 
     @Override
     public void failed(WorkItem item, Throwable why, Duration delay) {
