@@ -19,6 +19,11 @@ public final class Tier {
         return Long.getLong("ftq.seed", FULL ? System.nanoTime() : FIXED_SEED);
     }
 
+    /** Returns {@code -Dftq.seed} if it is set, and otherwise this seed in every tier. For a test that does not print its seed. */
+    public static long seedOr(long fixed) {
+        return Long.getLong("ftq.seed", fixed);
+    }
+
     /** Returns consecutive seeds, starting at {@link #seed}. */
     public static long[] seeds(int count) {
         long first = seed();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
@@ -310,7 +311,7 @@ class WorkerTest extends WorkerFixture {
     void whateverGoesWrongEachItemHasExactlyOneResult() {
         List<String> items =
                 IntStream.range(0, 30).mapToObj(item -> "item " + item).toList();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             Random chance = new Random(-seed);
             cluster = new UnreliableCluster(seed);
             prepare();

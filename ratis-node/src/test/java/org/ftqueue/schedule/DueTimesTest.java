@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Timetable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,7 +127,7 @@ class DueTimesTest {
 
     @Test
     void randomExpressionsAreDueWhenASearchOfEveryMinuteSaysSo() {
-        for (long seed = 1; seed <= 300; seed++) {
+        for (long seed : Tier.seeds(300)) {
             Random random = new Random(new Random(seed).nextLong());
             List<Field> fields = List.of(
                     field(random, 0, 59),
@@ -215,7 +216,7 @@ class DueTimesTest {
     @Test
     void anyFieldIsRejectedOrHasANextTime() {
         List<String> words = List.of("*", "0", "7", "29", "31", "99", "JUL", "WED", "SUN", "LLL", "WWW", "LWL", "XYZ");
-        Random random = new Random(1);
+        Random random = new Random(Tier.seedOr(1));
         int accepted = 0;
         for (int i = 0; i < 5_000; i++) {
             StringBuilder field = new StringBuilder(words.get(random.nextInt(words.size())));

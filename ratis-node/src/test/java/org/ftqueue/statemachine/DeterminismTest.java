@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class DeterminismTest {
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Workload.SEEDS);
+        return LongStream.of(Tier.seeds(Workload.SEEDS));
     }
 
     @ParameterizedTest
@@ -63,7 +64,7 @@ class DeterminismTest {
     void freezingChangesNothing() {
         Rig one = new Rig();
         Rig two = new Rig();
-        Random random = new Random(9);
+        Random random = new Random(Tier.seedOr(9));
         for (OrderedEntry entry : new Workload(9).entries(1_000)) {
             one.deliver(entry);
             two.deliver(entry);

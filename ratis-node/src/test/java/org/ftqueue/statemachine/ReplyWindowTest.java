@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.TreeMap;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -15,8 +16,8 @@ class ReplyWindowTest {
     /** A sorted map is the model. Now and then the window goes on as its copy, and what it was must stay as it was. */
     @Test
     void itHoldsWhatWasRememberedAndNotForgotten() {
-        for (long seed = 1; seed <= 300; seed++) {
-            Random random = new Random(seed);
+        for (long run = 0; run < 300; run++) {
+            Random random = new Random(Tier.seedOr(1) + run);
             long first = random.nextInt(3) * (long) Integer.MAX_VALUE;
             ReplyWindow window = new ReplyWindow(first);
             TreeMap<Long, Outcome> model = new TreeMap<>();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
@@ -253,7 +254,7 @@ class SchedulesTest {
                 ofHours(-3),
                 ofDays(400),
                 ofDays(-400));
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed : Tier.seeds(20)) {
             Random random = new Random(new Random(seed).nextLong());
             cluster = ItemRig.at(Level.THIRD);
             add(seed % 2 == 0 ? HOURLY : Timetable.cron("0 * * * *", "Europe/Berlin"));

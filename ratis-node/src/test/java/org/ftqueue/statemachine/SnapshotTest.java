@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.ChatRules;
@@ -130,7 +131,7 @@ class SnapshotTest {
     @Test
     void aFlippedBitAnywhereIsFound() {
         byte[] snapshot = someSnapshot();
-        Random random = new Random(42);
+        Random random = new Random(Tier.seedOr(42));
         for (int at = 0; at < snapshot.length; at++) {
             byte[] damaged = snapshot.clone();
             damaged[at] ^= (byte) (1 << random.nextInt(8));
@@ -141,7 +142,7 @@ class SnapshotTest {
     @Test
     void overwrittenStretchesAreFound() {
         byte[] snapshot = someSnapshot();
-        Random random = new Random(43);
+        Random random = new Random(Tier.seedOr(43));
         for (int round = 0; round < 2_000; round++) {
             byte[] damaged = snapshot.clone();
             int from = random.nextInt(snapshot.length);

@@ -11,7 +11,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.ftqueue.Dice;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Level;
@@ -31,12 +33,13 @@ class StatePropertiesTest {
     private static final int ENTRIES = 600;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, SEEDS);
+        return LongStream.of(Tier.seeds(SEEDS));
     }
 
     /** One seed in three stays at the second level, as a cluster does that was not upgraded. */
     private static Workload workload(long seed) {
-        return new Workload(seed, seed % 3 == 0 ? Level.SECOND : Level.NEWEST, seed % 5 == 0);
+        Dice options = new Dice(seed);
+        return new Workload(seed, options.oneOf(Level.SECOND, Level.NEWEST, Level.NEWEST), options.percent(20));
     }
 
     @Test

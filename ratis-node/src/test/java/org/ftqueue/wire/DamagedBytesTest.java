@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Slow
 class DamagedBytesTest {
     private static final int ROUNDS = Integer.getInteger("ftq.damaged.messages", 30_000);
-    private static final long SEED = 20_261_120;
+    private static final long SEED = Tier.seedOr(20_261_120);
 
     /** A refusal with its stack trace and message takes some; a length that is believed would take megabytes. */
     private static final long MOST_BYTES_ALLOCATED = 200_000;

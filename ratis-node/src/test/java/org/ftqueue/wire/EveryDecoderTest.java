@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.QueueCommand;
@@ -161,7 +162,7 @@ class EveryDecoderTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 100})
     void anyBytesHaveAName(int length) {
-        Random random = new Random(1);
+        Random random = new Random(Tier.seedOr(1));
         byte[] bytes = new byte[length];
         for (int opcode = 0; opcode < 256; opcode++) {
             random.nextBytes(bytes);

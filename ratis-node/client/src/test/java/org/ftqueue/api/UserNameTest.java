@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.text.Normalizer;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -148,7 +149,7 @@ class UserNameTest {
     /** Whatever somebody types is a name whose text and key fit, or is refused in one line. */
     @Test
     void whateverIsTypedIsANameOrRefused() {
-        Random random = new Random(5);
+        Random random = new Random(Tier.seedOr(5));
         int[] pool = {
             'a', 'B', 'ß', 'İ', 'ı', 'ς', 0x301, 0x345, 0x1F80, 0x1FB3, 0x1E9E, 0x10400, 0x1D15E, ' ', 0x958, 0x200D,
             0x3000

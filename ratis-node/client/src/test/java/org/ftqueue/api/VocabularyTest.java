@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VocabularyTest {
     @Test
     void everyIntIsAnItemAndComesBack() {
-        Random random = new Random(3);
+        Random random = new Random(Tier.seedOr(3));
         for (int i = 0; i < 100_000; i++) {
             int value = random.nextInt() >> random.nextInt(32);
             assertThat(Item.asInt(Item.of(value))).as("seed 3 round %s", i).hasValue(value);
@@ -51,7 +52,7 @@ class VocabularyTest {
     /** Short texts over the characters of numbers: exactly those that Java prints again as they were. */
     @Test
     void anIntIsWhatJavaPrints() {
-        Random random = new Random(4);
+        Random random = new Random(Tier.seedOr(4));
         for (int i = 0; i < 100_000; i++) {
             StringBuilder text = new StringBuilder();
             for (int left = random.nextInt(12); left >= 0; left--) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.text.TextLines.End;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,7 +166,7 @@ class TextLinesTest {
     @Test
     void howTheBytesArriveChangesNothing() throws IOException {
         String[] parts = {"a", "ü", "–", "😀", "\r", "\n", "\r\n", MARK, "bcd"};
-        for (int seed = 0; seed < 2_000; seed++) {
+        for (long seed : Tier.seeds(2_000)) {
             Random chance = new Random(seed);
             String text = chance.ints(chance.nextInt(40), 0, parts.length)
                     .mapToObj(part -> parts[part])

@@ -1,5 +1,7 @@
 package org.ftqueue.wire;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,8 +50,9 @@ class FrameAssemblerTest {
         return bodies;
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    static long[] seeds() { return Tier.seeds(10); }
+
+@ParameterizedTest @MethodSource("seeds")
     void howTheStreamIsCutDoesNotMatter(long seed) {
         byte[] stream = stream(new Random(seed), 200, 20_000);
         List<byte[]> atOnce = framesOf(stream, new Random(seed), Integer.MAX_VALUE);

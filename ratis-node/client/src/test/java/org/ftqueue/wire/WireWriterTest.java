@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HexFormat;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,7 +60,7 @@ class WireWriterTest {
 
     @Test
     void everyVarintComesBack() {
-        Random random = new Random(5);
+        Random random = new Random(Tier.seedOr(5));
         for (int i = 0; i < 100_000; i++) {
             long value = random.nextLong() >>> 1 + random.nextInt(63);
             assertThat(new WireReader(new WireWriter().varint(value).toByteArray()).varint("number"))

@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ftqueue.FreePorts;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
@@ -114,7 +115,7 @@ class RejectionTest {
 
     static Stream<Arguments> levelsAndSeeds() {
         return Stream.of(Level.SECOND, Level.NEWEST)
-                .flatMap(level -> LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> Arguments.of(level, seed)));
+                .flatMap(level -> LongStream.of(Tier.seeds(SEEDS)).mapToObj(seed -> Arguments.of(level, seed)));
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class DamagedMessagesTest {
     private static final int ROUNDS = Integer.getInteger("ftq.damaged.messages", 30_000);
-    private static final long SEED = 20_261_122;
+    private static final long SEED = Tier.seedOr(20_261_122);
     private static final int LONGEST_HINT = 1_000;
 
     /** It is a session, a label, a name, a pattern and a password. */

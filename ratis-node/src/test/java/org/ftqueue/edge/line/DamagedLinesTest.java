@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.RejectedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class DamagedLinesTest {
     private static final int ROUNDS = Integer.getInteger("ftq.damaged.messages", 100_000);
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
 
     /** A line for each kind of {@link LineCommand}, with every field that it can have. */
     static List<String> lines() {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.env.BlockReader;
 import org.ftqueue.env.BlockWriter;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -67,7 +68,7 @@ class BackupFileTest {
     void whateverByteIsChangedItIsRefusedWithItsPlace() throws Exception {
         byte[] good = Golden.bytes("backup");
         int stateFrom = header.encode().length;
-        Random random = new Random(7);
+        Random random = new Random(Tier.seedOr(7));
         for (int at = 0; at < good.length; at++) {
             byte[] bad = good.clone();
             bad[at] ^= (byte) (1 << random.nextInt(8));

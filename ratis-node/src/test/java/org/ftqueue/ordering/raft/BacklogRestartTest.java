@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BacklogRestartTest {
     private static final int MEMORY_BYTES = 16 << 10;
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Tier.seedOr(1));
     private final List<Crash> crashes = new CopyOnWriteArrayList<>();
 
     @TempDir

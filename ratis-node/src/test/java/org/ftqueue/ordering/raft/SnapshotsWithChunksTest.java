@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
+import org.ftqueue.Tier;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.ordering.ChunkList;
@@ -47,7 +48,7 @@ class SnapshotsWithChunksTest implements SnapshotWriter.Listener {
     private static final int POWER_CUTS = 5;
 
     private final VirtualClock clock = new VirtualClock();
-    private final Random random = new Random(1);
+    private final Random random = new Random(Tier.seedOr(1));
     private final SimulatedChunkDisk disk = new SimulatedChunkDisk();
     private final ChunkStore chunks = new ChunkStore(disk, ChunkStore.Listener.NONE);
     private long freeBytes = 1L << 39;

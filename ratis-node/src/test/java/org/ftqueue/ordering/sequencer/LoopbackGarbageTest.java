@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.env.Randomness;
 import org.ftqueue.wire.datagram.Drop;
@@ -31,7 +32,7 @@ class LoopbackGarbageTest {
     /** A tenth of what the datagrams are together; the items that are pushed meanwhile need far less. */
     private static final long HEAP_MAY_GROW_BYTES = 8 << 20;
 
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
     private static final int GROUP = Header.groupOf("test");
     private static final long FAR = Long.MAX_VALUE - 5;
 

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.AccountPage;
 import org.ftqueue.api.AccountPage.AccountSummary;
 import org.ftqueue.api.ChatCommand.DeleteAccount;
@@ -210,7 +211,7 @@ class AccountListingTest {
     /** Against a look at every name, whatever the pattern begins with. */
     @Test
     void aWildcardPatternListsWhatItMatches() {
-        Random random = new Random(7);
+        Random random = new Random(Tier.seedOr(7));
         TreeMap<UserKey, String> names = new TreeMap<>();
         for (int i = 0; i < 300; i++) {
             String name = text(random, "aAbÄé😀*", 1 + random.nextInt(4));

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.ftqueue.Tier;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatCommand.LogIn;
 import org.ftqueue.api.ChatCommand.Query;
@@ -28,7 +29,7 @@ class ChatModelTest {
     @Test
     void theMachineAnswersAsTheModelDoes() {
         TreeSet<String> seen = new TreeSet<>();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             run(seed, seen);
         }
         assertThat(seen)

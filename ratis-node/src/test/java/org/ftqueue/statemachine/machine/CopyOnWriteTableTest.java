@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.machine;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
@@ -23,9 +25,10 @@ class CopyOnWriteTableTest {
         }
     }
 
+    static long[] seeds() { return Tier.seeds(3); }
+
     /** With three keys, a row is often changed right after it was removed, replaced, frozen or rolled back. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+@ParameterizedTest @MethodSource("seeds")
     void behavesLikeAMapThatIsCopiedAtEachFreeze(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         CopyOnWriteTable<Integer, Counter> table = new CopyOnWriteTable<>(row -> row.value);

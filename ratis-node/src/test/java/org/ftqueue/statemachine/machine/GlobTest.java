@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ class GlobTest {
 
     @Test
     void itAgreesWithARecursiveMatcher() {
-        Random random = new Random(42);
+        Random random = new Random(Tier.seedOr(42));
         int matched = 0;
         for (int round = 0; round < 200_000; round++) {
             String pattern = text(random, "ab*?\\", 8);

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class ItemLogTest {
     /** The live log goes on from the copy; the frozen one must stay what it was. */
     @Test
     void aFrozenLogStaysAsItWasWhileTheLiveOneGoesOn() throws IOException {
-        for (long seed = 1; seed <= 200; seed++) {
+        for (long seed : Tier.seeds(200)) {
             Random random = new Random(seed);
             int longest = 1 << random.nextInt(13);
             ItemLog live = new ItemLog();
@@ -76,7 +77,7 @@ class ItemLogTest {
 
     @Test
     void anyItemIsFoundByItsIndexInAFrozenLog() {
-        Random random = new Random(7);
+        Random random = new Random(Tier.seedOr(7));
         ItemLog live = new ItemLog();
         List<byte[]> all = new ArrayList<>();
         List<Frozen> frozen = new ArrayList<>();
@@ -176,7 +177,7 @@ class ItemLogTest {
             0,
             1
         };
-        Random random = new Random(1);
+        Random random = new Random(Tier.seedOr(1));
         List<byte[]> items = new ArrayList<>();
         for (int length : lengths) {
             byte[] item = new byte[length];

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,7 +18,7 @@ class AccessModelTest {
     @Test
     void onlyWhatWasGrantedHappens() throws IOException {
         Set<String> seen = new TreeSet<>();
-        for (long each = 1; each <= SEEDS; each++) {
+        for (long each : Tier.seeds(SEEDS)) {
             new AccessRun(each).run(seen);
         }
         assertThat(seen)

@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Dice;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
@@ -34,7 +36,7 @@ class QueueModelTest {
     @Test
     void theMachineAnswersAsTheModelDoes() throws IOException {
         TreeSet<String> seen = new TreeSet<>();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             run(seed, seen);
         }
         assertThat(seen)
@@ -109,7 +111,7 @@ class QueueModelTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void itDoesSoForLongQueues(boolean spills) throws IOException {
-        for (long seed = 1; seed <= Math.max(1, SEEDS / 16); seed++) {
+        for (long seed : Tier.seeds(Math.max(1, SEEDS / 16))) {
             Random random = new Random(new Random(seed).nextLong());
             ModelRun run = new ModelRun(seed, random, new RandomCommands(random), new TreeSet<>());
             if (spills) {
@@ -154,21 +156,25 @@ class QueueModelTest {
                 : Stream.of(type);
     }
 
-    /** With few queues, they often share dead-letter queues, and form chains and rings. One seed in ten has no time of day. */
+    /** With few queues, they often share dead-letter queues, and form chains and rings. Some seeds have no time of day. */
     private static void run(long seed, TreeSet<String> seen) throws IOException {
         Random random = new Random(new Random(seed).nextLong());
-        RandomCommands commands = new RandomCommands(random, 1 + (int) (seed % 4));
+        Dice options = new Dice(seed);
+        boolean spills = options.percent(50);
+        boolean groups = options.percent(67);
+        boolean hasTimeOfDay = options.percent(85);
+        RandomCommands commands = new RandomCommands(random, 1 + options.below(4));
         ModelRun run = new ModelRun(seed, random, commands, seen);
-        if (seed % 2 == 0) {
+        if (spills) {
             run.spillAtRandom();
         }
-        commands.groupItems(seed % 3 == 0 ? 0 : 8);
-        if (seed % 2 == 0 && seed % 3 > 0) {
+        commands.groupItems(groups ? 8 : 0);
+        if (spills && groups) {
             commands.askForSingleItems();
         }
         Optional<Query.Items> nextPage = Optional.empty();
         for (int i = 1; i <= COMMANDS; i++) {
-            run.nextEntry(seed % 10 > 0, random.nextInt(500) == 0);
+            run.nextEntry(hasTimeOfDay, random.nextInt(500) == 0);
             run.apply(commands.command(Level.NEWEST));
             run.read(commands.query());
             // Not always: a listing freezes the queues, and the next change then works on a copy.

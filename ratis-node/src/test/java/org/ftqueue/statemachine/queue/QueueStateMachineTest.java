@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -86,7 +87,7 @@ class QueueStateMachineTest {
     void aPopOfOneItemHasTheBytesOfAnyPop() {
         number(new Create(Label.of("jobs")));
         long empty = machine.heldBytes();
-        Random random = new Random(1);
+        Random random = new Random(Tier.seedOr(1));
         List<byte[]> items = IntStream.of(0, 1, 127, 128, 255, 256, 4_095, 4_096, 3, 65_536, Item.MAX_BYTES)
                 .mapToObj(byte[]::new)
                 .toList();

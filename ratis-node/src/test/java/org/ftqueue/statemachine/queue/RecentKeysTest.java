@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.statemachine.queue.sqs.RecentKeys;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class RecentKeysTest {
 
     @Test
     void itAnswersAsAListDoesAndAFrozenViewNeverChanges() throws IOException {
-        Random random = new Random(1);
+        Random random = new Random(Tier.seedOr(1));
         RecentKeys table = new RecentKeys(CAPACITY, LIFE);
         ArrayDeque<Added> newestFirst = new ArrayDeque<>();
         Map<RecentKeys.Frozen, byte[]> frozen = new HashMap<>();

@@ -81,7 +81,7 @@ class RightsPropertyTest {
 
     private static List<String> violations(Level level, Set<String> seen) throws IOException {
         List<String> violations = new ArrayList<>();
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Tier.seeds(SEEDS)) {
             new Run(level, seed, seen, violations).run();
         }
         return violations;
@@ -92,7 +92,7 @@ class RightsPropertyTest {
 
     private static final class Run {
         private final Level level;
-        private final int seed;
+        private final long seed;
         private final Set<String> seen;
         private final List<String> violations;
         private final Random random;
@@ -105,7 +105,7 @@ class RightsPropertyTest {
         private String name = ADMIN;
         private Object asked = "";
 
-        Run(Level level, int seed, Set<String> seen, List<String> violations) {
+        Run(Level level, long seed, Set<String> seen, List<String> violations) {
             this.level = level;
             this.seed = seed;
             this.seen = seen;

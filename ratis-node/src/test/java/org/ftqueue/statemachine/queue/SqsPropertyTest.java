@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.Item;
+import org.ftqueue.Tier;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
@@ -52,7 +53,7 @@ class SqsPropertyTest {
     @Test
     void nothingIsLostStoredTwiceOrDeliveredOutOfOrder() throws IOException {
         Set<String> seen = new TreeSet<>();
-        for (long seed = 1; seed <= Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 80); seed++) {
+        for (long seed : Tier.seeds(Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 80))) {
             try {
                 new Run(seed, seen).run();
             } catch (AssertionError | RuntimeException e) {

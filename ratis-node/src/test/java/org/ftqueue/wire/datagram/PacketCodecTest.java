@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Machine;
 import org.ftqueue.config.GroupConfig;
 import org.ftqueue.ordering.sequencer.SequencerSettings;
@@ -26,7 +27,7 @@ class PacketCodecTest {
     private static final Header MEMBER = new Header(GROUP, 1, 2, 3);
     private static final FrameId FRAME = new FrameId(7, 2);
     private static final byte[] EMPTY = new byte[0];
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
 
     @ParameterizedTest
     @EnumSource

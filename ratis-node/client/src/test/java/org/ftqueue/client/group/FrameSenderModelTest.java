@@ -1,5 +1,7 @@
 package org.ftqueue.client.group;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.group.FrameSenderTest.correlations;
 import static org.ftqueue.client.group.FrameSenderTest.request;
@@ -32,8 +34,9 @@ class FrameSenderModelTest {
     private static final long MILLI = 1_000_000;
     private static final long LONGEST_RUN = 600_000 * MILLI;
 
-    @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    static long[] seeds() { return Tier.seeds(20); }
+
+@ParameterizedTest(name = "seed {0}") @MethodSource("seeds")
     void everyRequestIsExecutedOnceAndAnswered(long seed) {
         new Run(seed).go();
     }

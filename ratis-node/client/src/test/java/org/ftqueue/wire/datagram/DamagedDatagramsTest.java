@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import org.ftqueue.Tier;
 import org.ftqueue.wire.Golden;
 import org.ftqueue.wire.WireWriter;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class DamagedDatagramsTest {
     private static final int GROUP = Header.groupOf("demo");
     private static final int ROUNDS = 50_000;
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
     private static final int CRC_BYTES = 4;
 
     /** Refusals with their stack traces take some; a count that is believed would take megabytes. */

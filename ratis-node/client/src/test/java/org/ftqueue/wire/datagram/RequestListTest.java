@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** What stands inside DATA and REPLY. */
 class RequestListTest {
     private static final SessionId SESSION = new SessionId(new Position(300, 2));
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
 
     @Test
     void requestsOfEveryKindAreReadInTheirOrder() {

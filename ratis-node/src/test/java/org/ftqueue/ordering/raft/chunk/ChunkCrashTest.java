@@ -1,5 +1,6 @@
 package org.ftqueue.ordering.raft.chunk;
 
+import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.add;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.bytes;
@@ -36,7 +37,7 @@ class ChunkCrashTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = 1)
     void everyKeptSnapshotHasItsChunksAfterAPowerCutAtAnyMoment(long seed) throws IOException {
-        Random random = new Random(seed);
+        Random random = new Random(Tier.seedOr(seed));
         for (Moment moment : life(random)) {
             for (int i = 0; i < POWER_CUTS; i++) {
                 restart(moment, moment.disk().afterPowerCut(random), random);
@@ -47,7 +48,7 @@ class ChunkCrashTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = 4)
     void whatAKilledProcessLeftCountsOnlyOnceItIsDurable(long seed) throws IOException {
-        Random random = new Random(seed);
+        Random random = new Random(Tier.seedOr(seed));
         for (Moment moment : life(random)) {
             restart(moment, moment.disk().afterKill(), random);
             if (moment.before().startsWith("force of")) {
@@ -59,7 +60,7 @@ class ChunkCrashTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = 6)
     void aPowerCutDuringTheStartLosesNothing(long seed) throws IOException {
-        Random random = new Random(seed);
+        Random random = new Random(Tier.seedOr(seed));
         for (Moment moment : life(random)) {
             SimulatedChunkDisk disk = moment.disk().afterKill();
             List<SimulatedChunkDisk> during = new ArrayList<>();

@@ -18,6 +18,7 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
+import org.ftqueue.Tier;
 import org.ftqueue.env.BlockWriter;
 import org.ftqueue.ordering.raft.StoppedLog;
 import org.junit.jupiter.api.BeforeEach;
@@ -398,7 +399,7 @@ class StorageVerifierTest {
         written.open(700, 1, 40);
         MetadataChecksum.of(written.directory).write(written.directory);
         List<Path> files = files();
-        Random random = new Random(42);
+        Random random = new Random(Tier.seedOr(42));
         for (int i = 0; i < DAMAGES; i++) {
             Path file = files.get(i % files.size());
             long from = file.toString().endsWith(".md5") ? NOT_READ_BYTES : 0;

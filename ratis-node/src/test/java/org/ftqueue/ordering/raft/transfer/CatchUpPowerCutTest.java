@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ftqueue.Tier;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -36,7 +37,7 @@ class CatchUpPowerCutTest {
     /** Of the snapshot that replaces it during the first round. */
     private static final List<ChunkName> LAST = PlayedGroup.names(6, 12, LENGTH);
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Tier.seedOr(1));
 
     @TempDir
     Path directory;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.lab.causal.Version;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class DumbCheckerTest {
 
     @Test
     void vectorClocksSayWhatTheDefinitionsSay() {
-        for (long seed = 1; seed <= HISTORIES; seed++) {
+        for (long seed : Tier.seeds(HISTORIES)) {
             compare(seed);
         }
         assertThat(good).as("good histories").isGreaterThan(HISTORIES / 20);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.Tier;
 import org.ftqueue.config.LinkDelay;
 import org.ftqueue.lab.causal.Write;
 import org.ftqueue.lab.causal.client.CausalClient;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients everywhere while links are cut and healed and data centres stop and start: in the end all have all, once. */
 class StormTest {
     private static final int OPERATIONS = 150;
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
 
     @TempDir
     private Path data;

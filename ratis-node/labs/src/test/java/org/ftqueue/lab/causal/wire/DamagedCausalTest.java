@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Position;
 import org.ftqueue.wire.Golden;
 import org.ftqueue.wire.WireException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whatever bytes arrive, a decoder says what is wrong in a {@link WireException}, and takes no memory for lies. */
 class DamagedCausalTest {
     private static final int ROUNDS = 2_000;
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Tier.seedOr(20_261_121);
     /** A refusal with its stack trace and message takes some; a length that is believed would take megabytes. */
     private static final long MOST_BYTES_ALLOCATED = 200_000;
 
