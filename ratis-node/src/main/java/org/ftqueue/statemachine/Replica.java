@@ -288,6 +288,14 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         noteLevel();
     }
 
+    /**
+     * Lowers the heap that references to the chunks of groups may take, so that a simulation reaches that limit. It changes answers, so
+     * all replicas need the same value before their first entry. A node never calls it.
+     */
+    public synchronized void limitGroupReferences(long bytes) {
+        queues.limitGroupReferences(bytes);
+    }
+
     /** Returns the schedules as they are now; later changes do not show. Any thread. */
     public synchronized Collection<StoredSchedule> schedules() {
         return queues.storedSchedules();

@@ -325,6 +325,12 @@ class ArchitectureTest {
                 .resideInAPackage("org.apache.ratis.."));
     }
 
+    /** Replicas with different limits would differ. */
+    @Test
+    void onlySimulationsLowerAFixedLimit() {
+        check(noClasses().should().callMethod(ROOT + "statemachine.Replica", "limitGroupReferences", "long"));
+    }
+
     @Test
     void orderingKnowsNothingOfSqs() {
         check(noClasses()

@@ -1,7 +1,5 @@
 package org.ftqueue.wire;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Machine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameAssemblerTest {
@@ -50,9 +50,12 @@ class FrameAssemblerTest {
         return bodies;
     }
 
-    static long[] seeds() { return Tier.seeds(10); }
+    static long[] seeds() {
+        return Tier.seeds(10);
+    }
 
-@ParameterizedTest @MethodSource("seeds")
+    @ParameterizedTest
+    @MethodSource("seeds")
     void howTheStreamIsCutDoesNotMatter(long seed) {
         byte[] stream = stream(new Random(seed), 200, 20_000);
         List<byte[]> atOnce = framesOf(stream, new Random(seed), Integer.MAX_VALUE);

@@ -25,7 +25,8 @@ import org.ftqueue.wire.queue.QueueReplies;
  * is planned again, since the state has not changed.
  */
 public final class ScheduleRunner implements AutoCloseable {
-    private static final long LOOK_MILLIS = 100;
+    /** The period of {@link #look}. */
+    public static final long LOOK_MILLIS = 100;
 
     private final OrderingEngine engine;
     private final Supplier<Collection<StoredSchedule>> schedules;
@@ -71,7 +72,7 @@ public final class ScheduleRunner implements AutoCloseable {
     }
 
     /** Orders what is due, unless the previous round is unfinished. For one thread. */
-    void look() {
+    public void look() {
         if (engine.accepting() && unanswered.get() == 0) {
             List<Step> steps = planner.steps(schedules.get(), clock.timeOfDayMillis());
             unanswered.set(steps.size());

@@ -150,6 +150,11 @@ public final class QueueStateMachine implements StateMachine {
                 new Queries(queues, scheduled, store, chunks, traffic).handlers()));
     }
 
+    /** See {@link org.ftqueue.statemachine.Replica#limitGroupReferences}. */
+    public void limitGroupReferences(long bytes) {
+        queues.setMostReferenceBytes(bytes);
+    }
+
     /** To be called when the level is raised, and before {@link #restore}. */
     public void setLevel(Level level) {
         boolean hadAges = queues.isAt(Level.SECOND);

@@ -1,14 +1,13 @@
 package org.ftqueue.statemachine.machine;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.ftqueue.Tier;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.pcollections.TreePMap;
 
 class CopyOnWriteTableTest {
@@ -25,10 +24,13 @@ class CopyOnWriteTableTest {
         }
     }
 
-    static long[] seeds() { return Tier.seeds(3); }
+    static long[] seeds() {
+        return Tier.seeds(3);
+    }
 
     /** With three keys, a row is often changed right after it was removed, replaced, frozen or rolled back. */
-@ParameterizedTest @MethodSource("seeds")
+    @ParameterizedTest
+    @MethodSource("seeds")
     void behavesLikeAMapThatIsCopiedAtEachFreeze(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         CopyOnWriteTable<Integer, Counter> table = new CopyOnWriteTable<>(row -> row.value);

@@ -16,6 +16,7 @@ final class ModelItem {
     final byte[] body;
     final Attributes attributes;
     final long pushedAtMillis;
+    private final long bytes;
 
     Optional<Label> group = Optional.empty();
     long number;
@@ -48,12 +49,13 @@ final class ModelItem {
     ModelItem(ItemId id, byte[] body, Attributes attributes, long pushedAtMillis) {
         this.id = id;
         this.body = body;
+        this.bytes = (long) body.length + attributes.storedBytes();
         this.attributes = attributes;
         this.pushedAtMillis = pushedAtMillis;
     }
 
     long bytes() {
-        return (long) body.length + attributes.storedBytes();
+        return bytes;
     }
 
     /** Returns the item as it arrives in another queue. */

@@ -105,7 +105,7 @@ final class ModelQueue {
     }
 
     void pop(List<ModelItem> gone) {
-        items.removeAll(new HashSet<>(gone));
+        gone.forEach(items::remove);
         popped += gone.size();
     }
 

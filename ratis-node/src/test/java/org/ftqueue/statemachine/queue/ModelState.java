@@ -96,17 +96,32 @@ final class ModelState {
         if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > 60 * MINUTE_MILLIS)) {
             dayMillis = leaderMillis;
         }
+        if (queues.values().stream().noneMatch(this::hasAnyDue)) {
+            return;
+        }
         forEachDue(item -> item.dueNanos, nowNanos, (queue, item) -> leaseOrDelayEnds(queue, item, holdersLostAccess));
         forEachDue(item -> item.dueDayMillis, dayMillis, (queue, item) -> makeReady(item));
         forEachDue(item -> item.expiresNanos, nowNanos, this::expire);
     }
 
+    private boolean hasAnyDue(ModelQueue queue) {
+        for (ModelItem item : queue.items) {
+            if (item.dueNanos <= nowNanos || item.expiresNanos <= nowNanos || item.dueDayMillis <= dayMillis) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void forEachDue(ToLongFunction<ModelItem> time, long until, BiConsumer<ModelQueue, ModelItem> action) {
         List<Map.Entry<ModelQueue, ModelItem>> due = new ArrayList<>();
-        queues.values()
-                .forEach(queue -> queue.items.stream()
-                        .filter(item -> time.applyAsLong(item) <= until)
-                        .forEach(item -> due.add(Map.entry(queue, item))));
+        for (ModelQueue queue : queues.values()) {
+            for (ModelItem item : queue.items) {
+                if (time.applyAsLong(item) <= until) {
+                    due.add(Map.entry(queue, item));
+                }
+            }
+        }
         // The sort is stable, so equal times stay in the order of queue ids and numbers.
         due.sort(Comparator.comparingLong(each -> time.applyAsLong(each.getValue())));
         due.stream().limit(MOST_DUE_IN_AN_ENTRY).forEach(each -> action.accept(each.getKey(), each.getValue()));

@@ -318,14 +318,7 @@ public final class QueueModel {
         queue.spend(taken.size());
         List<TakenItem> reply = new ArrayList<>();
         for (ModelItem item : taken) {
-            item.delivery++;
-            item.countedDeliveries++;
-            item.holder = Optional.of(new Holder("", worker.orElse(""), ModelState.time(state.dayMillis)));
-            item.state = ItemState.LEASED;
-            item.dueNanos = state.after(take.leaseMillis());
-            item.expiresNanos = NEVER;
-            QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
-            reply.add(new TakenItem(new Lease(queue.id, item.number, item.delivery), record));
+            reply.add(lease(queue, item, worker.orElse(""), take.leaseMillis()));
         }
         if (take.leaseMillis() == 0) {
             queue.pop(taken);
@@ -337,6 +330,17 @@ public final class QueueModel {
                                 .map(each ->
                                         new LeasedItem(each.lease(), each.item().body()))
                                 .toList()));
+    }
+
+    TakenItem lease(ModelQueue queue, ModelItem item, String worker, long leaseMillis) {
+        item.delivery++;
+        item.countedDeliveries++;
+        item.holder = Optional.of(new Holder("", worker, ModelState.time(state.dayMillis)));
+        item.state = ItemState.LEASED;
+        item.dueNanos = state.after(leaseMillis);
+        item.expiresNanos = NEVER;
+        QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
+        return new TakenItem(new Lease(queue.id, item.number, item.delivery), record);
     }
 
     private Expected settle(Settlement settlement) {

@@ -73,18 +73,18 @@ public final class RandomCommands {
     }
 
     /** @param labels how many queues there are, beside their dead-letter queues */
-    RandomCommands(Random random, int labels) {
+    public RandomCommands(Random random, int labels) {
         this.random = random;
         this.labels = labels;
     }
 
     /** From now on, the items that are no numbers are so long that a leased or delayed one can have its body on disk. */
-    void lengthenItems() {
+    public void lengthenItems() {
         padding = ".".repeat(ColdBody.SHORT_BYTES);
     }
 
     /** From now on, so many of ten pushes have a group. */
-    void groupItems(int ofTen) {
+    public void groupItems(int ofTen) {
         grouped = ofTen;
     }
 

@@ -1,7 +1,5 @@
 package org.ftqueue.client.group;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.client.group.FrameSenderTest.correlations;
 import static org.ftqueue.client.group.FrameSenderTest.request;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
@@ -22,7 +21,7 @@ import org.ftqueue.wire.datagram.Packet;
 import org.ftqueue.wire.datagram.RefusalReason;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A sender against a group that keeps the rules in the simplest way, over a network that loses, repeats and delays, with
@@ -34,9 +33,12 @@ class FrameSenderModelTest {
     private static final long MILLI = 1_000_000;
     private static final long LONGEST_RUN = 600_000 * MILLI;
 
-    static long[] seeds() { return Tier.seeds(20); }
+    static long[] seeds() {
+        return Tier.seeds(20);
+    }
 
-@ParameterizedTest(name = "seed {0}") @MethodSource("seeds")
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
     void everyRequestIsExecutedOnceAndAnswered(long seed) {
         new Run(seed).go();
     }

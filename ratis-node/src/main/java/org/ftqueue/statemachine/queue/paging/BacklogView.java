@@ -20,7 +20,8 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /** Plans spills and loads from frozen queues. Any thread. */
-record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunks) implements Backlog.View {
+record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunks, long mostReferenceBytes)
+        implements Backlog.View {
 
     /** Bounds one round of reads for ids or for single bodies. */
     private static final int MOST_READS = 1_024;
@@ -137,7 +138,8 @@ record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunk
     public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts) {
         List<Backlog.Load> loads = new ArrayList<>();
         queues.values().stream().filter(ReadyOnDisk::isMissing).forEach(queue -> loads.addAll(first(queue)));
-        loads.addAll(new TidyPlan(store, chunks, mostBytes).loads(queues.values(), chunkBytes, mostParts));
+        loads.addAll(new TidyPlan(store, chunks, mostBytes)
+                .loads(queues.values(), chunkBytes, mostParts, mostReferenceBytes));
         return loads;
     }
 

@@ -32,6 +32,6 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) im
 
     @Override
     public View view() {
-        return new BacklogView(queues.freeze(), store, chunks);
+        return new BacklogView(queues.freeze(), store, chunks, queues.mostReferenceBytes());
     }
 }

@@ -15,7 +15,6 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
-import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -34,7 +33,7 @@ final class TidyPlan {
         this.leftBytes = mostBytes;
     }
 
-    List<Backlog.Load> loads(Collection<QueueView> queues, int chunkBytes, long mostParts) {
+    List<Backlog.Load> loads(Collection<QueueView> queues, int chunkBytes, long mostParts, long mostReferenceBytes) {
         Map<ChunkName, Integer> sparse = sparseChunks(queues);
         long parts = 0;
         long referenceBytes = 0;
@@ -53,7 +52,7 @@ final class TidyPlan {
                     .takeWhile(queue -> leftBytes > 0)
                     .forEach(queue -> merge(queue, chunkBytes));
         }
-        if (parts > mostParts || referenceBytes > Heads.MOST_REFERENCE_BYTES / 2) {
+        if (parts > mostParts || referenceBytes > mostReferenceBytes / 2) {
             queues.forEach(queue -> queue.groups().all().stream()
                     .takeWhile(group -> leftBytes > 0)
                     .forEach(group -> merge(queue, group, chunkBytes)));

@@ -19,12 +19,9 @@ public final class Heads {
     /** The leader writes waiting items to disk when all queues together have more. */
     public static final int MANY_WAITING = MOST_WAITING / 2;
 
-    /** The same limit for the references to the parts of groups. */
-    public static final long MOST_REFERENCE_BYTES = 16 << 20;
-
     // Each queue may have so much beyond the limits, until these are exceeded by half.
     private static final int OWN_WAITING = 64;
-    private static final long OWN_REFERENCE_BYTES = 16 << 10;
+    private static final int OWN_REFERENCE_SHARES = 1_024;
 
     private final QueueTable queues;
 
@@ -83,8 +80,8 @@ public final class Heads {
         return isBelow(totals.waitingItems(), MOST_WAITING, queue.tracked().waitingCount() < OWN_WAITING)
                 && isBelow(
                         totals.referenceBytes(),
-                        MOST_REFERENCE_BYTES,
-                        queue.groups().referenceBytes() < OWN_REFERENCE_BYTES);
+                        queues.mostReferenceBytes(),
+                        queue.groups().referenceBytes() < queues.mostReferenceBytes() / OWN_REFERENCE_SHARES);
     }
 
     private static boolean isBelow(long amount, long limit, boolean queueHasLittle) {

@@ -31,6 +31,8 @@ public final class QueueTable {
 
     private int lastId;
     private long lastChunkNumber;
+
+    private long mostReferenceBytes = 16 << 20;
     private QueueLimits limits = QueueLimits.DEFAULT;
 
     /** Queues that were handed out to be changed during {@link #allOrNothing}. */
@@ -137,6 +139,16 @@ public final class QueueTable {
 
     public int size() {
         return queues.size();
+    }
+
+    /** Returns the heap for references to the parts of groups, of all queues together, beyond which nothing is set aside. */
+    public long mostReferenceBytes() {
+        return mostReferenceBytes;
+    }
+
+    /** Changes that limit, which no snapshot stores. */
+    public void setMostReferenceBytes(long bytes) {
+        mostReferenceBytes = bytes;
     }
 
     public Totals totals() {

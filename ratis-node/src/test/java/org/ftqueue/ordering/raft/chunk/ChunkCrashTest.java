@@ -1,6 +1,5 @@
 package org.ftqueue.ordering.raft.chunk;
 
-import org.ftqueue.Tier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.add;
 import static org.ftqueue.ordering.raft.chunk.SomeChunks.bytes;
@@ -13,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ftqueue.Tier;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.space.ChunkRoom;

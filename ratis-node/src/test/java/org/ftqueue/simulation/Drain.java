@@ -1,0 +1,131 @@
+package org.ftqueue.simulation;
+
+import java.util.Optional;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Rate;
+import org.ftqueue.statemachine.queue.FollowingModel;
+import org.ftqueue.wire.queue.ItemCodec;
+
+/** Lists and empties queues while nothing else goes on, and checks progress and cost. */
+final class Drain {
+    private static final int PAGE_ITEMS = 500;
+    private static final int READS_PER_BYTE = 10;
+
+    /** A take, its load, the take again and its settlement. */
+    private static final int ENTRIES_PER_BATCH = 4;
+
+    /** A chunk is a sixteenth of the memory for items. Each may take a request, a load, a second request and a spill. */
+    private static final int ENTRIES_PER_ITEM_MEMORY = 4 * 16;
+
+    private static final int SPARE_ENTRIES = 50;
+
+    private final World world;
+    private final Cluster cluster;
+    private final Referee referee;
+    private final FollowingModel model;
+    private final Client operator;
+
+    Drain(World world, Cluster cluster, Referee referee, Client operator) {
+        this.world = world;
+        this.cluster = cluster;
+        this.referee = referee;
+        this.model = referee.model;
+        this.operator = operator;
+    }
+
+    /** Lists the items of a queue and its dead letters, unless the cluster refuses reads. */
+    void list(Conditions.Jobs jobs) {
+        long readBefore = cluster.readBytes();
+        long bytes = model.storedBytes(jobs.queue())
+                + model.storedBytes(
+                        QueueOptions.DEFAULT.deadLettersOf(jobs.queue()).orElseThrow());
+        QueueCommand.Query.Items first =
+                new QueueCommand.Query.Items(jobs.ref(), ItemFilter.ALL, Optional.empty(), PAGE_ITEMS, 16);
+        Optional<QueueCommand.Query.Items> next = Optional.of(first);
+        while (next.isPresent() && operator.call(next.get()) instanceof Outcome.Applied page) {
+            next = ItemCodec.decodePage(page.reply()).next().map(first::at);
+        }
+        checkReads("listing", jobs, cluster.readBytes() - readBefore, bytes);
+    }
+
+    /** Has one healthy consumer empty the queue. */
+    void consume(Conditions.Jobs jobs) {
+        long items = model.size(jobs.queue());
+        long bytes = model.storedBytes(jobs.queue());
+        long readBefore = cluster.readBytes();
+        long entriesBefore = cluster.entriesWithRequests();
+        double batchesBefore = model.fullBatches();
+        if (!isEmptiedByWorker(jobs)) {
+            return;
+        }
+        long entries = cluster.entriesWithRequests() - entriesBefore;
+        long batches = Math.round(model.fullBatches() - batchesBefore);
+        long allowed = SPARE_ENTRIES
+                + ENTRIES_PER_BATCH * batches
+                + ENTRIES_PER_ITEM_MEMORY * bytes / world.conditions.itemMemoryBytes();
+        if (entries > allowed) {
+            world.violated(
+                    costCheck(Check.ENTRIES),
+                    "draining %d items of %s, which fill %d batches, takes %d entries; %d are allowed"
+                            .formatted(items, jobs.queue(), batches, entries, allowed));
+        }
+        checkReads("draining", jobs, cluster.readBytes() - readBefore, bytes);
+    }
+
+    private boolean isEmptiedByWorker(Conditions.Jobs jobs) {
+        Worker worker = new Worker(world, cluster, referee, jobs, jobs.drain());
+        worker.proceed();
+        boolean shrinks = true;
+        while (shrinks && model.size(jobs.queue()) > 0) {
+            long before = model.size(jobs.queue());
+            shrinks = world.await(Client.REFUSAL_MILLIS, () -> model.size(jobs.queue()) < before);
+        }
+        if (!shrinks) {
+            world.violated(
+                    cluster.isFull() ? Check.CONSUMERS_WHEN_FULL : Check.PROGRESS,
+                    "%s stops at %d items of %s; last refusal: %s; %s"
+                            .formatted(
+                                    jobs.drain(),
+                                    model.size(jobs.queue()),
+                                    jobs.queue(),
+                                    worker.lastRefusal(),
+                                    cluster.foremost()));
+        }
+        worker.stop();
+        worker.client.awaitIdle();
+        return shrinks;
+    }
+
+    private void checkReads(String activity, Conditions.Jobs jobs, long readBytes, long bytes) {
+        if (readBytes > READS_PER_BYTE * bytes + world.conditions.itemMemoryBytes()) {
+            world.violated(
+                    costCheck(Check.READS),
+                    "%s %d KiB of %s reads %d KiB".formatted(activity, bytes >> 10, jobs.queue(), readBytes >> 10));
+        }
+    }
+
+    /** The counters are those of the cluster, and the pager may tidy any queue meanwhile. */
+    private Check costCheck(Check otherwise) {
+        return world.conditions.jobs().stream().allMatch(Conditions.Jobs::isPlain) ? Check.PLAIN_COST : otherwise;
+    }
+
+    /** Pops all that a queue delivers, and destroys it with the rest. */
+    void remove(Label label) {
+        QueueRef queue = QueueRef.of(label);
+        operator.call(new QueueCommand.Resume(queue));
+        operator.call(QueueCommand.Configure.pace(queue, Rate.NONE, 0));
+        QueueCommand pop = new QueueCommand.Pop(queue, 30, false);
+        while (model.delivers(label)) {
+            Outcome outcome = operator.call(pop);
+            if (!(outcome instanceof Outcome.Applied) && model.delivers(label)) {
+                operator.insist(pop);
+            }
+        }
+        operator.insist(new QueueCommand.Destroy(queue, false));
+    }
+}

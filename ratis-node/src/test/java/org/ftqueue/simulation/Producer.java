@@ -1,0 +1,87 @@
+package org.ftqueue.simulation;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.SqsCommands;
+
+/** Pushes the jobs of one queue, until all are stored or the cluster has refused them for some seconds. */
+final class Producer extends Actor {
+    private static final int MOST_REFUSALS = 8;
+
+    private final Conditions.Jobs jobs;
+    private int pushed;
+    private int refusals;
+
+    Producer(World world, Client client, Conditions.Jobs jobs) {
+        super(world, client);
+        this.jobs = jobs;
+    }
+
+    @Override
+    void act() {
+        if (pushed >= jobs.items() || refusals > MOST_REFUSALS) {
+            stop();
+        } else if (jobs.ttlMillis() == 0 && world.dice.percent(jobs.sqsPercent())) {
+            client.sendAsSdk(
+                    new SqsCommands.SqsSend(
+                            jobs.queue(), client.newToken(), next(SqsCommands.MAX_BATCH, this::message)),
+                    outcome -> answered(SqsCommands.MAX_BATCH, outcome));
+        } else {
+            client.send(push(), outcome -> answered(jobs.batch(), outcome));
+        }
+    }
+
+    private QueueCommand push() {
+        PushOptions delayed = PushOptions.NONE.delayedBy(jobs.delayMillis());
+        PushOptions options = jobs.ttlMillis() == 0 ? delayed : delayed.expiringAfter(jobs.ttlMillis());
+        return jobs.groups() == 0
+                ? new QueueCommand.Push(jobs.ref(), next(jobs.batch(), this::body), options)
+                : new QueueCommand.Transaction(next(
+                        jobs.batch(),
+                        number -> new QueueCommand.Push(
+                                jobs.ref(), List.of(body(number)), options.inGroup(group(number)))));
+    }
+
+    private SqsCommands.Message message(int number) {
+        return new SqsCommands.Message(
+                body(number),
+                Attributes.NONE,
+                jobs.itemBytes(),
+                jobs.delayMillis() / 1_000,
+                jobs.groups() == 0 ? Optional.empty() : Optional.of(group(number)),
+                "",
+                false);
+    }
+
+    private <T> List<T> next(int count, IntFunction<T> ofNumber) {
+        return IntStream.range(pushed, pushed + count).mapToObj(ofNumber).toList();
+    }
+
+    private byte[] body(int number) {
+        return Arrays.copyOf(Item.of(number + "@" + jobs.queue()), jobs.itemBytes());
+    }
+
+    private Label group(int number) {
+        return Label.of("g" + number % jobs.groups());
+    }
+
+    private void answered(int count, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied) {
+            pushed += count;
+            refusals = 0;
+            world.afterMillis(world.dice.below(count), this::proceed);
+        } else {
+            refusals++;
+            world.afterMillis(400, this::proceed);
+        }
+    }
+}

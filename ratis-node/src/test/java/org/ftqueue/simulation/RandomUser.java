@@ -1,0 +1,42 @@
+package org.ftqueue.simulation;
+
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.statemachine.queue.RandomCommands;
+
+/** Sends commands and queries of every native kind to a few short queues of its own. */
+final class RandomUser extends Actor {
+    static final int QUEUES = 3;
+
+    /** It also guesses ids of queues, up to this one. */
+    static final int LAST_GUESSED_ID = 3 * QUEUES;
+
+    private final RandomCommands commands;
+    private int sent;
+
+    RandomUser(World world, Client client) {
+        super(world, client);
+        commands = new RandomCommands(world.dice.fork(), QUEUES);
+        commands.lengthenItems();
+        commands.groupItems(world.dice.oneOf(0, 2, 8));
+    }
+
+    @Override
+    void act() {
+        QueueCommand command = commands.command(Level.NEWEST);
+        if (sent++ >= world.conditions.randomCommands()) {
+            stop();
+        } else if (command instanceof QueueCommand.SetLimits || world.dice.percent(15)) {
+            // Limits of a few items would hold for the jobs too.
+            client.send(world.dice.percent(50) ? commands.query() : commands.listing(), outcome -> proceed());
+        } else {
+            client.send(command, outcome -> {
+                if (outcome instanceof Outcome.Applied applied) {
+                    commands.answered(command, applied.reply());
+                }
+                world.afterMillis(world.dice.below(30), this::proceed);
+            });
+        }
+    }
+}

@@ -1,0 +1,350 @@
+package org.ftqueue.statemachine.queue;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Move;
+import org.ftqueue.api.QueueCommand.Pop;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueCommand.Take;
+import org.ftqueue.api.QueueCommand.TakeItems;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.schedule.Step;
+import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.wire.ItemReplies;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.QueueReplies;
+
+/**
+ * Follows the log of a cluster with the {@link QueueModel}, and throws {@link AssertionError} for an answer that it does not allow.
+ * Only queues with groups have a choice: a request may get fewer items than there are, but they must be the first ones.
+ */
+public final class FollowingModel {
+    /** About what a chunk stores of an item beside its body, attributes and reason. */
+    private static final int RECORD_BYTES = 64;
+
+    private final QueueModel model = new QueueModel();
+    private final ModelState state = model.state;
+    private final SqsModel sqs = new SqsModel(model);
+    private final Map<String, Added> schedules = new TreeMap<>();
+    private final boolean searchesMayStop;
+    private final Set<String> seen;
+    private double fullBatches;
+
+    private record Added(ScheduleDefinition definition, long nanos, Set<Instant> runs) {}
+
+    /**
+     * Creates the model of a new cluster.
+     *
+     * @param searchesMayStop whether the limits are so small that a queue with groups may deliver nothing for a while
+     * @param seen            collects the kinds of commands that were applied
+     */
+    public FollowingModel(boolean searchesMayStop, Set<String> seen) {
+        this.searchesMayStop = searchesMayStop;
+        this.seen = seen;
+    }
+
+    /** Lets time pass until the next entry. */
+    public void entryBegins(long stampNanos, long dayMillis) {
+        state.timePasses(Math.max(state.nowNanos, stampNanos), dayMillis, false);
+    }
+
+    /** Checks the first execution of a command. */
+    public void apply(QueueCommand command, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied applied) {
+            RandomCommands.forEachStep(command, applied.reply(), this::applyStep);
+            return;
+        }
+        QueueCommand asNative = command instanceof SqsCommands.SqsReceive receive ? receive.asTake(1) : command;
+        List<QueueCommand> steps = QueueOps.steps(asNative);
+        // A rejection does not show how many items the steps before it got.
+        boolean undecidable = steps.size() > 1
+                && steps.stream().anyMatch(step -> sources(step).stream().anyMatch(FollowingModel::hasGroups));
+        if (!undecidable && !isStoppedSearch(outcome)) {
+            compare(command, outcome, model.apply(asNative));
+        }
+    }
+
+    private boolean isStoppedSearch(Outcome outcome) {
+        return searchesMayStop
+                && outcome instanceof Outcome.Rejected rejected
+                && rejected.hint().contains("is still searching");
+    }
+
+    private void applyStep(QueueCommand step, byte[] reply) {
+        seen.add(step.getClass().getSimpleName());
+        if (step instanceof QueueCommand.Sqs command) {
+            fullBatches += step instanceof SqsCommands.SqsReceive ? 1 : 0;
+            sqs.apply(command, reply);
+            return;
+        }
+        if (step instanceof TakeItems) {
+            ItemCodec.decodeTaken(reply).forEach(taken -> model.records.machineShowed(taken.item()));
+        }
+        narrowed(step, reply)
+                .ifPresent(exact -> compare(step, new Outcome.Applied(Position.NONE, reply), model.apply(exact)));
+        if (step instanceof QueueCommand.AddSchedule add && QueueReplies.decodeNumber(reply) == 1) {
+            schedules.put(add.schedule().name(), new Added(add.schedule(), state.nowNanos, new TreeSet<>()));
+        } else if (step instanceof QueueCommand.RemoveSchedule remove) {
+            schedules.remove(remove.name());
+        }
+    }
+
+    /** Returns the step that asks for just the items that this one got; empty if it rightly got none. */
+    private Optional<QueueCommand> narrowed(QueueCommand step, byte[] reply) {
+        if (step instanceof TakeItems items) {
+            return narrowedTake(items.take(), RandomCommands.leasesIn(step, reply))
+                    .map(take -> new TakeItems(take, items.worker()));
+        } else if (step instanceof Take take) {
+            return narrowedTake(take, RandomCommands.leasesIn(step, reply)).map(QueueCommand.class::cast);
+        } else if (step instanceof Pop pop) {
+            return Optional.of(new Pop(
+                    pop.queue(),
+                    count(
+                            existing(pop.queue()),
+                            pop.count(),
+                            QueueReplies.decodeItems(reply).size(),
+                            false),
+                    pop.intOnly()));
+        } else if (step instanceof Move move) {
+            ModelQueue from = existing(move.from());
+            int moved = (int) QueueReplies.decodeNumber(reply);
+            return moved == 0 && mayWithhold(from)
+                    ? Optional.empty()
+                    : Optional.of(new Move(move.from(), move.to(), count(from, move.count(), moved, false)));
+        }
+        return Optional.of(step);
+    }
+
+    private Optional<Take> narrowedTake(Take take, List<Lease> leases) {
+        for (ModelQueue queue : take.queues().stream().map(this::existing).toList()) {
+            if (!leases.isEmpty() && leases.get(0).queueId() == queue.id) {
+                return Optional.of(new Take(
+                        List.of(QueueRef.of(queue.id)),
+                        count(queue, take.count(), leases.size(), take.leaseMillis() > 0),
+                        take.leaseMillis()));
+            }
+            require(
+                    !queue.delivers(state.nowNanos) || mayWithhold(queue),
+                    take,
+                    "passes over a queue that has an item");
+        }
+        require(leases.isEmpty(), take, "gets an item of another queue");
+        return Optional.empty();
+    }
+
+    private int count(ModelQueue queue, int asked, int got, boolean leasing) {
+        if (got == 0 || got >= asked || !hasGroups(queue)) {
+            fullBatches += Math.min(got, 1);
+            return asked;
+        }
+        fullBatches += (double) got / Math.min(asked, queue.deliverable(leasing).size());
+        return got;
+    }
+
+    private boolean mayWithhold(ModelQueue queue) {
+        return searchesMayStop && hasGroups(queue);
+    }
+
+    static boolean hasGroups(ModelQueue queue) {
+        return queue.items.stream().anyMatch(item -> item.group.isPresent());
+    }
+
+    private List<ModelQueue> sources(QueueCommand step) {
+        QueueCommand bare = step instanceof TakeItems items ? items.take() : step;
+        List<QueueRef> refs =
+                bare instanceof Take take ? take.queues() : bare instanceof Pop pop ? List.of(pop.queue()) : List.of();
+        return refs.stream().map(state::find).filter(Objects::nonNull).toList();
+    }
+
+    private ModelQueue existing(QueueRef ref) {
+        ModelQueue queue = state.find(ref);
+        require(queue != null, ref, "does not exist");
+        return queue;
+    }
+
+    /** Follows a step that the leader has ordered, and requires that no due time runs twice. */
+    public void scheduled(Step step) {
+        Added added = schedules.get(step.name());
+        if (added != null && added.nanos() == step.addedNanos() && step.run().isPresent()) {
+            Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
+            require(added.runs().add(due), step, "is ordered twice");
+            PushOptions options = PushOptions.NONE
+                    .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, step.name())
+                    .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
+            model.apply(new QueueCommand.Push(
+                    QueueRef.of(added.definition().queue()),
+                    List.of(added.definition().item()),
+                    options));
+            seen.add("scheduled push");
+        }
+    }
+
+    /** Checks the answer to a query. */
+    public void read(Query query, Outcome outcome) {
+        if (query instanceof Query.Items items) {
+            checkPage(items, outcome);
+        } else if (!isStoppedSearch(outcome)) {
+            compare(query, outcome, model.read(query));
+        }
+    }
+
+    /** A page may end anywhere, as long as its cursor leads to the rest. */
+    private void checkPage(Query.Items query, Outcome outcome) {
+        ModelQueue queue = state.find(query.queue());
+        if (queue == null || !(outcome instanceof Outcome.Applied applied)) {
+            compare(
+                    query,
+                    outcome,
+                    queue == null ? Expected.refusal(Reason.NO_SUCH_QUEUE) : Expected.reply(new byte[0]));
+            return;
+        }
+        ItemPage page = ItemCodec.decodePage(applied.reply());
+        require(page.next().isEmpty() || !page.next().equals(query.from()), query, "does not advance");
+        page.items().forEach(model.records::machineShowed);
+        List<Supplier<QueuedItem>> all = model.records.list(queue, query);
+        int rest = page.next()
+                .map(cursor -> model.records.list(queue, query.at(cursor)).size())
+                .orElse(0);
+        requireSame(
+                query,
+                page.items(),
+                all.stream()
+                        .limit(Math.max(0, all.size() - rest))
+                        .map(Supplier::get)
+                        .toList());
+    }
+
+    static void requireSame(Object asked, List<QueuedItem> shown, List<QueuedItem> expected) {
+        require(
+                shown.size() == expected.size(),
+                asked,
+                "shows " + shown.size() + " items instead of " + expected.size());
+        for (int i = 0; i < shown.size(); i++) {
+            if (!Arrays.equals(bytes(shown.get(i)), bytes(expected.get(i)))) {
+                throw new AssertionError(asked + " shows " + shown.get(i) + " instead of " + expected.get(i));
+            }
+        }
+    }
+
+    private static byte[] bytes(QueuedItem item) {
+        return ItemReplies.page(new ItemPage(List.of(item), Optional.empty()));
+    }
+
+    private static void compare(Object asked, Outcome outcome, Expected expected) {
+        boolean same = outcome instanceof Outcome.Applied applied
+                ? Arrays.equals(applied.reply(), expected.reply())
+                : ((Outcome.Rejected) outcome).reason() == expected.reason();
+        if (!same) {
+            throw new AssertionError(asked + " gets " + outcome + "; the model has "
+                    + (expected.reason() == null
+                            ? "another reply, of " + expected.reply().length + " bytes"
+                            : expected.reason()));
+        }
+    }
+
+    static void require(boolean condition, Object subject, String otherwise) {
+        if (!condition) {
+            throw new AssertionError(subject + " " + otherwise);
+        }
+    }
+
+    /** Returns how many requests would have delivered the same items, had each got all that it could. */
+    public double fullBatches() {
+        return fullBatches;
+    }
+
+    /** Returns whether a take would get an item now. */
+    public boolean delivers(Label queue) {
+        return existing(QueueRef.of(queue)).delivers(state.nowNanos);
+    }
+
+    /** Returns the number of a queue's items in any state; 0 if there is no such queue. */
+    public int size(Label queue) {
+        return itemsOf(queue).size();
+    }
+
+    /** Returns about how much a queue's items take in chunks. */
+    public long storedBytes(Label queue) {
+        return itemsOf(queue).stream()
+                .mapToLong(item -> RECORD_BYTES
+                        + item.bytes()
+                        + item.failure.map(failure -> failure.reason().length()).orElse(0))
+                .sum();
+    }
+
+    private List<ModelItem> itemsOf(Label label) {
+        ModelQueue queue = state.find(QueueRef.of(label));
+        return queue == null ? List.of() : queue.items;
+    }
+
+    /** Returns the number of leased items in all queues. */
+    public long leasedItems() {
+        return allItems().filter(item -> item.state == ItemState.LEASED).count();
+    }
+
+    /** Returns the number of items in all queues that are delayed or can expire. */
+    public long timedItems() {
+        return allItems()
+                .filter(item -> item.state == ItemState.DELAYED || item.expiresNanos != ModelItem.NEVER)
+                .count();
+    }
+
+    private Stream<ModelItem> allItems() {
+        return state.queues.values().stream().flatMap(queue -> queue.items.stream());
+    }
+
+    /** Returns the queue with the most items; empty if there is no queue. */
+    public Optional<Label> largestQueue() {
+        return state.queues.values().stream()
+                .max(Comparator.comparingInt(queue -> queue.items.size()))
+                .map(queue -> queue.label);
+    }
+
+    /** Returns a copy of the names of all schedules. */
+    public List<String> scheduleNames() {
+        return List.copyOf(schedules.keySet());
+    }
+
+    /** Returns how often a schedule has run; 0 if there is none of this name. */
+    public int runsOf(String schedule) {
+        return schedules.containsKey(schedule) ? schedules.get(schedule).runs().size() : 0;
+    }
+
+    /** Describes the queues that have more than a few items. */
+    @Override
+    public String toString() {
+        return state.queues.values().stream()
+                .filter(queue -> queue.items.size() > 20)
+                .map(queue -> "%s %d ready %d leased %d delayed"
+                        .formatted(
+                                queue.label,
+                                queue.ready().size(),
+                                queue.in(ItemState.LEASED).size(),
+                                queue.in(ItemState.DELAYED).size()))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,143 @@
+package org.ftqueue.statemachine.queue;
+
+import static org.ftqueue.statemachine.queue.FollowingModel.require;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsCommands.Change;
+import org.ftqueue.api.SqsCommands.SqsReceive;
+import org.ftqueue.api.SqsCommands.SqsSend;
+import org.ftqueue.api.SqsCommands.SqsSettle;
+import org.ftqueue.api.SqsReplies.Delivery;
+import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.SqsOps;
+
+/** Checks sends, receives, deletes and changes of visibility, with their retries, as operations on the queues of a {@link QueueModel}. */
+final class SqsModel {
+    private final QueueModel model;
+    private final Map<String, List<ItemId>> sentByToken = new TreeMap<>();
+    private final Map<String, List<Lease>> receivedByToken = new TreeMap<>();
+
+    SqsModel(QueueModel model) {
+        this.model = model;
+    }
+
+    /** Follows a command that was applied. Its delays and timeouts must be its own, not those of its queue. */
+    void apply(QueueCommand.Sqs command, byte[] reply) {
+        if (command instanceof SqsSend send) {
+            List<ItemId> ids = SqsOps.SEND.decodeReply(reply).receipts().stream()
+                    .flatMap(receipt -> receipt.id().stream())
+                    .toList();
+            require(ids.equals(sentByToken.computeIfAbsent(send.token(), token -> push(send))), send, "gets other ids");
+        } else if (command instanceof SqsReceive receive) {
+            receive(receive, SqsOps.RECEIVE.decodeReply(reply).deliveries());
+        } else {
+            Iterator<Status> statuses = SqsOps.SETTLE.decodeReply(reply).iterator();
+            ((SqsSettle) command).changes().forEach(change -> settle(change, statuses.next()));
+        }
+    }
+
+    private List<ItemId> push(SqsSend send) {
+        List<ItemId> ids = new ArrayList<>();
+        for (SqsCommands.Message message : send.messages()) {
+            PushOptions options =
+                    PushOptions.NONE.delayedBy(1_000L * message.delaySeconds()).withAttributes(message.attributes());
+            QueueCommand.Push push = new QueueCommand.Push(
+                    QueueRef.of(send.queue()),
+                    List.of(message.body()),
+                    message.group().map(options::inGroup).orElse(options));
+            ids.addAll(ItemCodec.decodePushed(
+                            model.apply(new QueueCommand.PushForIds(push)).reply())
+                    .ids());
+        }
+        return ids;
+    }
+
+    private void receive(SqsReceive receive, List<Delivery> deliveries) {
+        ModelQueue queue = model.state.find(QueueRef.of(receive.queue()));
+        long leaseMillis = 1_000L * receive.visibilitySeconds();
+        List<Lease> leases = deliveries.stream().map(Delivery::lease).toList();
+        List<Lease> earlier = receivedByToken.put(receive.token(), leases);
+        if (earlier != null && earlier.stream().allMatch(lease -> isHeld(queue, lease))) {
+            require(leases.equals(earlier), receive, "is a retry, and gets other leases");
+            leases.forEach(lease -> model.apply(new QueueCommand.Extend(lease, leaseMillis)));
+            return;
+        }
+        long allowed = Math.min(receive.count(), queue.allowed(model.state.nowNanos, true));
+        require(deliveries.size() <= allowed, receive, "gets too many messages");
+        Deque<ModelItem> free = new ArrayDeque<>(queue.deliverable(true));
+        List<ModelItem> taken = new ArrayList<>();
+        for (Delivery delivery : deliveries) {
+            ModelItem item = successor(queue, taken, delivery.item().group()).orElseGet(free::poll);
+            require(item != null && item.state == ItemState.READY, receive, "gets a message that is not ready");
+            taken.add(item);
+            model.records.machineShowed(delivery.item());
+            TakenItem expected = model.lease(queue, item, receive.worker(), leaseMillis);
+            FollowingModel.requireSame(receive, List.of(delivery.item()), List.of(expected.item()));
+            require(delivery.lease().equals(expected.lease()), receive, "gets another lease");
+        }
+        queue.spend(taken.size());
+        require(
+                taken.size() == allowed || free.isEmpty() || FollowingModel.hasGroups(queue),
+                receive,
+                "gets too few messages");
+    }
+
+    /** Returns the next item of a group of which the answer has one already. */
+    private static Optional<ModelItem> successor(ModelQueue queue, List<ModelItem> taken, Optional<Label> group) {
+        return group.isEmpty() || taken.stream().noneMatch(item -> item.group.equals(group))
+                ? Optional.empty()
+                : queue.items.stream()
+                        .filter(item -> item.group.equals(group) && !taken.contains(item))
+                        .findFirst();
+    }
+
+    private static boolean isHeld(ModelQueue queue, Lease lease) {
+        return queue.items.stream()
+                .anyMatch(item -> item.number == lease.item()
+                        && item.delivery == lease.delivery()
+                        && item.state == ItemState.LEASED);
+    }
+
+    /** A delete also works with an old lease, while its message is in the queue and has no group. */
+    private void settle(Change change, Status status) {
+        Lease lease = change.lease();
+        ModelQueue queue = model.state.queues.get(lease.queueId());
+        ModelItem item = queue.items.stream()
+                .filter(each -> each.number == lease.item())
+                .findFirst()
+                .orElse(null);
+        boolean late = change.seconds() == Change.DELETE && item != null && !isHeld(queue, lease);
+        Status expected;
+        if (late && item.group.isEmpty()) {
+            queue.pop(List.of(item));
+            expected = Status.DONE;
+        } else {
+            expected = late && !queue.deliverable(true).contains(item) ? Status.LEASE_LOST : settleAsNative(change);
+        }
+        require(status == expected, change, "gets " + status);
+    }
+
+    private Status settleAsNative(Change change) {
+        QueueCommand command = change.seconds() == Change.DELETE
+                ? new QueueCommand.Acknowledge(change.lease())
+                : new QueueCommand.Extend(change.lease(), 1_000L * change.seconds());
+        return model.apply(command).reason() == null ? Status.DONE : Status.LEASE_LOST;
+    }
+}
