@@ -1,7 +1,7 @@
 # Read by the scripts beside it: 'home' is the distribution that was built last, 'classes' those of the tests. Several versions may
 # have been built here; the archive of each tells when.
 # shellcheck shell=bash disable=SC2034,SC2154
-built=$(find "$here"/../shell/target -maxdepth 1 -name 'ftqueue-*.tar.gz' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 1)
+built=$(find "$here"/../shell/target -maxdepth 1 -name 'ftqueue-*.tar.gz' -printf '%T@ %p\n' 2>/dev/null | sort -n | tail -n 1) || true
 home="${built#* }"
 home="${home%.tar.gz}"
 classes=$here/target/classes

@@ -128,6 +128,13 @@ class QueueSimulationTest {
         return run.complete().violations();
     }
 
+    @Test
+    void askingForHelpIsNoError() {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        assertThat(Simulate.execute(List.of("--help"), new PrintStream(text, true, StandardCharsets.UTF_8))).isZero();
+        assertThat(text.toString(StandardCharsets.UTF_8)).startsWith("usage:");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--seed x, needs a number",

@@ -41,6 +41,10 @@ public final class Simulate {
 
     /** Returns the exit code. */
     static int execute(List<String> arguments, PrintStream out) {
+        if (arguments.contains("--help")) {
+            out.println(USAGE);
+            return 0;
+        }
         Simulate command = new Simulate(out);
         try {
             command.parse(arguments.iterator());
