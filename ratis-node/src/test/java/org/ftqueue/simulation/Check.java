@@ -8,7 +8,7 @@ import java.util.Set;
 enum Check {
     /** Each answer is that of the model, reaches its own client, and is executed once. No service throws. */
     ANSWERS(true),
-    /** Replicas and replays give equal answers and digests. */
+    /** Replicas and replays give equal answers and digests, and a frozen state stays as it was. */
     REPLICAS(true),
     /** No consumer stays asleep while its queue has an item for it. */
     WAKE_UPS(true),

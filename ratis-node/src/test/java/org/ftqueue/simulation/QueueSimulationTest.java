@@ -131,7 +131,8 @@ class QueueSimulationTest {
     @Test
     void askingForHelpIsNoError() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        assertThat(Simulate.execute(List.of("--help"), new PrintStream(text, true, StandardCharsets.UTF_8))).isZero();
+        assertThat(Simulate.execute(List.of("--help"), new PrintStream(text, true, StandardCharsets.UTF_8)))
+                .isZero();
         assertThat(text.toString(StandardCharsets.UTF_8)).startsWith("usage:");
     }
 

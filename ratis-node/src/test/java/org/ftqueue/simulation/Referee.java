@@ -19,6 +19,7 @@ import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.queue.FollowingModel;
 import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
 
 /** Watches each entry being applied. It compares the first replica with the model, and all others and all replays with the first. */
 final class Referee {
@@ -32,6 +33,9 @@ final class Referee {
 
     private final Map<Long, byte[]> digests = new TreeMap<>();
     private final Map<SessionId, Executed> lastOfSession = new TreeMap<>();
+
+    /** The state of the newest digest. It stays frozen while entries are applied, as for a slow snapshot. */
+    private ReplicatedStateMachine.@Nullable Frozen kept;
 
     private record Executed(long number, Outcome outcome) {}
 
@@ -62,9 +66,20 @@ final class Referee {
     /** Compares the node's state with that of any node that was compared at the same entry. */
     void compareDigest(Node node) {
         long index = node.replica.deliveredIndex();
-        byte[] digest = node.replica.freeze().contentDigest();
+        ReplicatedStateMachine.Frozen frozen = node.replica.freeze();
+        if (!digests.containsKey(index)) {
+            checkKept();
+            kept = frozen;
+        }
+        byte[] digest = frozen.contentDigest();
         if (!Arrays.equals(digest, digests.computeIfAbsent(index, absent -> digest))) {
             throw new World.Stop(Check.REPLICAS, node.id + " has another state after entry " + index);
+        }
+    }
+
+    private void checkKept() {
+        if (kept != null && !Arrays.equals(kept.contentDigest(), digests.get(kept.index()))) {
+            throw new World.Stop(Check.REPLICAS, "the state that was frozen at entry " + kept.index() + " has changed");
         }
     }
 
