@@ -268,6 +268,11 @@ class Engine:
 _running: set[Engine] = set()
 
 
+def own_engines() -> list[Engine]:
+    """Returns the engines of this process, always in the same order."""
+    return sorted((engine for engine in list(_running) if engine.pid == os.getpid()), key=id)
+
+
 @atexit.register
 def close_all() -> None:
     """Closes the clients of this process."""

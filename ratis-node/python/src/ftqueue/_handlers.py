@@ -36,13 +36,34 @@ def _waiter(result: object) -> Callable[[], object] | None:
     return partial(pools.AsyncResult.get, result) if pools and isinstance(result, pools.AsyncResult) else None
 
 
+def _waited(result: object) -> object:
+    while wait := _waiter(result):
+        result = wait()
+    return result
+
+
+async def _awaited(result: object) -> object:
+    while True:
+        if inspect.isawaitable(result):
+            result = await result
+        elif wait := _waiter(result):
+            result = await asyncio.to_thread(wait)
+        else:
+            return result
+
+
+def _parts(result: object) -> list[object]:
+    """Returns the futures and tasks of a collection, or else the result itself."""
+    if isinstance(result, (list, tuple, set)):
+        return [each for each in result if asyncio.isfuture(each) or _waiter(each)]
+    return [] if result is None else [result]
+
+
 def call(handler: Callable[[WorkItem], object], item: WorkItem) -> BaseException | None:
     """Runs a blocking handler, and returns its failure or None."""
     try:
-        result = handler(item)
-        while wait := _waiter(result):
-            result = wait()
-        _require_done(result)
+        for result in _parts(_waited(handler(item))):
+            _require_done(_waited(result))
     except BaseException as error:
         return _blame(item, error)
     finally:
@@ -139,15 +160,8 @@ class HandlerTasks:
 
     async def _run(self, item: WorkItem, ended: Ended) -> None:
         try:
-            result = self._handler(item)
-            while True:
-                if inspect.isawaitable(result):
-                    result = await result
-                elif wait := _waiter(result):
-                    result = await asyncio.to_thread(wait)
-                else:
-                    break
-            _require_done(result)
+            for result in _parts(await _awaited(self._handler(item))):
+                _require_done(await _awaited(result))
             item._results.closed = True
         except BaseException as raised:
             self._engine.post(partial(ended, _blame(item, raised)))

@@ -1,12 +1,15 @@
 """One connection to one node."""
 
 import asyncio
+import selectors
 import socket
 import ssl
 from collections.abc import Callable
+from functools import partial
 from typing import Any, cast
 
 from . import _wire
+from ._forks import ForkGuard
 from ._settings import Settings, split_address
 from .errors import Reason
 
@@ -121,8 +124,13 @@ class Link(asyncio.Protocol):
 class ClientLoop(asyncio.SelectorEventLoop):
     """An event loop that still resolves host names while the interpreter exits, when executors accept no more work."""
 
+    def __init__(self, selector: selectors.BaseSelector) -> None:
+        super().__init__(selector)
+        self.fork_guard = ForkGuard(self)
+
     async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:
+        look_up = partial(socket.getaddrinfo, host, port, **options)
         try:
-            return await super().getaddrinfo(host, port, **options)
+            return await self.run_in_executor(None, self.fork_guard.call, look_up)
         except RuntimeError:
-            return socket.getaddrinfo(host, port, **options)
+            return look_up()

@@ -16,12 +16,12 @@ import sys
 import threading
 import traceback
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from functools import partial
 from multiprocessing.connection import Connection, Pipe, wait
 from queue import SimpleQueue
 
-from ._engine import Engine, close_all
+from ._engine import Engine, close_all, own_engines
 from ._failures import DescribedError, portable
 from ._handlers import HandlerThreads, call, stop_signals
 from ._results import Results
@@ -191,7 +191,9 @@ class HandlerProcesses(HandlerThreads):
             supervisor.await_exit(2 * GRACE_SECONDS)
 
     def _fork(self) -> _Child:
-        with self._forking:
+        with self._forking, ExitStack() as pauses:
+            for engine in own_engines():
+                pauses.enter_context(engine.loop.fork_guard.paused())
             new = _Child(_Supervisor(self._options.handler).run)
             self._supervisors = [*(each for each in self._supervisors if not each.pipe.closed), new]
             return new

@@ -3,10 +3,13 @@
 import multiprocessing
 import os
 import signal
+import socket
 import subprocess
 import threading
 import time
+from unittest import mock
 
+import ftqueue
 from tests import LIMIT, eventually, start_python
 from tests.unit.test_worker import ACK, GIVE_BACK, WithEndlessQueue
 
@@ -89,6 +92,30 @@ class HandlerProcessesTest(WithEndlessQueue):
                     print(file=process.stdin, flush=True)
                 self.assertEqual((process.wait(LIMIT), len(pids), len(self.executed(ACK))), (code, 2, 1))
                 eventually(lambda pids=pids: time.sleep(0.1) or all(map(is_gone, pids)))
+
+    def test_no_process_inherits_a_lock_that_a_thread_of_another_client_holds(self):
+        lock, locked, resolve = threading.Lock(), threading.Event(), socket.getaddrinfo
+
+        def hold():
+            with lock:
+                locked.set()
+                time.sleep(0.3)
+
+        def look_up(host, *others, **options):
+            hold()
+            return resolve("127.0.0.1", *others, **options)
+
+        with (
+            mock.patch("socket.getaddrinfo", look_up),
+            mock.patch("ftqueue._forks._PATIENCE_SECONDS", LIMIT),
+            ftqueue.connect(self.fake.nodes[0].address.replace("127.0.0.1", "localhost")) as other,
+        ):
+            for begin in (lambda: other.submit(ftqueue.commands.purge("q")), lambda: other._engine().post(hold)):
+                locked.clear()
+                begin()
+                self.assertTrue(locked.wait(LIMIT))
+                self.client.work("q", lambda item: item.push("q", str(lock.locked())), processes=1, count=1)
+        self.assertEqual([each[10:] for each in self.executed(PUSH)], [b"False", b"False"])
 
     def test_wrong_options_are_refused(self):
         async def handler(item):

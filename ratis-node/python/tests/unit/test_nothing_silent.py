@@ -56,6 +56,14 @@ class NothingSilentTest(WithEndlessQueue):
             self.client.work("q", lambda item: executor.submit(push_result, item), count=1)
         self.assertEqual((self.given_back(), len(self.executed(ACK)), len(self.executed(PUSH))), ([COUNTED] * 5, 1, 1))
 
+    def test_so_do_the_futures_and_tasks_in_a_returned_list(self):
+        with ThreadPoolExecutor(1) as executor:
+            self.client.work("q", lambda item: [executor.submit(divmod, 1, n) for n in (1, 0, 1)], count=1)
+            self.work_async(lambda item: [asyncio.create_task(asyncio.to_thread(divmod, 1, n)) for n in (1, 0)], count=1)
+            self.client.work("q", lambda item: (executor.submit(push_result, item), "other"), count=1)
+            self.work_async(lambda item: [item.push("q", "a"), item.push("q", "b")], count=1)
+        self.assertEqual((self.given_back(), len(self.executed(ACK)), len(self.executed(PUSH))), ([COUNTED] * 2, 2, 3))
+
     def test_a_result_may_be_awaited(self):
         async def handler(item):
             await item.push("results", "a")
