@@ -13,6 +13,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
@@ -24,7 +25,7 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients of one port. All connections of a caller share three, each with a pipelined session; a further one is opened only when
+ * The clients of one port. All connections of a caller share four, each with a pipelined session; a further one is opened only when
  * one has as many requests as a client may have waits. Thread-safe: its state is confined to the port's thread.
  */
 final class ClientPool {
@@ -45,15 +46,18 @@ final class ClientPool {
 
     private boolean stopping;
 
-    /** A session executes in order. Sends can wait for free space and receives for the disk; deletes must wait for neither. */
+    /** A session executes in order. Sends can wait for free space, receives and late deletes for the disk; other deletes must not wait. */
     private enum Kind {
         ADDS,
         RECEIVES,
+        LATE_DELETES,
         OTHER;
 
         static Kind of(QueueCommand command) {
             if (command instanceof SqsReceive) {
                 return RECEIVES;
+            } else if (command instanceof SqsDelete) {
+                return LATE_DELETES;
             }
             return QueueOps.growth(command).kind() == Growth.Kind.ADDS ? ADDS : OTHER;
         }

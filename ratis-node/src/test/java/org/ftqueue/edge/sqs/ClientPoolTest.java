@@ -15,6 +15,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
@@ -22,6 +23,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
+import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
@@ -33,6 +35,7 @@ import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.wire.queue.QueueOps;
+import org.ftqueue.wire.queue.SqsOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +133,27 @@ class ClientPoolTest {
 
         assertThat(soon(pool.backend(ADMIN).submit(receive))).isNull();
         assertThat(soon(pool.backend(ADMIN).submit(PUSH))).isInstanceOf(Outcome.Applied.class);
+    }
+
+    @Test
+    void aLateDeleteThatWaitsForTheDiskDelaysNoOtherDeleteAndNoReceive() {
+        Label jobs = Label.of("jobs");
+        Lease lease = new Lease(1, 0, 1);
+        QueueCommand late =
+                new SqsCommands.SqsDelete(jobs, List.of(new SqsCommands.Handle(0, lease, Optional.empty())));
+        QueueCommand inTime = new SqsCommands.SqsSettle(
+                jobs, "", List.of(new SqsCommands.Change(0, lease, SqsCommands.Change.DELETE)));
+        node.beforeTheLog = envelope ->
+                SqsOps.DELETE.begins(envelope.command()) ? Optional.of(Backlog.NOT_LOADED) : Optional.empty();
+
+        CompletableFuture<Outcome> waiting = pool.backend(ADMIN).submit(late);
+
+        assertThat(soon(waiting)).isNull();
+        assertThat(soon(pool.backend(ADMIN).submit(inTime))).isNotNull();
+        assertThat(soon(pool.backend(ADMIN).submit(new SqsReceive(jobs, "", 1, 30, "worker"))))
+                .isNotNull();
+        time.pass(Duration.ofMinutes(1));
+        assertThat(waiting.getNow(null)).hasFieldOrPropertyWithValue("reason", Reason.BUSY);
     }
 
     @Test

@@ -50,6 +50,7 @@ import org.ftqueue.api.SqsReplies.MoveState;
 import org.ftqueue.api.SqsReplies.MoveTask;
 import org.ftqueue.api.SqsReplies.Received;
 import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine;
@@ -294,6 +295,30 @@ class SqsCommandsTest {
                 .flatMap(held -> call(SqsOps.DELETE, late(held)))
                 .containsExactly(Status.LEASE_LOST, Status.DONE, Status.DONE);
         assertThat(queue.loadedBytes).isPositive();
+        assertThat(queue.machine.itemCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aLateDeleteAtAMissingChunkSucceedsOnlyAfterTheRepair() {
+        queue.apply(redrive(JOBS, false));
+        send("", plain(5_000), plain(5_000));
+        List<Change> slow = receive("", 2);
+        slow.forEach(held -> settle(held, 0));
+        pass(1);
+        queue.spill(Long.MAX_VALUE, 0);
+        queue.chunks.damaged.addAll(queue.chunks.stored.keySet());
+        SqsDelete delete = late(slow.get(1));
+
+        assertThat(queue.machine.apply(Position.NONE, queue.nowNanos, QueueOps.encode(delete)))
+                .isEqualTo(Backlog.NOT_LOADED);
+        assertThat(queue.ask(new SqsReceive(DEAD, "", 1, 30, "w")).toString()).contains("is stalled");
+        queue.restart();
+        assertThat(call(SqsOps.DELETE, delete)).containsExactly(Status.LEASE_LOST);
+        assertThat(queue.machine.itemCount()).isEqualTo(2);
+
+        queue.chunks.damaged.clear();
+        queue.machine.backlog().view().tidy(0, 256 << 10, Long.MAX_VALUE).forEach(queue::load);
+        assertThat(call(SqsOps.DELETE, delete)).containsExactly(Status.DONE);
         assertThat(queue.machine.itemCount()).isEqualTo(1);
     }
 
