@@ -10,6 +10,9 @@ import java.util.TreeSet;
  * may list further queues, in which a search finds nothing. For the thread that applies entries.
  */
 final class MoveTargets {
+    /** An entry and its key. Counted for every queue, since replicas with equal states may list different ones. */
+    static final long BYTES_OF_A_QUEUE = 56;
+
     private final TreeSet<Integer> ids = new TreeSet<>();
 
     /** Must be called when an item is moved to this queue. */

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueView {
     /** The objects of an empty queue, and its places in the tables by id and by label. */
-    private static final long EMPTY_BYTES = 1_000;
+    private static final long EMPTY_BYTES = 1_000 + MoveTargets.BYTES_OF_A_QUEUE;
 
     /** Is added to {@link #setAsideBytes} for each item, so that a search through short items counts as long too. */
     private static final int SET_ASIDE_RECORD_BYTES = 200;
