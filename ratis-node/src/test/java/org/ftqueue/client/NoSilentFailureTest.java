@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
@@ -92,8 +93,39 @@ class NoSilentFailureTest extends WorkerFixture {
     }
 
     @Test
+    void aFailureThatPassesThroughStagesIsLoggedOnceAtTheirEnd() {
+        client.push(MISSING, ITEM).thenApply(size -> size + 1).thenRun(() -> {});
+        client.push(QUEUE, ITEM).thenCompose(size -> client.push(MISSING, ITEM));
+        client.push(MISSING, ITEM).orTimeout(1, TimeUnit.HOURS);
+        CompletableFuture<Long> failed = client.push(MISSING, ITEM);
+        cluster.pass(SECOND / 2);
+        failed.thenApply(size -> size + 1).thenRun(() -> {});
+        failed.exceptionally(failure -> 0L).thenRun(() -> {});
+        client.close();
+        cluster.pass(1);
+
+        assertLogged("not read: 4", "there is no queue");
+    }
+
+    @Test
+    void aCloseThatCutsOffAChainOfCommandsIsLogged() {
+        client.push(QUEUE, ITEM).thenCompose(size -> client.push(QUEUE, ITEM));
+        client.close();
+        cluster.pass(MINUTE);
+
+        assertLogged("the client was closed");
+    }
+
+    @Test
     void failuresThatAreReadAreNotLogged() {
         client.push(MISSING, ITEM).exceptionally(failure -> 0L);
+        client.push(MISSING, ITEM)
+                .thenRun(() -> {})
+                .whenComplete((done, failure) -> {})
+                .thenRun(() -> {});
+        client.push(MISSING, ITEM).thenRun(() -> {}).handle((done, failure) -> 0);
+        assertThatThrownBy(() -> cluster.answered(client.push(MISSING, ITEM).thenApply(size -> size)))
+                .hasCauseInstanceOf(RejectedException.class);
         CompletableFuture.allOf(client.push(MISSING, ITEM), client.push(MISSING, ITEM));
         assertThatThrownBy(() -> cluster.answered(client.push(MISSING, ITEM)))
                 .hasCauseInstanceOf(RejectedException.class);

@@ -149,7 +149,7 @@ final class Dispatcher {
 
     /** Sends an encoded command as the next request of the session. Any thread. */
     CompletableFuture<Answer> submit(Machine machine, byte[] bytes) {
-        CompletableFuture<Answer> future = new WatchedFuture<>(unread);
+        CompletableFuture<Answer> future = WatchedFuture.ofAnswer(unread);
         if (bytes.length > Envelope.MAX_COMMAND_BYTES) {
             future.complete(new Answer(
                     Optional.empty(),

@@ -19,7 +19,7 @@ final class TypedCalls {
 
     /** Executes a command, and returns its decoded reply. */
     static <R> CompletableFuture<R> call(FtqClient client, QueueCommand command, Function<byte[], R> decode) {
-        WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
+        WatchedFuture<R> result = WatchedFuture.ofValue(client.dispatcher().unread());
         var unused = client.submit(command).thenAccept(answer -> complete(client, command, answer, decode, result));
         return result;
     }
@@ -27,7 +27,7 @@ final class TypedCalls {
     /** As {@link #call}, for a command that waits for items. The wait ends if the caller cancels or completes the future. */
     static <R> CompletableFuture<R> waiting(
             FtqClient client, QueueCommand command, List<QueueRef> queues, Duration wait, Function<byte[], R> decode) {
-        WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
+        WatchedFuture<R> result = WatchedFuture.ofValue(client.dispatcher().unread());
         var unused = client.submitWaiting(command, queues, wait, result.ended())
                 .thenAccept(answer -> complete(client, command, answer, decode, result));
         return result;
@@ -35,7 +35,7 @@ final class TypedCalls {
 
     /** Returns a future with the same outcome, whose failure is logged unless it is read. */
     static <R> CompletableFuture<R> watched(FtqClient client, CompletableFuture<R> outcome) {
-        WatchedFuture<R> result = new WatchedFuture<>(client.dispatcher().unread());
+        WatchedFuture<R> result = WatchedFuture.ofValue(client.dispatcher().unread());
         var unused = outcome.whenComplete((value, failure) -> {
             if (failure == null) {
                 result.complete(value);
