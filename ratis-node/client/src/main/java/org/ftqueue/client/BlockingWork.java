@@ -8,18 +8,20 @@ import java.util.concurrent.TimeUnit;
 
 /** Implements {@link Worker#run(Duration)}. A shutdown hook leaves the signals to the program, which a signal handler would not. */
 final class BlockingWork {
+    private static final long LISTENER_MILLIS = 2_000;
+
     private BlockingWork() {}
 
-    static void run(Worker worker, Duration grace) {
+    static void run(Worker worker, CompletableFuture<Void> over, Duration grace) {
         long graceMillis = TimeUnit.MILLISECONDS.convert(grace);
-        Thread hook = new Thread(() -> stop(worker, graceMillis), "ftq-work-stop");
+        Thread hook = new Thread(() -> stop(worker, over, graceMillis), "ftq-work-stop");
         try {
             Runtime.getRuntime().addShutdownHook(hook);
             worker.ended().get();
         } catch (IllegalStateException shuttingDown) {
-            stop(worker, 0);
+            stop(worker, over, 0);
         } catch (InterruptedException askedToStop) {
-            stop(worker, graceMillis);
+            stop(worker, over, graceMillis);
             Thread.currentThread().interrupt();
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof RuntimeException cause
@@ -30,16 +32,24 @@ final class BlockingWork {
         }
     }
 
-    private static void stop(Worker worker, long graceMillis) {
+    /** Each wait is bounded, since a listener or callback that has called {@code System.exit} waits for the hook. */
+    private static void stop(Worker worker, CompletableFuture<Void> over, long graceMillis) {
         worker.stop();
-        // The listener has heard of a failure.
-        CompletableFuture<Boolean> ended = worker.ended().handle((done, failure) -> true);
-        if (!ended.copy()
-                .completeOnTimeout(false, graceMillis, TimeUnit.MILLISECONDS)
-                .join()) {
+        if (!await(over, graceMillis)) {
             worker.stopNow();
-            ended.join();
         }
+        if (!await(over, 3 * WorkLoop.GRACE_MILLIS)) {
+            ClientLog.warn("the worker's items may be delivered again: a callback blocks the client's thread");
+        } else if (!await(worker.ended(), LISTENER_MILLIS)) {
+            ClientLog.warn("the worker has ended, but its listener has not returned");
+        }
+    }
+
+    /** Returns whether it has completed in time, in any way. Ignores interrupts. */
+    private static boolean await(CompletableFuture<Void> future, long millis) {
+        return future.handle((done, failure) -> true)
+                .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private static void remove(Thread hook) {

@@ -48,6 +48,7 @@ final class WorkLoop {
     private final WorkerFaults faults;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
+    private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final Set<HeldItem> held = new LinkedHashSet<>();
     private int running;
 
@@ -74,7 +75,6 @@ final class WorkLoop {
     private boolean stopped;
 
     private boolean leaving;
-    private boolean over;
     private String lastStall = "";
     private boolean disconnected;
     private Optional<RuntimeException> failure = Optional.empty();
@@ -107,6 +107,11 @@ final class WorkLoop {
     /** When all has been told to the listener. Exceptional if the worker ended because it could not go on. */
     CompletableFuture<Void> ended() {
         return ended;
+    }
+
+    /** Completes before {@link #ended}, without waiting for the listener. */
+    CompletableFuture<Void> over() {
+        return over;
     }
 
     void start() {
@@ -396,10 +401,9 @@ final class WorkLoop {
     }
 
     private void end() {
-        if (over) {
+        if (!over.complete(null)) {
             return;
         }
-        over = true;
         held.forEach(each -> tell(hearing -> hearing.unsettled(each.item())));
 
         failure.ifPresent(why -> tell(hearing -> hearing.workerFailed(why)));

@@ -50,7 +50,7 @@ public final class Worker implements AutoCloseable {
      * @param grace how long handlers may then take, before {@link #stopNow} follows
      */
     public void run(Duration grace) {
-        BlockingWork.run(this, grace);
+        BlockingWork.run(this, loop.over(), grace);
     }
 
     /**
