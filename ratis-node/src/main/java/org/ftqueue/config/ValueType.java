@@ -5,6 +5,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.text.Numbers;
 import org.ftqueue.text.Unit;
 
 /**
@@ -112,7 +113,7 @@ record ValueType<T>(String says, String unit, Function<String, Optional<T>> pars
         Optional<Unit> measured = Unit.withSymbol(unit);
         return new ValueType<>("a number from " + min + " to " + max, unit, text -> {
             try {
-                String plain = text.replace("_", "");
+                String plain = Numbers.ungrouped(text.replace("_", ""));
                 long number = measured.isPresent() ? measured.get().parse(plain) : Long.parseLong(plain);
                 return Optional.of(number).filter(value -> value >= min && value <= max);
             } catch (IllegalArgumentException notOne) {

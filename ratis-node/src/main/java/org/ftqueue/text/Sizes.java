@@ -20,7 +20,7 @@ public final class Sizes {
      * @throws IllegalArgumentException with a line that says what would be right
      */
     public static long parse(String text) {
-        Matcher form = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
+        Matcher form = FORM.matcher(Numbers.ungrouped(text.strip()).toLowerCase(Locale.ROOT));
         if (!form.matches() || (form.group(2) == null && form.group(1).contains("."))) {
             throw new IllegalArgumentException("'" + text + "' is not a size; one looks like 4096, 64KiB or 10MB");
         }

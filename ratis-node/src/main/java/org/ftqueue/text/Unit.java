@@ -43,7 +43,7 @@ public enum Unit {
      */
     public long parse(String text) {
         try {
-            return Long.parseLong(text.strip());
+            return Long.parseLong(Numbers.ungrouped(text.strip()));
         } catch (NumberFormatException hasUnit) {
             return isOfTime() ? ofDuration(text) : -Math.floorDiv(-Sizes.parse(text), nanosOrBytes);
         }

@@ -4,13 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
 import org.ftqueue.api.Rate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Durations, sizes and rates as people type them. */
 class TypedValuesTest {
+    @Test
+    void commasMaySeparateThousandsAndNothingElse() {
+        assertThat(Durations.parse("8,760 h")).isEqualTo(Duration.ofDays(365));
+        assertThat(Durations.parse("3,600")).isEqualTo(Duration.ofHours(1));
+        assertThat(Sizes.parse("1,023.5 KiB")).isEqualTo(1_048_064);
+        assertThat(Unit.MEBIBYTES.parse("1,024")).isEqualTo(1_024);
+        assertThat(Rate.parse("1,000,000/h")).hasToString("1000000/h");
+        for (String other : List.of("1,5", "0,500", "1,0000", "1000,000", "1.000,500", "1,000,5", ",100")) {
+            assertThat(Numbers.ungrouped(other)).isEqualTo(other);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "500ms,500",

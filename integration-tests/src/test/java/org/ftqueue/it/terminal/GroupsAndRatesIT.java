@@ -77,6 +77,13 @@ class GroupsAndRatesIT {
     }
 
     @Test
+    void numbersMayHaveCommasBetweenThousands() {
+        done("queue create commas");
+        done("queue set commas --max-items 10,001 --max-bytes 1,000,002 --max-leased 1,003 --rate 1,004/s");
+        assertThat(done("queue show commas -o json")).contains("10001", "1000002", "1003", "1004");
+    }
+
+    @Test
     void aWordThatMayBelongToAnOptionIsPushedWithAWarning() {
         done("queue create h");
         assertThat(DESK.inProcess()

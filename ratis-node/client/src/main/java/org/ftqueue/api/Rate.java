@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ftqueue.text.Durations;
+import org.ftqueue.text.Numbers;
 
 /**
  * A limit on the deliveries of a queue over all consumers. They are spread evenly over the period, apart from a {@link #burst}.
@@ -50,7 +51,7 @@ public record Rate(int count, long periodMillis) {
      * @throws IllegalArgumentException if the text is none of these
      */
     public static Rate parse(String text) {
-        String plain = text.strip().toLowerCase(Locale.ROOT);
+        String plain = Numbers.ungrouped(text.strip()).toLowerCase(Locale.ROOT);
         if (plain.equals("none") || plain.equals("no limit") || plain.equals("0")) {
             return NONE;
         }

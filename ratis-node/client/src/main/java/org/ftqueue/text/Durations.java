@@ -27,7 +27,7 @@ public final class Durations {
      * @throws IllegalArgumentException with a line that says what would be right
      */
     public static Duration parse(String text) {
-        String plain = text.strip();
+        String plain = Numbers.ungrouped(text.strip());
         return withUnit(BARE.matcher(plain).matches() ? plain + "s" : plain)
                 .map(Durations::rounded)
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -50,7 +50,7 @@ public final class Durations {
 
     /** Returns the exact duration; empty if the text is none, or lacks a unit. */
     public static Optional<Duration> withUnit(String text) {
-        String plain = text.strip();
+        String plain = Numbers.ungrouped(text.strip());
         if (plain.isEmpty() || plain.length() > MAX_LENGTH || plain.contains("-")) {
             return Optional.empty();
         }

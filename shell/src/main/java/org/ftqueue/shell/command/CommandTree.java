@@ -45,6 +45,7 @@ import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.invocation.Subcommands;
 import org.ftqueue.shell.render.Format;
 import org.ftqueue.text.Durations;
+import org.ftqueue.text.Numbers;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -142,6 +143,8 @@ final class CommandTree {
         convert(tree, Duration.class, Durations::parse);
         convert(tree, Long.class, CommandTree::wholeNumber);
         convert(tree, long.class, CommandTree::wholeNumber);
+        convert(tree, Integer.class, CommandTree::integer);
+        convert(tree, int.class, CommandTree::integer);
         convert(tree, Label.class, Label::of);
         convert(tree, NodeId.class, NodeId::parse);
         convert(tree, Path.class, text -> HomePath.of(text, environment.variables()));
@@ -217,9 +220,17 @@ final class CommandTree {
 
     private static Long wholeNumber(String text) {
         try {
-            return Long.valueOf(text);
+            return Long.valueOf(Numbers.ungrouped(text));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("'" + text + "' is not a whole number");
+        }
+    }
+
+    private static Integer integer(String text) {
+        try {
+            return Integer.valueOf(Numbers.ungrouped(text));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("'" + text + "' is not an int");
         }
     }
 

@@ -58,6 +58,9 @@ class BadInputTest {
             2 | to deliver nothing, pause the queue | queue set q --rate 0/s
             2 | --max-deliveries is a number from 1 to 2147483647, or 0 or none | queue set q --max-deliveries -1
             2 | --max-deliveries is a number from 1 to 2147483647, or 0 or none | queue set q --max-deliveries 2147483648
+            2 | --count: '1,5' is not an int | queue pop q --count 1,5
+            2 | not 10001 | queue pop q --count 10,001
+            2 | write --delay 1,440min or | queue push q --delay 1,440 min
             2 | --max-items: 'many' is not a whole number or 'none' | queue set q --max-items many
             2 | --max-bytes is a number from 1 upwards, or 0 or none, not -1 | queue set q --max-bytes -1
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased -1

@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command.queue;
 
 import org.ftqueue.api.QueueLimits;
+import org.ftqueue.text.Numbers;
 import org.ftqueue.text.Unit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -25,7 +26,7 @@ abstract class NumberOrNone implements ITypeConverter<Long> {
     }
 
     long number(String text) {
-        return Long.parseLong(text);
+        return Long.parseLong(Numbers.ungrouped(text));
     }
 
     /** As {@link OfCluster}, with units of size. */
