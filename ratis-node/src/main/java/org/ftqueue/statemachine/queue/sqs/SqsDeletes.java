@@ -51,7 +51,7 @@ public final class SqsDeletes {
 
     /** Deletes a message that has not been moved since its delivery, and whose queue exists. Needs nothing from disk. */
     Result inPlace(Lease lease) {
-        QueueView queue = queues.read(lease.queueId());
+        QueueView queue = queues.existing(QueueRef.of(lease.queueId()));
         StoredItem item = queue.tracked().get(lease.item());
         if (item == null || item.deliveries() < lease.delivery() || !keepsOrder(queue, item, lease)) {
             return NOT_DELETED;
@@ -110,7 +110,7 @@ public final class SqsDeletes {
 
     /** An item that was delivered keeps its record in the heap until it leaves its queue. */
     private boolean isInPlace(Lease lease) {
-        return queues.read(lease.queueId()).tracked().get(lease.item()) != null;
+        return queues.existing(QueueRef.of(lease.queueId())).tracked().get(lease.item()) != null;
     }
 
     private static ItemId idOf(QueueView source, Handle handle) {
@@ -143,10 +143,10 @@ public final class SqsDeletes {
 
     /** Succeeds also if none of these queues has the message. */
     private Result elsewhere(Handler.Call call, Handle handle, List<QueueView> places) {
-        ItemId id = idOf(queues.read(handle.lease().queueId()), handle);
+        ItemId id = idOf(queues.existing(QueueRef.of(handle.lease().queueId())), handle);
         for (QueueView place : places) {
             // An earlier handle may have changed it.
-            QueueView queue = queues.read(place.id());
+            QueueView queue = queues.existing(QueueRef.of(place.id()));
             StoredItem item = findMoved(queue, id);
             if (item != null && mayDeleteMoved(call, handle.lease(), queue, item)) {
                 Queue changed = queues.write(queue);
@@ -170,7 +170,8 @@ public final class SqsDeletes {
         } else if (failure != null
                 && failure.dead()
                 && failure.deliveries() > 0
-                && failure.queue().equals(queues.read(lease.queueId()).label())) {
+                && failure.queue()
+                        .equals(queues.existing(QueueRef.of(lease.queueId())).label())) {
             return !grouped || lease.delivery() >= failure.deliveries();
         }
         return !grouped && call.caller().has(Right.TAKE, queue.label());

@@ -20,7 +20,7 @@ final class GroupLeases {
         }
         NavigableSet<Long> numbers = queue.groups().get(group).tracked();
         for (Long number = numbers.higher(item.number()); number != null; number = numbers.higher(number)) {
-            StoredItem later = queue.tracked().get(number);
+            StoredItem later = queue.tracked().existing(number);
             if (later.deliveries() == 0) {
                 return;
             } else if (later.leaseHolds()) {
