@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.impl.RaftTraffic.Request;
 import org.ftqueue.Slow;
 import org.ftqueue.api.Member;
@@ -169,6 +170,25 @@ class ElectionsDuringChangesTest {
 
             cluster.pushThrough(N3);
             assertThat(cluster.admin().members().members()).isEqualTo(before.members());
+            cluster.assertNothingIsLost();
+        }
+    }
+
+    /** The check of the rules halts the JVM if the old leader has the new configuration in its log, but not in force. */
+    @Test
+    void aTruncationThatFailsOnceLeavesTheMembersOfTheLog() throws Exception {
+        try (ChangingCluster cluster = new ChangingCluster(data, false)) {
+            cluster.found(3);
+            cluster.traffic.drop(request -> true);
+            cluster.offerTo(N1);
+            AtomicBoolean failed = new AtomicBoolean();
+
+            cluster.traffic.drop(request -> request.from().equals(N1)
+                    || (request.to().equals(N1) && !request.configurations().isEmpty() && !failed.getAndSet(true)));
+            cluster.pushThrough(N2);
+
+            await("the old leader has caught up", () -> cluster.status(N1).items() == 2);
+            assertThat(failed).isTrue();
             cluster.assertNothingIsLost();
         }
     }

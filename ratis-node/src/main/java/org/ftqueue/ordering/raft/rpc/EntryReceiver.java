@@ -106,8 +106,11 @@ final class EntryReceiver {
         // commit.
         AppendEntriesRequestProto uncommitted =
                 missing.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
-        return server.appendEntriesAsync(uncommitted)
-                .thenCombine(server.appendEntriesAsync(uncommitted), (first, second) -> first);
+        CompletableFuture<AppendEntriesReplyProto> reply = server.appendEntriesAsync(uncommitted);
+        // After a first pass that has failed, the second would be the one that truncates.
+        return log.contains(TermIndex.valueOf(missing.getEntries(0)))
+                ? reply.thenCombine(server.appendEntriesAsync(uncommitted), (first, second) -> first)
+                : reply;
     }
 
     private static AppendEntriesRequestProto withoutStoredEntries(RaftLog log, AppendEntriesRequestProto request) {

@@ -1,6 +1,10 @@
 package org.ftqueue.ordering.raft.rpc;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +60,9 @@ public final class RaftRuleCheck implements PeerCalls {
         }
         return Optional.of(new RaftRuleCheck(server, violation -> {
             events.halting("it broke a rule of Raft: " + violation, null);
+            // A test runner buffers what is logged, and the halt would discard that.
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                    .println(server.getId() + ": " + violation);
             Runtime.getRuntime().halt(EXIT_BUG);
         }));
     }

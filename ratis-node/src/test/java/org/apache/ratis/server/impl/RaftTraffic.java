@@ -12,6 +12,9 @@ import org.ftqueue.api.NodeId;
 public final class RaftTraffic implements AutoCloseable {
     private volatile Predicate<Request> drops = request -> false;
 
+    /** A request that truncates the log reaches Ratis twice, and no network lies between the two. */
+    private static final ThreadLocal<AppendEntriesRequestProto> PASSED = new ThreadLocal<>();
+
     /** A configuration entry, by sorted names; {@code previous} is empty unless it is a joint one. */
     public record Members(List<String> current, List<String> previous) {}
 
@@ -29,7 +32,11 @@ public final class RaftTraffic implements AutoCloseable {
                     .map(LogEntryProto::getConfigurationEntry)
                     .map(entry -> new Members(names(entry.getPeersList()), names(entry.getOldPeersList())))
                     .toList();
-            return pass(new Request(node(from), node(to), false, append.getInitializing(), configurations));
+            if (!append.equals(PASSED.get())) {
+                pass(new Request(node(from), node(to), false, append.getInitializing(), configurations));
+            }
+            PASSED.set(append);
+            return true;
         });
     }
 
