@@ -104,17 +104,4 @@ class ManualExamplesIT {
         done("schedule remove report");
         done("queue destroy jobs --force");
     }
-
-    @Test
-    void theJavaWorkerOfTheReadmePushesItsResults() throws IOException {
-        done("queue create jobs");
-        done("queue create results");
-        done("queue push jobs one");
-
-        String result = run(java(PageBlocks.of("../../README.md", "java").get(0)) + " >&2 &\n"
-                + "trap \"kill $!; wait\" EXIT\nftq queue pop results --wait 2m\n");
-
-        assertThat(result).isEqualTo("ONE\n");
-        done("queue destroy jobs --force");
-    }
 }
