@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
 
-from . import commands
+from . import _tracing, commands
 from ._engine import Engine, ItemWait, complete
 from ._failures import DescribedError, describe, stack_of
 from ._results import Added, Results
@@ -50,7 +50,7 @@ log = logging.getLogger("ftqueue")
 def _result(build: Callable[P, Command[Any]]) -> Callable[Concatenate["WorkItem", P], Added]:
     def push(item: "WorkItem", /, *args: P.args, **kwargs: P.kwargs) -> Added:
         """Pushes like `Client.push`, in the transaction that acknowledges this item. Nothing is pushed if the handler raises."""
-        return item._results.add(item.id, build(*args, **kwargs))
+        return item._results.add(item.id, _tracing.traced(item.attributes, build, *args, **kwargs))
 
     return push
 
@@ -448,7 +448,7 @@ class Worker:
     async def _succeeded(self, held: _Held) -> None:
         item = held.item
         try:
-            done = commands.transaction([commands.ack(item), *item._results]) if item._results else commands.ack(item)
+            done = _tracing.transaction([commands.ack(item), *item._results]) if item._results else commands.ack(item)
             await self._acknowledge(item, done)
         except ValueError as too_large:
             await self._failed(held, too_large)

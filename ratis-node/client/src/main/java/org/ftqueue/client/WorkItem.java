@@ -97,7 +97,8 @@ public final class WorkItem {
 
     /**
      * Adds results in the step that acknowledges this item: both happen or neither does, whatever fails. Nothing is pushed if the
-     * handler throws or the lease is lost. What is pushed for one item has at most 1 MiB.
+     * handler throws or the lease is lost. What is pushed for one item has at most 1 MiB. Results without a {@code traceparent}
+     * attribute inherit the trace context of this item, if it fits.
      *
      * @throws IllegalStateException if the handler has ended
      */
@@ -128,8 +129,10 @@ public final class WorkItem {
         synchronized (results) {
             return results.isEmpty()
                     ? acknowledge
-                    : new QueueCommand.Transaction(Stream.concat(Stream.of(acknowledge), results.stream())
-                            .toList());
+                    : TraceContext.passOn(
+                            attributes(),
+                            new QueueCommand.Transaction(Stream.concat(Stream.of(acknowledge), results.stream())
+                                    .toList()));
         }
     }
 
