@@ -1,0 +1,69 @@
+"""Calls a handler in a test, without a cluster."""
+
+import asyncio
+import inspect
+from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from ._results import Added
+from .items import Lease
+from .worker import WorkItem
+
+__all__ = ["PushedItem", "call", "call_async"]
+
+
+class PushedItem(NamedTuple):
+    """A result of a handler. `options` has the keyword arguments of its push."""
+
+    queue: str | int
+    body: bytes
+    options: Mapping[str, Any]
+
+
+def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any) -> list[PushedItem]:
+    """Calls a plain or async handler with one item, and returns its results. Raises what the handler raises.
+
+    `fields` set those of the item, such as `attributes`, `deliveries` or `group`.
+    """
+    item = _Recorded.of(body, fields)
+    try:
+        returned = handler(item)
+        if inspect.isawaitable(returned) and not isinstance(returned, Added):
+            asyncio.run(_wait_for(returned))
+        return item.pushed
+    finally:
+        item._results.closed = True
+
+
+async def call_async(handler: Callable[[WorkItem], Awaitable[object]], body: bytes | str, **fields: Any) -> list[PushedItem]:
+    """As `call`, for an async handler in a test that has an event loop."""
+    item = _Recorded.of(body, fields)
+    try:
+        await handler(item)
+        return item.pushed
+    finally:
+        item._results.closed = True
+
+
+async def _wait_for(result: Awaitable[object]) -> None:
+    await result
+
+
+def _bytes(body: bytes | str) -> bytes:
+    return body.encode() if isinstance(body, str) else bytes(body)
+
+
+class _Recorded(WorkItem):
+    pushed: list[PushedItem]
+
+    @classmethod
+    def of(cls, body: bytes | str, fields: Mapping[str, Any]) -> "_Recorded":
+        item = replace(cls(_bytes(body), Lease(1, 0, 1), "1-0", "test", 1, {}, None, None), **fields)
+        item.pushed = []
+        return item
+
+    def push(self, queue: str | int, *items: bytes | str, **options: Any) -> Added:
+        added = super().push(queue, *items, **options)
+        self.pushed.extend(PushedItem(queue, _bytes(body), options) for body in items)
+        return added
