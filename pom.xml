@@ -15,6 +15,10 @@
     <module>ratis-node/client</module>
     <module>ratis-node</module>
     <module>ratis-node/labs</module>
+    <!-- Before the shell, which packages these three if they are built. It does not depend on them, so the demo needs no Spring. -->
+    <module>ratis-node/testing</module>
+    <module>ratis-node/outbox</module>
+    <module>ratis-node/spring</module>
     <module>shell</module>
     <module>integration-tests</module>
   </modules>
@@ -45,6 +49,14 @@
     <re2j.version>1.8</re2j.version>
     <chartjs.version>4.5.1</chartjs.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <!-- The starter is compiled with the oldest Spring Boot that it supports. -->
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring.version>6.2.19</spring.version>
+    <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <jackson-3.version>3.1.4</jackson-3.version>
+    <!-- For the tests of the outbox. -->
+    <h2.version>2.3.232</h2.version>
+    <postgresql.version>42.7.13</postgresql.version>
     <!-- Beside ours in benchmarks; no part of the product. -->
     <jgroups.version>5.5.2.Final</jgroups.version>
     <zookeeper.version>3.9.5</zookeeper.version>
@@ -52,6 +64,8 @@
     <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
     <amqp-client.version>5.38.0</amqp-client.version>
     <jnats.version>2.21.1</jnats.version>
+    <jobrunr.version>9.0.1</jobrunr.version>
+    <hikari.version>7.0.2</hikari.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jol.version>0.17</jol.version>
@@ -437,6 +451,23 @@
           <!-- Newer ones want a newer Maven than 3.8.7. -->
           <version>3.10.2</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>none</doclint>
+            <quiet>true</quiet>
+            <use>false</use>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -613,6 +644,43 @@
       </properties>
     </profile>
     <profile>
+      <!-- For the libraries, which name these plugins. The build of the demo leaves them out. -->
+      <id>sources-and-javadoc</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-source-plugin</artifactId>
+              <executions>
+                <execution>
+                  <goals>
+                    <goal>jar-no-fork</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <executions>
+                <execution>
+                  <goals>
+                    <goal>jar</goal>
+                  </goals>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- Tests what an earlier call of Maven has built here: nothing is compiled or packaged again. -->
       <id>built</id>
       <properties>
@@ -622,6 +690,8 @@
         <maven.clean.skip>true</maven.clean.skip>
         <maven.antrun.skip>true</maven.antrun.skip>
         <assembly.skipAssembly>true</assembly.skipAssembly>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
         <jdeb.skip>true</jdeb.skip>
       </properties>
       <build>

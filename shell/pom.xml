@@ -134,15 +134,24 @@
                   <fileset dir="../ratis-node/docs"/>
                   <fileset dir="docs"/>
                 </copy>
-                <!-- The client as Maven gets it from a repository: with its POM, the parent of that, and checksums. -->
-                <copy todir="${project.build.directory}/packaging/maven/org/ftqueue" overwrite="true">
-                  <fileset dir="../ratis-node/client/target" includes="ftqueue-client-${project.version}.jar"/>
-                  <fileset dir="../ratis-node/client" includes="pom.xml"/>
-                  <firstmatchmapper>
-                    <globmapper from="pom.xml" to="ftqueue-client/${project.version}/ftqueue-client-${project.version}.pom"/>
-                    <globmapper from="*" to="ftqueue-client/${project.version}/*"/>
-                  </firstmatchmapper>
-                </copy>
+                <!-- The libraries as Maven gets them from a repository. The demo's build has only the client. -->
+                <macrodef name="library">
+                  <attribute name="module"/>
+                  <attribute name="artifact"/>
+                  <sequential>
+                    <copy todir="${project.build.directory}/packaging/maven/org/ftqueue/@{artifact}/${project.version}" overwrite="true">
+                      <fileset dir="../ratis-node/@{module}" includes="pom.xml,target/@{artifact}-${project.version}*.jar" excludes="**/*-tests.jar"/>
+                      <firstmatchmapper>
+                        <globmapper from="pom.xml" to="@{artifact}-${project.version}.pom"/>
+                        <flattenmapper/>
+                      </firstmatchmapper>
+                    </copy>
+                  </sequential>
+                </macrodef>
+                <library module="client" artifact="ftqueue-client"/>
+                <library module="testing" artifact="ftqueue-test"/>
+                <library module="outbox" artifact="ftqueue-outbox"/>
+                <library module="spring" artifact="ftqueue-spring-boot-starter"/>
                 <copy file="../pom.xml" tofile="${project.build.directory}/packaging/maven/org/ftqueue/ftqueue/${project.version}/ftqueue-${project.version}.pom" overwrite="true"/>
                 <checksum algorithm="SHA-1" fileext=".sha1" forceoverwrite="true">
                   <fileset dir="${project.build.directory}/packaging/maven" excludes="**/*.sha1"/>

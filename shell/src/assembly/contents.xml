@@ -15,6 +15,9 @@
     <fileSet>
       <directory>../conf</directory>
       <outputDirectory>conf</outputDirectory>
+      <excludes>
+        <exclude>spring/target/**</exclude>
+      </excludes>
     </fileSet>
     <fileSet>
       <!-- What an application puts on its class path, with netty, slf4j and nothing else of lib/. -->

@@ -12,11 +12,11 @@ import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Rejects a schedule whose cron expression or zone is wrong. Replicas cannot do that: two JDKs may know different zones. */
-final class TimetableCheck {
+public final class TimetableCheck {
     private TimetableCheck() {}
 
     /** Returns the rejection; empty if the request may be ordered. Any thread; does not block. */
-    static Optional<Outcome> refusal(Envelope envelope) {
+    public static Optional<Outcome> refusal(Envelope envelope) {
         try {
             addOf(envelope)
                     .ifPresent(
@@ -28,7 +28,7 @@ final class TimetableCheck {
     }
 
     /** Returns the request with a timetable that a leader of any version can run. It must have passed {@link #refusal}. */
-    static Envelope portable(Envelope envelope) {
+    public static Envelope portable(Envelope envelope) {
         Optional<AddSchedule> add = addOf(envelope);
         if (add.isEmpty()) {
             return envelope;

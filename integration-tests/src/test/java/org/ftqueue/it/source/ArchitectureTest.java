@@ -93,6 +93,9 @@ class ArchitectureTest {
             Map.entry("edge.sqs.action", List.of("api", "wire")),
             Map.entry("client", List.of("api", "wire", "config", "env", "text", "tls")),
             Map.entry("certificate", List.of("env")),
+            Map.entry("outbox", List.of("api", "wire", "env", "client")),
+            Map.entry(
+                    "testing", List.of("api", "wire", "env", "client", "edge", "ordering", "schedule", "statemachine")),
             Map.entry(
                     "lab.clock",
                     List.of("lab.spacetime", "lab.page", "api", "wire", "env", "config", "observe", "text")),
@@ -179,6 +182,8 @@ class ArchitectureTest {
             Map.entry("edge.sqs.action", List.of("com.fasterxml.jackson.core.")),
             Map.entry("statemachine", List.of("org.pcollections.", "com.google.re2j.")),
             Map.entry("config", List.of("org.snakeyaml.")),
+            Map.entry("outbox", List.of("javax.sql.")),
+            Map.entry("testing", List.of("org.junit.jupiter.api.extension.")),
             Map.entry("observe", List.of("org.slf4j.", "io.micrometer.", "io.prometheus.metrics.model.")),
             Map.entry("lab.clock", List.of("org.snakeyaml.")),
             Map.entry("lab.page", List.of("com.fasterxml.jackson.core.")),

@@ -16,7 +16,14 @@ import org.junit.jupiter.api.Test;
 /** The tree itself stays readable, in every module: what a reviewer would say every time is said here once. */
 class SourceTreeTest {
     private static final List<Path> MODULES = Stream.of(
-                    "ratis-node/client", "ratis-node", "ratis-node/labs", "shell", "integration-tests")
+                    "ratis-node/client",
+                    "ratis-node",
+                    "ratis-node/labs",
+                    "ratis-node/testing",
+                    "ratis-node/outbox",
+                    "ratis-node/spring",
+                    "shell",
+                    "integration-tests")
             .map(Path.of("..")::resolve)
             .toList();
 

@@ -68,7 +68,14 @@ class UserTextTest {
 
     @BeforeAll
     static void read() throws IOException {
-        for (String module : List.of("ratis-node/client", "ratis-node", "ratis-node/labs", "shell")) {
+        for (String module : List.of(
+                "ratis-node/client",
+                "ratis-node",
+                "ratis-node/labs",
+                "ratis-node/testing",
+                "ratis-node/outbox",
+                "ratis-node/spring",
+                "shell")) {
             Path root = Path.of("..", module, "src/main/java/org/ftqueue");
             try (Stream<Path> tree = Files.walk(root)) {
                 for (Path file : tree.filter(Files::isRegularFile).toList()) {

@@ -1,6 +1,7 @@
 package org.ftqueue.api;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The operation may have happened. Asking again under the same request id is safe and tells. */
 public final class OutcomeUnknownException extends RuntimeException {
@@ -9,7 +10,7 @@ public final class OutcomeUnknownException extends RuntimeException {
     private final transient RequestId requestId;
 
     /** @param requestId null for a request that carries none, such as a read */
-    public OutcomeUnknownException(RequestId requestId, String cause) {
+    public OutcomeUnknownException(@Nullable RequestId requestId, String cause) {
         super(cause);
         this.requestId = requestId;
     }

@@ -2,6 +2,7 @@ package org.ftqueue.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.tls.Tls;
 
@@ -73,7 +74,12 @@ public record ClientOptions(
      * @throws IllegalStateException if no cluster is chosen, or a variable or file cannot be used
      */
     public static ClientOptions fromEnvironment() {
-        return of(ClusterDiscovery.find(System.getenv()));
+        return fromEnvironment(System.getenv());
+    }
+
+    /** As {@link #fromEnvironment()}, with these variables in place of those of the process. */
+    public static ClientOptions fromEnvironment(Map<String, String> variables) {
+        return of(ClusterDiscovery.find(variables));
     }
 
     /** Connects over TLS as this one, to nodes of its cluster only. */

@@ -66,8 +66,15 @@ import org.ftqueue.wire.queue.QueueReplies;
 public final class FtqClient implements AutoCloseable {
     private final Dispatcher dispatcher;
 
+    private final WorkLoop.Maker loops;
+
     FtqClient(Dispatcher dispatcher) {
+        this(dispatcher, WorkLoop::onOwnThreads);
+    }
+
+    FtqClient(Dispatcher dispatcher, WorkLoop.Maker loops) {
         this.dispatcher = dispatcher;
+        this.loops = loops;
     }
 
     /** Returns at once; connecting goes on in the background, and the session is opened with the first command. */
@@ -371,7 +378,7 @@ public final class FtqClient implements AutoCloseable {
 
     /** Works at items as the options say, and tells what becomes of them. To be closed before this client. */
     public Worker work(WorkOptions options, WorkHandler handler, WorkListener listener) {
-        return new Worker(this, options, handler, listener);
+        return new Worker(loops.make(this, options, handler, listener));
     }
 
     /** Says when items of the queue are given up, and where they go. */

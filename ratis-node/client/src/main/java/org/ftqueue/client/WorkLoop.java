@@ -67,6 +67,7 @@ final class WorkLoop {
     private long left;
     private ItemWait wait;
     private boolean taking;
+    private boolean paused;
 
     /** Takes nothing any more, for whatever reason. */
     private boolean stopping;
@@ -102,6 +103,29 @@ final class WorkLoop {
         this.requests = new WorkRequests(client, options, this::connection);
         this.faults = new WorkerFaults(thread);
         this.left = options.count();
+    }
+
+    /** Makes the loop of a worker; it is not started yet. Any thread. */
+    @FunctionalInterface
+    interface Maker {
+        WorkLoop make(FtqClient client, WorkOptions options, WorkHandler handler, WorkListener listener);
+    }
+
+    static WorkLoop onOwnThreads(FtqClient client, WorkOptions options, WorkHandler handler, WorkListener listener) {
+        return new WorkLoop(
+                client,
+                options,
+                handler,
+                listener,
+                ClientThreads.whileNeeded("ftq-work", options.parallel()),
+                ClientThreads.whileNeeded("ftq-work-events", 1),
+                Randomness.system());
+    }
+
+    /** Stops or resumes taking items. For the test kit. */
+    void setPaused(boolean pause) {
+        paused = pause;
+        next();
     }
 
     /** When all has been told to the listener. Exceptional if the worker ended because it could not go on. */
@@ -156,9 +180,9 @@ final class WorkLoop {
                 // What a cluster that does not answer may have given out is ready again when the lease ends.
                 end();
             }
-        } else if (!taking && free() > 0 && exchanging < left) {
+        } else if (!taking && !paused && free() > 0 && exchanging < left) {
             take();
-        } else if (taking && mustNotWait()) {
+        } else if (taking && (paused || mustNotWait())) {
             wait.cancel();
         }
     }
@@ -337,7 +361,7 @@ final class WorkLoop {
         List<QueueCommand> operations = acknowledgement instanceof Transaction transaction
                 ? transaction.operations()
                 : List.of(acknowledgement);
-        if (taking || stopping || exchanging == left || operations.size() == Transaction.MAX_OPERATIONS) {
+        if (taking || paused || stopping || exchanging == left || operations.size() == Transaction.MAX_OPERATIONS) {
             requests.send(acknowledgement).thenAccept(answered);
             return;
         }

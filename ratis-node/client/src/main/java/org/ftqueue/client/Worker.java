@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.ftqueue.env.Randomness;
 
 /**
  * Works at the items of queues until it is closed: each is leased to it, handed to the handler, and acknowledged when that
@@ -25,16 +24,9 @@ public final class Worker implements AutoCloseable {
     private final Executor thread;
     private final AtomicBoolean closing = new AtomicBoolean();
 
-    Worker(FtqClient client, WorkOptions options, WorkHandler handler, WorkListener listener) {
-        this.loop = new WorkLoop(
-                client,
-                options,
-                handler,
-                listener,
-                ClientThreads.whileNeeded("ftq-work", options.parallel()),
-                ClientThreads.whileNeeded("ftq-work-events", 1),
-                Randomness.system());
-        this.thread = client.dispatcher().thread();
+    Worker(WorkLoop loop) {
+        this.loop = loop;
+        this.thread = loop.client().dispatcher().thread();
         thread.execute(loop::start);
     }
 

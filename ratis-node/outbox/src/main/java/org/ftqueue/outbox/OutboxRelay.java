@@ -1,0 +1,166 @@
+package org.ftqueue.outbox;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.env.Clock;
+import org.ftqueue.env.DaemonThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves each committed row of the {@link Outbox} to the cluster once. Any number of relays may serve one database. The client needs the
+ * rights read, push, take and manage on {@code ftq.outbox.*}, and a cluster at level 3 or above. Thread-safe.
+ */
+public final class OutboxRelay implements AutoCloseable {
+    static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
+
+    private static final long POLL_MILLIS = 1_000;
+    private static final long FIRST_BACKOFF_MILLIS = 10;
+    private static final long CLOSE_MILLIS = 2_000;
+    private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** An old checkpoint would set off the alert for items that wait long. */
+    private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final OutboxTable table;
+    private final FtqClient client;
+    private final Clock clock;
+    private final RefusedQueues refused;
+    private final Thread thread = DaemonThreads.unstarted("ftq-outbox", this::run);
+    private final AtomicBoolean started = new AtomicBoolean();
+    private final Semaphore commits = new Semaphore(0);
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private long refreshAtNanos;
+    private volatile long activeAtNanos;
+    private volatile @Nullable String failure;
+
+    /**
+     * Creates a relay that is not started yet.
+     *
+     * @param database the primary, not a read replica; its connections must not join the caller's transaction
+     */
+    public OutboxRelay(DataSource database, FtqClient client) {
+        this(database, client, Clock.system());
+    }
+
+    OutboxRelay(DataSource database, FtqClient client, Clock clock) {
+        this.table = new OutboxTable(database);
+        this.client = client;
+        this.clock = clock;
+        this.refused = new RefusedQueues(clock);
+        this.refreshAtNanos = clock.monotonicNanos();
+    }
+
+    /** Starts the relay's thread, unless that was done. The thread looks at the table every second, and logs and retries failures. */
+    public void start() {
+        if (!started.getAndSet(true)) {
+            activeAtNanos = clock.monotonicNanos();
+            thread.start();
+        }
+    }
+
+    /** Makes the thread look at the table now; call it after a commit. Does not block. */
+    public void wake() {
+        if (commits.availablePermits() == 0) {
+            commits.release();
+        }
+    }
+
+    /** Moves all rows that the cluster accepts, on this thread. For tests and short programs. Also throws the client's exceptions. */
+    public synchronized void flush() throws SQLException, InterruptedException {
+        refused.queues().clear();
+        boolean done;
+        do {
+            done = transfer();
+        } while (!done);
+    }
+
+    /** Returns why the relay's thread moves nothing; empty while it works. */
+    public Optional<String> failure() {
+        return started.get() && clock.monotonicNanos() - activeAtNanos > STUCK_NANOS
+                ? Optional.of("the relay has been stuck for more than 2 minutes; set a socket timeout for the database")
+                : Optional.ofNullable(failure);
+    }
+
+    /** Returns the row and the reason for each queue whose oldest row the cluster refuses. */
+    public Map<String, String> refusals() {
+        return refused.reasons();
+    }
+
+    private synchronized boolean transfer() throws SQLException, InterruptedException {
+        boolean refresh = clock.monotonicNanos() - refreshAtNanos >= 0;
+        if (!refresh && table.isEmpty()) {
+            refused.queues().clear();
+            return true;
+        }
+        boolean done = new Transfer(table, client, refused).run(refresh, this::worked);
+        if (refresh) {
+            refreshAtNanos = clock.monotonicNanos() + REFRESH_NANOS;
+        }
+        return done;
+    }
+
+    private void run() {
+        try {
+            long backoffMillis = FIRST_BACKOFF_MILLIS;
+            while (closed.getCount() > 0) {
+                commits.drainPermits();
+                if (attempt()) {
+                    backoffMillis = FIRST_BACKOFF_MILLIS;
+                    commits.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                } else {
+                    // A relay that got in between moves this instance's rows too.
+                    closed.await(backoffMillis, TimeUnit.MILLISECONDS);
+                    backoffMillis = Math.min(2 * backoffMillis, POLL_MILLIS);
+                }
+            }
+            attempt();
+        } catch (InterruptedException closing) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "the outbox relay has stopped; any remaining rows wait for the next relay");
+        }
+    }
+
+    private boolean attempt() throws InterruptedException {
+        try {
+            boolean done = transfer();
+            worked();
+            return done;
+        } catch (SQLException | RuntimeException e) {
+            activeAtNanos = clock.monotonicNanos();
+            if (!e.toString().equals(failure)) {
+                LOG.log(System.Logger.Level.WARNING, "the outbox relay cannot move rows, and keeps trying: " + e);
+            }
+            failure = e.toString();
+            return false;
+        }
+    }
+
+    private void worked() {
+        activeAtNanos = clock.monotonicNanos();
+        if (failure != null) {
+            failure = null;
+            LOG.log(System.Logger.Level.INFO, "the outbox relay works again");
+        }
+    }
+
+    /** Lets the thread move the last rows for at most 2 seconds, and ends it. Call it before closing the client and the database. */
+    @Override
+    public void close() {
+        closed.countDown();
+        wake();
+        try {
+            thread.join(CLOSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,139 @@
+package org.ftqueue.outbox;
+
+import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.outbox.OutboxTable.Row;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.QueueOps;
+
+/**
+ * One relay's run from reading the checkpoint until the table is empty. It is not used again after an exception. For one thread.
+ *
+ * <p>Invariant: a row that was pushed is deleted, or listed in the current checkpoint. So the order is always: know the checkpoint, delete
+ * its rows, select, and push only if the checkpoint is still the same.
+ */
+final class Transfer {
+    /** Other reasons are about the whole cluster. */
+    private static final Set<Reason> ABOUT_A_ROW = EnumSet.of(
+            Reason.NO_SUCH_QUEUE,
+            Reason.LIMIT_EXCEEDED,
+            Reason.TOO_LARGE,
+            Reason.MALFORMED,
+            Reason.NOT_YET,
+            Reason.ACCESS_DENIED);
+
+    private final OutboxTable table;
+    private final FtqClient client;
+    private final RefusedQueues refused;
+    private final Label label;
+    private Checkpoint checkpoint;
+
+    Transfer(OutboxTable table, FtqClient client, RefusedQueues refused) throws SQLException, InterruptedException {
+        this.table = table;
+        this.client = client;
+        this.refused = refused;
+        this.label = table.checkpointQueue();
+        this.checkpoint = Checkpoint.read(client, label);
+        table.delete(checkpoint.rows());
+    }
+
+    /**
+     * Moves all rows that the cluster accepts, and returns false if another relay got in between.
+     *
+     * @param refresh whether the checkpoint is replaced even without rows
+     * @param progress called after each batch
+     */
+    boolean run(boolean refresh, Runnable progress) throws SQLException, InterruptedException {
+        try {
+            if (refresh) {
+                push(List.of());
+            }
+            while (moveBatch()) {
+                progress.run();
+            }
+            return true;
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.LEASE_LOST) {
+                throw e;
+            }
+            if (Checkpoint.read(client, label).equals(checkpoint)) {
+                checkpoint.renew(client);
+            }
+            return false;
+        }
+    }
+
+    private boolean moveBatch() throws SQLException, InterruptedException {
+        for (String queue : refused.due()) {
+            if (move(table.oldestOf(queue))) {
+                refused.queues().remove(queue);
+            }
+        }
+        List<Row> rows = table.oldestExcept(refused.queues());
+        move(rows);
+        return !rows.isEmpty();
+    }
+
+    /** Returns whether the rows were accepted at once. Otherwise it halves them until it has found those that are refused. */
+    private boolean move(List<Row> rows) throws SQLException, InterruptedException {
+        try {
+            if (!rows.isEmpty()) {
+                push(rows);
+            }
+            return true;
+        } catch (RejectedException e) {
+            if (!ABOUT_A_ROW.contains(e.reason())) {
+                throw e;
+            }
+            if (rows.size() == 1) {
+                report(rows.get(0), e);
+            } else {
+                int half = rows.size() / 2;
+                move(rows.subList(0, half));
+                move(rows.stream()
+                        .skip(half)
+                        .filter(row -> !refused.queues().contains(row.queue()))
+                        .toList());
+            }
+            return false;
+        }
+    }
+
+    private void push(List<Row> rows) throws SQLException, InterruptedException {
+        checkpoint = checkpoint.replace(
+                client,
+                rows.stream().map(Row::key).toList(),
+                rows.stream().map(Transfer::decode).toList());
+        table.delete(checkpoint.rows());
+    }
+
+    private static QueueCommand decode(Row row) {
+        try {
+            if (QueueOps.decodeCommand(row.push()) instanceof QueueCommand.Push push) {
+                return push;
+            }
+        } catch (WireException malformed) {
+            // Reported like any other command.
+        }
+        throw new RejectedException(
+                Reason.MALFORMED, "the row is not a push of this version; upgrade the application, or delete the row");
+    }
+
+    private void report(Row row, RejectedException refusal) throws SQLException {
+        String reason = String.valueOf(refusal.getMessage()).replaceFirst("operation \\d+ of \\d+: ", "");
+        if (refused.add(row, reason)) {
+            OutboxRelay.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "row " + row.key().id() + " of ftq_outbox is refused, and later rows for queue '" + row.queue()
+                            + "' wait for it: " + reason);
+            table.noteRefusal(row.key(), reason);
+        }
+    }
+}

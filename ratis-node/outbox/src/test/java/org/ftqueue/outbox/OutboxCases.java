@@ -1,0 +1,319 @@
+package org.ftqueue.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.ftqueue.Tier;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.testing.InMemoryFtq;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The promises of the outbox, for each database that it supports. */
+public abstract class OutboxCases {
+    private final InMemoryFtq ftq = new InMemoryFtq();
+    private final FtqClient client = ftq.client();
+    private final AtomicLong nanos = new AtomicLong();
+
+    protected abstract DataSource database();
+
+    @BeforeEach
+    protected void createTables() throws SQLException {
+        sql("DROP TABLE IF EXISTS ftq_outbox, ftq_outbox_identity");
+        Outbox.createTables(database());
+        ftq.create("jobs");
+    }
+
+    @AfterEach
+    protected void close() {
+        ftq.close();
+    }
+
+    @Test
+    protected void onlyCommittedRowsArePushedAlsoOutOfIdOrder() throws Exception {
+        try (Connection slow = database().getConnection();
+                Connection failing = database().getConnection()) {
+            slow.setAutoCommit(false);
+            failing.setAutoCommit(false);
+            Outbox.push(slow, "jobs", "slow");
+            Outbox.push(failing, "jobs", "rolled back");
+            commit("jobs", "fast");
+            relay().flush();
+            failing.rollback();
+            slow.commit();
+        }
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("fast", "slow");
+        assertThat(sql("SELECT id FROM ftq_outbox")).isEmpty();
+    }
+
+    @Test
+    protected void aRelayMayDieAroundAnyStatementAndStayAwayForYears() throws Exception {
+        atEachStep(() -> {
+            throw new SQLException("killed");
+        });
+    }
+
+    @Test
+    protected void aRelayMayFreezeAroundAnyStatementWhileOthersGoOn() throws Exception {
+        ftq.create("other");
+        atEachStep(() -> {
+            for (int i = 0; i < 2; i++) {
+                commit("other", "x");
+                relay().flush();
+            }
+            ftq.advance(Duration.ofDays(400));
+        });
+    }
+
+    private void atEachStep(Action fault) throws Exception {
+        for (int step = 1; ; step++) {
+            commit("jobs", "a");
+            commit("missing", "splits the batch");
+            commit("jobs", "b", "c");
+            AtomicInteger left = new AtomicInteger(step);
+            flushWith(() -> {
+                if (left.decrementAndGet() == 0) {
+                    fault.run();
+                }
+            });
+            ftq.advance(Duration.ofDays(400));
+            relay().flush();
+            assertThat(ftq.texts("jobs")).as("step " + step).containsExactly("a", "b", "c");
+            client.purge(ref("jobs")).join();
+            sql("DELETE FROM ftq_outbox WHERE queue = 'missing'");
+            if (left.get() > 0) {
+                assertThat(step).isGreaterThan(10);
+                return;
+            }
+        }
+    }
+
+    @Test
+    protected void severalInstancesKeepTheOrderOfEachGroupWithOneItemOfState() throws Exception {
+        List<String> numbers = IntStream.range(0, Tier.sized(300, 5_000))
+                .mapToObj(String::valueOf)
+                .toList();
+        List<Label> groups = Stream.of("a", "b", "c").map(Label::of).toList();
+        List<FutureTask<Void>> instances = groups.stream()
+                .map(group -> new FutureTask<Void>(() -> {
+                    try (OutboxRelay relay = relay();
+                            Connection connection = database().getConnection()) {
+                        relay.start();
+                        for (String number : numbers) {
+                            Outbox.push(connection, Label.of("jobs"), Item.of(number), PushOptions.NONE.inGroup(group));
+                            relay.wake();
+                        }
+                        eventually(() -> sql("SELECT id FROM ftq_outbox").isEmpty());
+                    }
+                    return null;
+                }))
+                .toList();
+        instances.forEach(instance -> DaemonThreads.start("instance", instance));
+        for (FutureTask<Void> instance : instances) {
+            instance.get();
+        }
+        for (Label group : groups) {
+            assertThat(ftq.items("jobs").stream()
+                            .filter(item -> item.group().equals(Optional.of(group)))
+                            .map(item -> Item.text(item.body())))
+                    .isEqualTo(numbers);
+        }
+        assertThat(ftq.items(checkpointQueue())).singleElement().matches(item -> item.length() <= 8_001);
+    }
+
+    @Test
+    protected void aRefusedRowIsReportedAndHoldsBackOnlyItsQueue() throws Exception {
+        String[] many = IntStream.range(0, 600).mapToObj(String::valueOf).toArray(String[]::new);
+        commit("damaged", "x");
+        sql("UPDATE ftq_outbox SET push = SUBSTRING(push FROM 1 FOR 2)");
+        commit("missing", many);
+        commit("jobs", "a");
+        try (OutboxRelay relay = relay()) {
+            relay.flush();
+            assertThat(ftq.texts("jobs")).containsExactly("a");
+            assertThat(relay.refusals()).containsOnlyKeys("damaged", "missing");
+            assertThat(sql("SELECT refusal FROM ftq_outbox WHERE id = 2").get(0))
+                    .contains("missing");
+            ftq.create("missing");
+            sql("DELETE FROM ftq_outbox WHERE id = 1");
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+            relay.start();
+            eventually(() -> sql("SELECT id FROM ftq_outbox").isEmpty());
+            assertThat(relay.refusals()).isEmpty();
+            assertThat(ftq.texts("missing")).containsExactly(many);
+        }
+    }
+
+    @Test
+    protected void aSmallRowDoesNotOvertakeOneThatDoesNotFit() throws Exception {
+        client.configure(new QueueCommand.Configure(
+                        ref("jobs"), Optional.empty(), Optional.empty(), OptionalLong.empty(), OptionalLong.of(5)))
+                .join();
+        commit("jobs", "aa", "bbbb", "c", "d");
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("aa");
+    }
+
+    @Test
+    protected void theLargestPushesFitAndKeepTheirOptions() throws Exception {
+        PushOptions options = PushOptions.NONE.withAttribute("a", "x".repeat(Attributes.MAX_BYTES - 1));
+        try (Connection connection = database().getConnection()) {
+            for (String key : List.of("a", "a", "b")) {
+                Outbox.push(
+                        connection, Label.of("jobs"), new byte[Item.MAX_BYTES], options.onceFor(Label.of(key), 1_000));
+            }
+            assertThatThrownBy(() -> Outbox.push(
+                            connection,
+                            Label.of("jobs"),
+                            new byte[1],
+                            options.at(Instant.parse("2199-01-01T00:00:00Z"))))
+                    .hasMessageContaining("366 days");
+        }
+        relay().flush();
+        assertThat(ftq.items("jobs")).extracting(QueuedItem::length).containsExactly(Item.MAX_BYTES, Item.MAX_BYTES);
+    }
+
+    @Test
+    protected void aReusedIdIsANewRow() throws Exception {
+        commit("jobs", "a");
+        relay().flush();
+        sql("TRUNCATE TABLE ftq_outbox RESTART IDENTITY");
+        commit("jobs", "b");
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("a", "b");
+    }
+
+    @Test
+    protected void theRelayRecoversFromAnOperatorsUseOfItsQueue() throws Exception {
+        relay().flush();
+        QueueRef queue = ref(checkpointQueue());
+        client.take(List.of(queue), 1, Duration.ofSeconds(1), Duration.ZERO).join();
+        commit("jobs", "a");
+        try (OutboxRelay relay = relay()) {
+            relay.start();
+            eventually(() -> relay.failure().orElse("").contains("only relays may use it"));
+            ftq.advance(Duration.ofSeconds(1));
+            eventually(() -> relay.failure().isEmpty()
+                    && sql("SELECT id FROM ftq_outbox").isEmpty());
+        }
+        client.destroy(queue, false).join();
+        commit("jobs", "b");
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("a", "b");
+    }
+
+    /** Rows and a checkpoint as 0.4.0 stores them. */
+    @Test
+    protected void theFirstFormatIsRead() throws Exception {
+        sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1')");
+        try (Connection connection = database().getConnection()) {
+            OutboxTable.insert(connection, 7, "jobs", HexFormat.of().parseHex("0302046a6f627300010000000161"));
+            OutboxTable.insert(connection, 8, "jobs", HexFormat.of().parseHex("0302046a6f627300010000000162"));
+        }
+        ftq.push("ftq.outbox.1", "\2");
+        assertThatThrownBy(relay()::flush).hasMessageContaining("not a checkpoint of this version");
+        ftq.purge();
+        client.push(ref("ftq.outbox.1"), List.of(HexFormat.of().parseHex("0100000000000000010000000000000007")))
+                .join();
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("b");
+    }
+
+    private interface Action {
+        void run() throws Exception;
+    }
+
+    /** Runs a relay, with the action before and after each of its statements. */
+    private void flushWith(Action action) throws InterruptedException {
+        DataSource disturbed = proxy(DataSource.class, (source, open, none) -> {
+            action.run();
+            Connection real = database().getConnection();
+            return proxy(Connection.class, (connection, method, arguments) -> {
+                Object result = method.invoke(real, arguments);
+                if (method.getName().equals("close")) {
+                    action.run();
+                }
+                return result;
+            });
+        });
+        try {
+            new OutboxRelay(disturbed, client).flush();
+        } catch (SQLException e) {
+            assertThat(e.getMessage()).isEqualTo("killed");
+        }
+    }
+
+    private static <T> T proxy(Class<T> type, java.lang.reflect.InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(OutboxCases.class.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private static void eventually(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(2)).until(condition);
+    }
+
+    private OutboxRelay relay() {
+        return new OutboxRelay(database(), client, nanos::get);
+    }
+
+    private String checkpointQueue() throws SQLException {
+        return sql("SELECT checkpoint_queue FROM ftq_outbox_identity").get(0);
+    }
+
+    private static QueueRef ref(String label) {
+        return QueueRef.of(Label.of(label));
+    }
+
+    private void commit(String queue, String... bodies) throws SQLException {
+        try (Connection connection = database().getConnection()) {
+            connection.setAutoCommit(false);
+            for (String body : bodies) {
+                Outbox.push(connection, queue, body);
+            }
+            connection.commit();
+        }
+    }
+
+    private List<String> sql(String sql) throws SQLException {
+        List<String> column = new ArrayList<>();
+        try (Connection connection = database().getConnection();
+                Statement statement = connection.createStatement()) {
+            if (statement.execute(sql)) {
+                for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
+                    column.add(rows.getString(1));
+                }
+            }
+        }
+        return column;
+    }
+}

@@ -1,0 +1,42 @@
+package org.ftqueue.spring;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.ftqueue.client.PermanentFailureException;
+
+/** Converts jobs to bodies and back: bytes and texts as they are, and everything else as JSON. */
+record Bodies(FtqJson json) {
+    byte[] write(Object job) {
+        Objects.requireNonNull(job, "a job must not be null");
+        if (job instanceof byte[] bytes) {
+            return bytes.clone();
+        }
+        try {
+            return job instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : json.write(job);
+        } catch (IOException | RuntimeException e) {
+            throw new IllegalArgumentException(
+                    "cannot write a " + job.getClass().getName() + " as JSON: " + e.getMessage(), e);
+        }
+    }
+
+    /** Throws {@link PermanentFailureException} if the body is not of this type. */
+    Object read(byte[] body, Type type) {
+        if (type.equals(byte[].class)) {
+            return body;
+        }
+        try {
+            return type.equals(String.class)
+                    ? StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(body))
+                            .toString()
+                    : Objects.requireNonNull(json.read(body, type), "it is null");
+        } catch (IOException | RuntimeException e) {
+            throw new PermanentFailureException(
+                    "the body is not a valid " + type.getTypeName() + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package org.ftqueue.spring;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.client.FtqClient;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/** The queues, schedules and workers that the application's beans declare. They are looked up at each call. Thread-safe. */
+record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bodies bodies) {
+    List<WorkerMethod> workers() {
+        return WorkerMethod.findAll(beans);
+    }
+
+    List<ScheduleDefinition> schedules() {
+        return beans.getBeanProvider(FtqSchedule.class).stream()
+                .map(each -> new ScheduleDefinition(
+                        each.name(), each.timetable(), Label.of(each.queue()), bodies.write(each.body())))
+                .toList();
+    }
+
+    Set<Label> queues() {
+        Set<Label> queues = new TreeSet<>();
+        beans.getBeanProvider(FtqQueue.class).forEach(queue -> queues.add(queue.label()));
+        schedules().forEach(schedule -> queues.add(schedule.queue()));
+        workers().forEach(worker -> queues.add(worker.queue()));
+        return queues;
+    }
+
+    /** Creates and configures a queue. Blocks. */
+    void declare(Label queue) {
+        Blocking.get(client.create(queue));
+        beans.getBeanProvider(FtqQueue.class).stream()
+                .filter(each -> each.label().equals(queue))
+                .forEach(each -> each.configure(client));
+    }
+
+    /** Adds a schedule. An equal one is left alone, so that a restart loses no due time. Blocks. */
+    void declare(ScheduleDefinition schedule) {
+        try {
+            Blocking.get(client.addSchedule(schedule));
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.SCHEDULE_EXISTS) {
+                throw e;
+            }
+            Blocking.get(client.replaceSchedule(schedule));
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package org.ftqueue.spring;
+
+import io.micrometer.observation.ObservationRegistry;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.outbox.OutboxRelay;
+import org.ftqueue.testing.InMemoryFtq;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.util.ClassUtils;
+
+/** The beans of the starter. An application may define its own {@link FtqClient} and {@link FtqJson}. */
+@AutoConfiguration(
+        afterName = {
+            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration"
+        })
+@EnableConfigurationProperties(FtqProperties.class)
+public final class FtqAutoConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    FtqClient ftqClient(FtqProperties properties) {
+        if (properties.inMemory()) {
+            throw new IllegalStateException("ftqueue.in-memory needs the test dependency org.ftqueue:ftqueue-test");
+        }
+        return FtqClient.connect(properties.clientOptions(System.getenv()));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    FtqJson ftqJson(BeanFactory beans) {
+        boolean second = ClassUtils.isPresent(
+                "com.fasterxml.jackson.databind.ObjectMapper", getClass().getClassLoader());
+        boolean third = ClassUtils.isPresent(
+                "tools.jackson.databind.ObjectMapper", getClass().getClassLoader());
+        if (!second && !third) {
+            throw new IllegalStateException("jobs are JSON; add Jackson, or define a bean of type FtqJson");
+        }
+        return third && (!second || Jackson3Json.hasMapper(beans)) ? new Jackson3Json(beans) : new Jackson2Json(beans);
+    }
+
+    @Bean
+    Declarations ftqDeclarations(ConfigurableListableBeanFactory beans, FtqClient client, FtqJson json) {
+        return new Declarations(beans, client, new Bodies(json));
+    }
+
+    @Bean
+    JobObservations ftqObservations(ObjectProvider<ObservationRegistry> registry) {
+        return new JobObservations(registry.getIfUnique(() -> ObservationRegistry.NOOP));
+    }
+
+    @Bean
+    FtqTemplate ftqTemplate(Declarations declarations, JobObservations observations, Optional<SpringOutbox> outbox) {
+        return new FtqTemplate(
+                declarations.client(), declarations.bodies(), observations, declarations, outbox.orElse(null));
+    }
+
+    @Bean
+    FtqLifecycle ftqLifecycle(
+            Declarations declarations,
+            JobObservations observations,
+            FtqProperties properties,
+            Optional<SpringOutbox> outbox) {
+        return new FtqLifecycle(
+                () -> new Supervisor(
+                        declarations, observations, properties.workers().enabled()),
+                properties,
+                () -> outbox.map(SpringOutbox::relay).ifPresent(OutboxRelay::start));
+    }
+
+    @Bean
+    HealthCheck ftqHealthCheck(FtqClient client, FtqLifecycle lifecycle, Optional<SpringOutbox> outbox) {
+        return new HealthCheck(client, lifecycle, outbox.map(SpringOutbox::relay));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(InMemoryFtq.class)
+    @ConditionalOnBooleanProperty("ftqueue.in-memory")
+    static class InMemory {
+        @Bean
+        @ConditionalOnMissingBean
+        InMemoryFtq inMemoryFtq() {
+            return new InMemoryFtq();
+        }
+
+        @Bean(destroyMethod = "")
+        @Primary
+        FtqClient inMemoryFtqClient(InMemoryFtq ftq) {
+            return ftq.client();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConnectionHolder.class)
+    @ConditionalOnBean(DataSource.class)
+    @ConditionalOnBooleanProperty(name = "ftqueue.outbox.enabled", matchIfMissing = true)
+    static class WithOutbox {
+        @Bean
+        @DependsOnDatabaseInitialization
+        SpringOutbox ftqOutbox(DataSource database, FtqClient client, FtqProperties properties) {
+            return new SpringOutbox(database, client, properties);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    @ConditionalOnBooleanProperty(name = "management.health.ftqueue.enabled", matchIfMissing = true)
+    static class HealthOfBoot3 {
+        @Bean
+        HealthIndicator ftqueueHealthIndicator(HealthCheck health) {
+            return () -> {
+                HealthCheck.Report report = health.check();
+                return Health.status(report.status())
+                        .withDetails(report.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
+    @ConditionalOnBooleanProperty(name = "management.health.ftqueue.enabled", matchIfMissing = true)
+    static class HealthOfBoot4 {
+        @Bean
+        org.springframework.boot.health.contributor.HealthIndicator ftqueueHealthContributor(HealthCheck health) {
+            return () -> {
+                HealthCheck.Report report = health.check();
+                return org.springframework.boot.health.contributor.Health.status(report.status())
+                        .withDetails(report.details())
+                        .build();
+            };
+        }
+    }
+}

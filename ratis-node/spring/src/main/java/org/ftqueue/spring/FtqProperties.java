@@ -1,0 +1,80 @@
+package org.ftqueue.spring;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.ftqueue.client.ClientOptions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/** The properties below {@code ftqueue}; {@code spring-configuration-metadata.json} describes each. */
+@ConfigurationProperties("ftqueue")
+record FtqProperties(
+        @DefaultValue List<String> connect,
+        @DefaultValue("30s") Duration timeout,
+        @DefaultValue("false") boolean inMemory,
+        @DefaultValue Tls tls,
+        @DefaultValue Workers workers,
+        @DefaultValue Outbox outbox) {
+    record Tls(
+            @Nullable String certificate,
+            @Nullable String privateKey,
+            @Nullable String authority,
+            @Nullable String accessKey,
+            @Nullable String clusterName) {
+        @Override
+        public String toString() {
+            return "[secret]";
+        }
+    }
+
+    record Workers(
+            @DefaultValue("true") boolean enabled,
+            @DefaultValue("20s") Duration shutdownGrace) {}
+
+    record Outbox(
+            @DefaultValue("true") boolean enabled,
+            @DefaultValue("true") boolean createTables) {}
+
+    FtqProperties {
+        if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("ftqueue.timeout must be from 1ms to 1d, such as 30s");
+        }
+    }
+
+    /** Returns the client's options. A property takes the place of the client's environment variable. Reads files. */
+    ClientOptions clientOptions(Map<String, String> environment) {
+        Map<String, @Nullable String> given = new HashMap<>();
+        given.put("ftqueue.connect", String.join(",", connect));
+        given.put("ftqueue.tls.certificate", tls.certificate());
+        given.put("ftqueue.tls.private-key", tls.privateKey());
+        given.put("ftqueue.tls.authority", tls.authority());
+        given.put("ftqueue.tls.access-key", tls.accessKey());
+        given.put("ftqueue.tls.cluster-name", tls.clusterName());
+        Map<String, String> variables = new HashMap<>(environment);
+        given.forEach((property, value) -> {
+            if (value != null && !value.isBlank()) {
+                variables.put(variable(property), value);
+            }
+        });
+        try {
+            return ClientOptions.fromEnvironment(variables).withDeadline(timeout);
+        } catch (IllegalStateException e) {
+            String message = String.valueOf(e.getMessage());
+            for (String property : given.keySet()) {
+                message = message.replace(variable(property), property);
+            }
+            throw new IllegalStateException(message);
+        }
+    }
+
+    private static String variable(String property) {
+        return "FTQ_"
+                + property.substring(property.lastIndexOf('.') + 1)
+                        .replace('-', '_')
+                        .toUpperCase(Locale.ROOT);
+    }
+}

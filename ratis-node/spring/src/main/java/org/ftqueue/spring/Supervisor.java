@@ -1,0 +1,154 @@
+package org.ftqueue.spring;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Label;
+import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkListener;
+import org.ftqueue.client.Worker;
+import org.jspecify.annotations.Nullable;
+
+/** From a start of the application until its stop: declares queues and schedules, starts workers, and retries what fails. Thread-safe. */
+final class Supervisor {
+    private static final System.Logger LOG = System.getLogger(Supervisor.class.getName());
+    private static final long RETRY_SECONDS = 5;
+
+    private final Declarations declarations;
+    private final ConcurrentLinkedQueue<Task> pending = new ConcurrentLinkedQueue<>();
+    private final Map<String, String> problems = new ConcurrentHashMap<>();
+    private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final boolean hasWorkers;
+    private @Nullable Thread thread;
+
+    private record Task(String subject, Runnable action) {}
+
+    /** Checks all declarations, without asking the cluster. */
+    Supervisor(Declarations declarations, JobObservations observations, boolean runsWorkers) {
+        this.declarations = declarations;
+        declarations
+                .queues()
+                .forEach(queue -> pending.add(new Task("queue '" + queue + "'", () -> declarations.declare(queue))));
+        declarations
+                .schedules()
+                .forEach(schedule -> pending.add(
+                        new Task("schedule '" + schedule.name() + "'", () -> declarations.declare(schedule))));
+        List<WorkerMethod> methods = runsWorkers ? declarations.workers() : List.of();
+        this.hasWorkers = !methods.isEmpty();
+        for (WorkerMethod method : methods) {
+            pending.add(workerTask(
+                    method,
+                    observations.process(
+                            method.queue().toString(), method.handler(declarations.beans(), declarations.bodies()))));
+        }
+    }
+
+    private Task workerTask(WorkerMethod method, WorkHandler handler) {
+        return new Task(method.toString(), () -> {
+            // No job runs before the limits of its queue are set.
+            declarations.declare(method.queue());
+            startWorker(method, handler);
+        });
+    }
+
+    private synchronized void startWorker(WorkerMethod method, WorkHandler handler) {
+        if (stopped.getCount() == 0) {
+            return;
+        }
+        workers.removeIf(worker -> worker.ended().isDone());
+        workers.add(declarations.client().work(method.options(), handler, new WorkListener() {
+            @Override
+            public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
+                LOG.log(System.Logger.Level.ERROR, method + ": item " + item.id() + " is now a dead letter", why);
+            }
+
+            @Override
+            public void workerFailed(RuntimeException why) {
+                Supervisor.this.failed(workerTask(method, handler), why);
+            }
+        }));
+    }
+
+    /** Tries each pending task once. Blocks; for one thread at a time. */
+    void runPending() {
+        for (int left = pending.size(); left > 0 && stopped.getCount() > 0; left--) {
+            Task task = pending.remove();
+            try {
+                task.action().run();
+                succeeded(task);
+            } catch (RuntimeException e) {
+                failed(task, e);
+            }
+        }
+    }
+
+    private synchronized void succeeded(Task task) {
+        // A worker can fail before its task has returned.
+        if (pending.stream().noneMatch(again -> again.subject().equals(task.subject()))) {
+            problems.remove(task.subject());
+        }
+    }
+
+    private synchronized void failed(Task task, RuntimeException why) {
+        String reason = String.valueOf(why.getMessage());
+        if (!reason.equals(problems.put(task.subject(), reason)) && stopped.getCount() > 0) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    task.subject() + " is not ready, and is tried again every " + RETRY_SECONDS + " s: " + reason);
+        }
+        pending.add(task);
+    }
+
+    /** Runs the tasks on a thread that keeps an application with workers alive. {@code afterRound} is called on it after each round. */
+    synchronized void start(Runnable afterRound) {
+        thread = new Thread(
+                () -> {
+                    try {
+                        do {
+                            runPending();
+                            afterRound.run();
+                        } while (!stopped.await(RETRY_SECONDS, TimeUnit.SECONDS));
+                    } catch (InterruptedException stopping) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                "ftq-supervisor");
+        thread.setDaemon(!hasWorkers);
+        thread.start();
+    }
+
+    /** Returns the reason for each queue, schedule and worker whose last attempt failed. */
+    Map<String, String> problems() {
+        return new TreeMap<>(problems);
+    }
+
+    /** Takes no more jobs, and interrupts those that outlast the grace period. Completes when all workers have ended. */
+    synchronized CompletableFuture<?> stop(Duration grace) {
+        stopped.countDown();
+        if (thread != null) {
+            thread.interrupt();
+        }
+        workers.forEach(Worker::stop);
+        CompletableFuture<?> ended = CompletableFuture.allOf(
+                        workers.stream().map(Worker::ended).toArray(CompletableFuture<?>[]::new))
+                .handle((none, logged) -> true);
+        var unused = ended.copy()
+                .orTimeout(grace.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((none, late) -> {
+                    if (late != null) {
+                        workers.forEach(Worker::stopNow);
+                    }
+                });
+        return ended;
+    }
+}

@@ -1,0 +1,110 @@
+package org.ftqueue.spring;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.ftqueue.api.Label;
+import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkItem;
+import org.ftqueue.client.WorkOptions;
+import org.ftqueue.text.Durations;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A checked {@link FtqWorker} method.
+ *
+ * @param bean the name of its bean
+ */
+record WorkerMethod(String bean, Method method, List<Type> parameters, Label queue, WorkOptions options) {
+    /** Finds those of all beans, without creating any. Throws {@link IllegalStateException} for one that cannot work. */
+    static List<WorkerMethod> findAll(ConfigurableListableBeanFactory beans) {
+        List<WorkerMethod> found = new ArrayList<>();
+        for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+            Class<?> type =
+                    ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
+            if (type != null && !type.getName().startsWith("org.springframework.")) {
+                MethodIntrospector.MetadataLookup<FtqWorker> lookup =
+                        method -> AnnotatedElementUtils.findMergedAnnotation(method, FtqWorker.class);
+                MethodIntrospector.selectMethods(type, lookup).forEach((method, worker) -> {
+                    try {
+                        found.add(of(
+                                name, type, method, worker, text -> String.valueOf(beans.resolveEmbeddedValue(text))));
+                    } catch (IllegalArgumentException e) {
+                        throw new IllegalStateException(
+                                "@FtqWorker " + name + "." + method.getName() + ": " + e.getMessage(), e);
+                    }
+                });
+            }
+        }
+        return found;
+    }
+
+    private static WorkerMethod of(
+            String bean, Class<?> type, Method method, FtqWorker worker, UnaryOperator<String> resolve) {
+        if (method.getReturnType() != void.class
+                || AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(type, Async.class)) {
+            throw new IllegalArgumentException(
+                    "a return acknowledges the job, so the method must be void and not @Async");
+        }
+        List<Type> parameters = Stream.of(method.getGenericParameterTypes())
+                .map(each -> GenericTypeResolver.resolveType(each, type))
+                .toList();
+        if (parameters.stream().filter(each -> !each.equals(WorkItem.class)).count() > 1) {
+            throw new IllegalArgumentException("the method may have one parameter for the body, and a WorkItem");
+        }
+        Function<String, Duration> duration = resolve.andThen(Durations::parse);
+        String queue = resolve.apply(worker.value());
+        if (queue.contains("${")) {
+            throw new IllegalArgumentException("the property in " + queue + " is not set");
+        }
+        return new WorkerMethod(
+                bean,
+                method,
+                parameters,
+                Label.of(queue),
+                WorkOptions.of(queue)
+                        .withParallel(worker.parallel())
+                        .withLease(duration.apply(worker.lease()))
+                        .withLimit(duration.apply(worker.timeout()))
+                        .withDelays(duration.apply(worker.backoff()), duration.apply(worker.maxBackoff())));
+    }
+
+    /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
+    WorkHandler handler(BeanFactory beans, Bodies bodies) {
+        Object target = beans.getBean(bean);
+        Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+        ReflectionUtils.makeAccessible(invocable);
+        return item -> {
+            try {
+                invocable.invoke(
+                        target,
+                        parameters.stream()
+                                .map(type -> type.equals(WorkItem.class) ? item : bodies.read(item.bytes(), type))
+                                .toArray());
+            } catch (InvocationTargetException e) {
+                ReflectionUtils.rethrowException(e.getTargetException());
+            }
+        };
+    }
+
+    @Override
+    public String toString() {
+        return "worker " + bean + "." + method.getName() + " of queue '" + queue + "'";
+    }
+}

@@ -1,0 +1,58 @@
+package org.ftqueue.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.jsontype.impl.LaissezFaireSubTypeValidator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.ftqueue.api.Item;
+import org.ftqueue.client.PermanentFailureException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+
+/** A body never chooses a class, even if the application's mapper would let it. */
+class JsonTest {
+    @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS)
+    interface Open {}
+
+    record Chosen() implements Open {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+    @JsonSubTypes(@JsonSubTypes.Type(Listed.class))
+    interface Closed {}
+
+    record Listed(int number) implements Closed {}
+
+    static Stream<Object> mappers() {
+        return Stream.of(
+                new ObjectMapper().activateDefaultTyping(LaissezFaireSubTypeValidator.instance),
+                JsonMapper.builder()
+                        .activateDefaultTyping(BasicPolymorphicTypeValidator.builder()
+                                .allowIfBaseType(Object.class)
+                                .build())
+                        .build());
+    }
+
+    @ParameterizedTest
+    @MethodSource("mappers")
+    void onlyListedSubtypesAreRead(Object mapper) {
+        Bodies bodies =
+                new Bodies(new FtqAutoConfiguration().ftqJson(new StaticListableBeanFactory(Map.of("mapper", mapper))));
+        assertThat(bodies.json() instanceof Jackson3Json).isEqualTo(mapper instanceof JsonMapper);
+        assertThat(bodies.read(Item.of("[\"java.util.TreeMap\",{}]"), Object.class))
+                .isInstanceOf(List.class);
+        byte[] chosen = bodies.write(new Chosen());
+        assertThatThrownBy(() -> bodies.read(chosen, Open.class))
+                .isInstanceOf(PermanentFailureException.class)
+                .hasMessageContaining("denied");
+        assertThat(bodies.read(bodies.write(new Listed(1)), Closed.class)).isEqualTo(new Listed(1));
+    }
+}

@@ -1,0 +1,66 @@
+package org.ftqueue.client;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import org.ftqueue.env.Randomness;
+
+/** The workers of a client of the test kit: they take items only while a test lets them. Not for applications. Thread-safe. */
+public final class SteppedWorkers {
+    private final List<WorkLoop> loops = new CopyOnWriteArrayList<>();
+    private final Executor tasks;
+    private final Executor events = ClientThreads.whileNeeded("ftq-test-events", 1);
+    private final FtqClient client;
+
+    /**
+     * Wraps a client.
+     *
+     * @param handlers gets each call of a handler; must not block
+     */
+    public SteppedWorkers(FtqClient connected, Executor handlers) {
+        this.tasks = handlers;
+        this.client = new FtqClient(connected.dispatcher(), this::newLoop);
+    }
+
+    /** Returns the client whose workers are stepped. */
+    public FtqClient client() {
+        return client;
+    }
+
+    private WorkLoop newLoop(FtqClient owner, WorkOptions options, WorkHandler handler, WorkListener listener) {
+        if (options.untilEmpty()) {
+            // Its caller waits for its end.
+            return WorkLoop.onOwnThreads(owner, options, handler, listener);
+        }
+        WorkLoop loop = new WorkLoop(owner, options, handler, listener, tasks, events, Randomness.seeded(1));
+        owner.dispatcher().thread().execute(() -> loop.setPaused(true));
+        loops.add(loop);
+        return loop;
+    }
+
+    /** Stops or resumes the takes of all workers. Returns at once. */
+    public void setPaused(boolean paused) {
+        client.dispatcher().thread().execute(() -> loops.forEach(loop -> loop.setPaused(paused)));
+    }
+
+    /** Waits until the listeners have heard everything so far, and throws if a worker has failed since the last call. */
+    public void awaitListeners() {
+        CompletableFuture.runAsync(() -> {}, events).join();
+        for (WorkLoop loop : List.copyOf(loops)) {
+            if (loop.ended().isDone() && loops.remove(loop)) {
+                try {
+                    loop.ended().join();
+                } catch (CompletionException e) {
+                    throw new IllegalStateException("a worker has ended: " + e.getMessage(), e);
+                }
+            }
+        }
+    }
+
+    /** Ends all workers. Returns at once. */
+    public void stop() {
+        client.dispatcher().thread().execute(() -> loops.forEach(WorkLoop::stop));
+    }
+}

@@ -1,0 +1,182 @@
+package org.ftqueue.testing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.NodeAddress;
+import org.ftqueue.client.SteppedWorkers;
+import org.ftqueue.env.Clock;
+
+/**
+ * A real client on the real state machine, in memory.
+ *
+ * <p>The time of the queues stands still until {@link #advance}. Workers of {@link #client} take items only during {@link #runDueJobs},
+ * except those that work until their queues are empty. Timeouts of handlers use real time. The client is thread-safe; the other
+ * methods are for the test's thread.
+ */
+public final class InMemoryFtq implements AutoCloseable {
+    private static final int MAX_JOBS = 100_000;
+    private static final Duration MAX_ADVANCE = Duration.ofDays(3_660);
+
+    private final KitThread thread = new KitThread();
+    private final ConcurrentLinkedQueue<Runnable> jobs = new ConcurrentLinkedQueue<>();
+    private final MemoryNode node;
+    private final SteppedWorkers workers;
+
+    /** Starts without queues, at the current time. */
+    public InMemoryFtq() {
+        this(Instant.ofEpochMilli(Clock.system().timeOfDayMillis()));
+    }
+
+    /** Starts without queues, at a time after 1970-01-01T00:00Z and before the year 2200. */
+    public InMemoryFtq(Instant start) {
+        if (start.toEpochMilli() < 1 || !start.isBefore(Instant.parse("2200-01-01T00:00:00Z"))) {
+            throw new IllegalArgumentException(
+                    "the clock starts after 1970-01-01T00:00Z and before the year 2200, not at " + start);
+        }
+        node = new MemoryNode(start.toEpochMilli());
+        // Sessions expire as the test moves the time, and the client limits new ones by its own clock.
+        Clock both = () -> Clock.system().monotonicNanos()
+                + TimeUnit.MILLISECONDS.toNanos(node.nowMillis() - start.toEpochMilli());
+        workers = new SteppedWorkers(
+                node.connect(ClientOptions.of(List.of(new NodeAddress("in-memory", 1))), both, thread), jobs::add);
+    }
+
+    /** Returns the client, always the same one. */
+    public FtqClient client() {
+        return workers.client();
+    }
+
+    /** Returns the time of the queues as a clock in UTC, for the code under test. */
+    public java.time.Clock clock() {
+        InstantSource source = () -> Instant.ofEpochMilli(node.nowMillis());
+        return source.withZone(ZoneOffset.UTC);
+    }
+
+    /** Creates the queues that do not exist yet. */
+    public void create(String... queues) {
+        for (String queue : queues) {
+            client().create(Label.of(queue)).join();
+        }
+    }
+
+    /** Pushes texts to a queue, and creates the queue if necessary. */
+    public void push(String queue, String... bodies) {
+        create(queue);
+        client().push(
+                        QueueRef.of(Label.of(queue)),
+                        Stream.of(bodies).map(Item::of).toList())
+                .join();
+    }
+
+    /** Moves the clock by whole milliseconds: delays and leases end, and schedules push once for each due time. Runs no job. */
+    public void advance(Duration time) {
+        if (time.isNegative() || time.compareTo(MAX_ADVANCE) > 0) {
+            throw new IllegalArgumentException("the clock moves forward by at most ten years at once, not by " + time);
+        }
+        thread.awaitIdle();
+        CompletableFuture.runAsync(() -> node.advance(time.toMillis()), thread).join();
+        thread.awaitIdle();
+    }
+
+    /**
+     * Runs handlers on this thread, one at a time, until no worker finds a ready item. A handler that throws fails its job, not this call.
+     *
+     * @return the number of handler calls
+     * @throws IllegalStateException if a worker cannot go on, or jobs are still due after 100,000 calls
+     */
+    public int runDueJobs() {
+        return runDueJobs(MAX_JOBS);
+    }
+
+    int runDueJobs(int most) {
+        workers.setPaused(false);
+        int calls = run(most);
+        workers.setPaused(true);
+        calls += run(Integer.MAX_VALUE);
+        workers.awaitListeners();
+        if (calls > most) {
+            throw new IllegalStateException("jobs are still due after " + most
+                    + " handler calls; a job that pushes itself again needs a delay");
+        }
+        return calls;
+    }
+
+    private int run(int most) {
+        int calls = 0;
+        thread.awaitIdle();
+        for (; calls < most && !jobs.isEmpty(); calls++) {
+            jobs.remove().run();
+            thread.awaitIdle();
+        }
+        return calls;
+    }
+
+    /** Returns the ready, leased and delayed items of a queue, which must exist. */
+    public List<QueuedItem> items(String queue) {
+        return list(queue, ItemFilter.ALL).stream()
+                .filter(item -> item.state() != ItemState.DEAD)
+                .toList();
+    }
+
+    /** Returns the bodies of {@link #items} as UTF-8. */
+    public List<String> texts(String queue) {
+        return items(queue).stream().map(item -> Item.text(item.body())).toList();
+    }
+
+    /** Returns the dead letters of a queue; {@link QueuedItem#failure} has the reason of each. */
+    public List<QueuedItem> deadLetters(String queue) {
+        return list(queue, ItemFilter.ALL.in(ItemState.DEAD));
+    }
+
+    private List<QueuedItem> list(String queue, ItemFilter filter) {
+        thread.awaitIdle();
+        List<QueuedItem> items = new ArrayList<>();
+        Optional<ItemPage.Cursor> from = Optional.empty();
+        do {
+            ItemPage page = client().items(QueueRef.of(Label.of(queue)), filter, from, QueueCommand.Query.MAX_PAGE)
+                    .join();
+            items.addAll(page.items());
+            from = page.next();
+        } while (from.isPresent());
+        return items;
+    }
+
+    /** Deletes all items and dead letters, for tests that share this instance. Queues, schedules, deduplication keys and the time stay. */
+    public void purge() {
+        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
+        while (page.more()) {
+            page = client().listDetails("*", page.lastId(), QueueCommand.Query.MAX_PAGE)
+                    .join();
+            page.queues()
+                    .forEach(queue ->
+                            client().purge(QueueRef.of(queue.summary().id())).join());
+        }
+    }
+
+    /** Ends the workers, and closes the client. */
+    @Override
+    public void close() {
+        workers.stop();
+        client().close();
+    }
+}

@@ -1,0 +1,175 @@
+package org.ftqueue.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Rate;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.client.WorkOptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(FtqExtension.class)
+class InMemoryFtqTest {
+    private static final QueueRef JOBS = QueueRef.of(Label.of("jobs"));
+    private static final List<byte[]> ONE = List.of(Item.of("a"));
+
+    @BeforeEach
+    void create(InMemoryFtq ftq) {
+        ftq.create("jobs", "results");
+    }
+
+    @Test
+    void jobsAndTheirResultsRunOnlyWhenTheTestSaysSo(InMemoryFtq ftq, FtqClient client) {
+        List<String> seen = new ArrayList<>();
+        client.work(WorkOptions.of("jobs").withParallel(4), item -> item.push("results", item.text() + "!"));
+        client.work("results", item -> seen.add(item.text()));
+        for (int round = 0; round < 50; round++) {
+            ftq.push("jobs", "a", "b");
+            assertThat(ftq.items("jobs"))
+                    .extracting(QueuedItem::state)
+                    .containsExactly(ItemState.READY, ItemState.READY);
+            assertThat(ftq.runDueJobs()).isEqualTo(4);
+            assertThat(seen).containsExactly("a!", "b!");
+            seen.clear();
+        }
+    }
+
+    @Test
+    void aFailingJobWaitsForItsBackoffAndBecomesADeadLetter(InMemoryFtq ftq, FtqClient client) {
+        client.setOptions(JOBS, new QueueOptions(2, Optional.empty())).join();
+        client.work("jobs", item -> {
+            throw new IOException("no mail server");
+        });
+        ftq.push("jobs", "a");
+        assertThat(ftq.runDueJobs()).isOne();
+        assertThat(ftq.runDueJobs()).isZero();
+        ftq.advance(Duration.ofSeconds(2));
+        assertThat(ftq.runDueJobs()).isOne();
+        assertThat(ftq.items("jobs")).isEmpty();
+        assertThat(ftq.deadLetters("jobs").get(0).failure().orElseThrow().reason())
+                .contains("no mail server");
+        ftq.purge();
+        assertThat(ftq.deadLetters("jobs")).isEmpty();
+    }
+
+    @Test
+    void delaysEndToTheMillisecondAlsoAfterTheSessionHasExpired(InMemoryFtq ftq, FtqClient client) {
+        Duration delay = Duration.ofDays(300);
+        client.work("jobs", item -> {});
+        client.push(JOBS, Collections.nCopies(2_500, Item.of("a")), PushOptions.NONE.delayedBy(delay.toMillis()))
+                .join();
+        client.push(JOBS, ONE, PushOptions.NONE.at(ftq.clock().instant().plus(delay)))
+                .join();
+        ftq.advance(delay.minusMillis(1));
+        assertThat(ftq.runDueJobs()).isZero();
+        assertThat(ftq.items("jobs")).hasSize(2_501);
+        ftq.advance(Duration.ofMillis(1));
+        assertThat(ftq.runDueJobs()).isEqualTo(2_501);
+    }
+
+    @Test
+    void aJobIsDueAfterTheSessionHasExpired(InMemoryFtq ftq, FtqClient client) {
+        client.work("jobs", item -> item.push("results", "b"));
+        client.work("results", item -> {});
+        for (int round = 0; round < 150; round++) {
+            ftq.push("jobs", "a");
+            ftq.advance(Duration.ofDays(40));
+            assertThat(ftq.runDueJobs()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aRateFollowsTheClock(InMemoryFtq ftq, FtqClient client) {
+        client.configure(QueueCommand.Configure.pace(JOBS, Rate.perSecond(1), 0))
+                .join();
+        client.work("jobs", item -> {});
+        ftq.push("jobs", "a", "b", "c");
+        assertThat(ftq.runDueJobs()).isOne();
+        ftq.advance(Duration.ofSeconds(1));
+        assertThat(ftq.runDueJobs()).isOne();
+    }
+
+    @Test
+    void aSchedulePushesForEachDueTime() {
+        try (InMemoryFtq ftq = new InMemoryFtq(Instant.parse("2027-01-04T00:00:00Z"))) {
+            ftq.create("jobs");
+            ftq.client().addSchedule(schedule("0 9 * * MON-FRI")).join();
+            ftq.advance(Duration.ofDays(7));
+            assertThat(ftq.texts("jobs")).hasSize(5);
+            assertThatThrownBy(() ->
+                            ftq.client().replaceSchedule(schedule("61 * * * *")).join())
+                    .hasCauseInstanceOf(RejectedException.class);
+        }
+    }
+
+    private static ScheduleDefinition schedule(String cron) {
+        return new ScheduleDefinition("report", Timetable.cron(cron, "Europe/Berlin"), Label.of("jobs"), Item.of("a"));
+    }
+
+    @Test
+    void resultsInheritTheTraceUnlessTheyHaveOneOrItDoesNotFit(InMemoryFtq ftq, FtqClient client) {
+        QueueRef results = QueueRef.of(Label.of("results"));
+        client.push(
+                        JOBS,
+                        ONE,
+                        PushOptions.NONE
+                                .withAttribute("traceparent", "p")
+                                .withAttribute("tracestate", "s")
+                                .withAttribute("other", "o"))
+                .join();
+        String full = "x".repeat(Attributes.MAX_BYTES - 1);
+        client.work(WorkOptions.of("jobs").withUntilEmpty(), item -> {
+                    item.push("results", "a");
+                    item.push(
+                            new QueueCommand.Push(results, ONE, PushOptions.NONE.withAttribute("traceparent", "own")));
+                    item.push(new QueueCommand.Push(results, ONE, PushOptions.NONE.withAttribute("f", full)));
+                })
+                .ended()
+                .join();
+        assertThat(ftq.items("results").stream()
+                        .map(item -> item.attributes().values())
+                        .toList())
+                .isEqualTo(List.of(
+                        Map.of("traceparent", "p", "tracestate", "s"),
+                        Map.of("traceparent", "own"),
+                        Map.of("f", full)));
+    }
+
+    @Test
+    void mistakesOfATestAreReported(InMemoryFtq ftq, FtqClient client) {
+        client.work("missing", item -> {});
+        assertThatThrownBy(ftq::runDueJobs).hasMessageContainingAll("a worker has ended", "missing");
+        client.work("jobs", item -> item.push("jobs", "again"));
+        ftq.push("jobs", "a");
+        assertThatThrownBy(() -> ftq.runDueJobs(10)).hasMessageContaining("needs a delay");
+        assertThatThrownBy(() -> ftq.advance(Duration.ofSeconds(-1))).hasMessageContaining("forward");
+    }
+
+    @Test
+    void ratisIsNotOnTheClassPath() {
+        assertThat(getClass().getResource("/org/apache/ratis/server/RaftServer.class"))
+                .isNull();
+    }
+}
