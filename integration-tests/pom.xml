@@ -148,6 +148,65 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-outbox</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.jobrunr</groupId>
+      <artifactId>jobrunr</artifactId>
+      <version>${jobrunr.version}</version>
+    </dependency>
+    <dependency>
+      <!-- For JobRunr. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-outbox</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-test</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Only so that it is built first. -->
+      <groupId>org.ftqueue</groupId>
+      <artifactId>ftqueue-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -163,7 +222,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,jmh-core,jopt-simple,commons-math3</includeArtifactIds>
+              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,jmh-core,jopt-simple,commons-math3,ftqueue-outbox,postgresql,HikariCP,jobrunr,asm,jackson-databind,jackson-annotations</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

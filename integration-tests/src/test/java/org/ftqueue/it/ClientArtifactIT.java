@@ -1,9 +1,9 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.it.OutsideBuild.run;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,46 +27,21 @@ class ClientArtifactIT {
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();
     private static final String PAGE = "client.md";
     private static final String INSTALLED = "file:///usr/share/ftqueue/";
-    private static final String OURS = "ftqueue";
-
-    /** {@code localRepository} is set by Maven; other launchers have no other than this one. */
-    private static final Path DOWNLOADED = Path.of(System.getProperty(
-            "localRepository",
-            Path.of(System.getProperty("user.home"), ".m2", "repository").toString()));
 
     /** The project, and a local repository that has what the build has downloaded, but nothing of FTQueue. */
     @TempDir
     private Path directory;
 
-    private Path repository;
+    private OutsideBuild build;
 
     @BeforeEach
     void makeRepository() throws IOException {
-        repository = Files.createDirectory(directory.resolve("repository"));
-        link(DOWNLOADED, repository, "org");
-        link(DOWNLOADED.resolve("org"), Files.createDirectory(repository.resolve("org")), OURS);
+        build = new OutsideBuild(directory);
     }
 
-    /** Otherwise JUnit warns of each. */
     @AfterEach
     void removeLinks() throws IOException {
-        for (Path links : List.of(repository, repository.resolve("org"))) {
-            try (Stream<Path> entries = Files.list(links)) {
-                for (Path link : entries.filter(Files::isSymbolicLink).toList()) {
-                    Files.delete(link);
-                }
-            }
-        }
-    }
-
-    private static void link(Path from, Path into, String without) throws IOException {
-        try (Stream<Path> entries = Files.list(from)) {
-            for (Path entry : entries.toList()) {
-                if (!entry.endsWith(without)) {
-                    Files.createSymbolicLink(into.resolve(entry.getFileName()), entry);
-                }
-            }
-        }
+        build.close();
     }
 
     @Test
@@ -149,20 +123,8 @@ class ClientArtifactIT {
     }
 
     private void maven(Path where, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(
-                List.of("mvn", "-o", "-Daether.offline.protocols=file", "-B", "-Dmaven.repo.local=" + repository));
+        List<String> command = new ArrayList<>(List.of("-o", "-Daether.offline.protocols=file"));
         command.addAll(List.of(arguments));
-        run(where, command);
-    }
-
-    private static String run(Path where, List<String> command) throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(where.toFile()).redirectErrorStream(true);
-        builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-        Process process = builder.start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+        build.maven(where, command);
     }
 }

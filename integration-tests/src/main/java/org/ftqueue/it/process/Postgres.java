@@ -1,0 +1,126 @@
+package org.ftqueue.it.process;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** A new server of Debian's PostgreSQL on loopback, with default settings. For one thread. */
+public final class Postgres implements AutoCloseable {
+    private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
+    private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+
+    private final Path programs = programs();
+    private final Path directory = Files.createTempDirectory("ftq-postgres");
+    private final int port = FreePorts.take(1).remove();
+    private Process server;
+
+    /** Returns when the server accepts connections. */
+    public Postgres() throws IOException {
+        if (ROOT) {
+            Program.run("chown", "postgres:", directory.toString());
+        }
+        Program.run(command(
+                "initdb", "--no-sync", "--auth=trust", "--username=postgres", "--encoding=UTF8", "--no-locale"));
+        server = start();
+    }
+
+    private static Path programs() throws IOException {
+        try (Stream<Path> versions = Files.isDirectory(VERSIONS) ? Files.list(VERSIONS) : Stream.empty()) {
+            return versions.map(version -> version.resolve("bin"))
+                    .filter(bin -> Files.exists(bin.resolve("postgres")))
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow(() -> new IOException(
+                            "there is no server in " + VERSIONS + "; install Debian's package postgresql"));
+        }
+    }
+
+    /** The server refuses to run as root. It ends with the thread that started it, also if this JVM is killed. */
+    private String[] command(String program, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig=QUIT"));
+        if (ROOT) {
+            command.addAll(List.of("--reuid=postgres", "--regid=postgres", "--clear-groups"));
+        }
+        command.addAll(List.of(
+                programs.resolve(program).toString(),
+                "-D",
+                directory.resolve("data").toString()));
+        command.addAll(List.of(arguments));
+        return command.toArray(String[]::new);
+    }
+
+    private Process start() throws IOException {
+        Path log = directory.resolve("log");
+        Process started = new ProcessBuilder(
+                        command("postgres", "-h", "127.0.0.1", "-p", String.valueOf(port), "-k", ""))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+        await().atMost(Duration.ofMinutes(2))
+                .failFast("PostgreSQL has exited; see " + log, () -> !started.isAlive())
+                .ignoreExceptions()
+                .untilAsserted(() -> dataSource().getConnection().close());
+        return started;
+    }
+
+    /** Returns the JDBC URL, with the user. */
+    public String url() {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
+    }
+
+    /** Returns a source without a pool. */
+    public DataSource dataSource() {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url());
+        return source;
+    }
+
+    /** Runs a query, and returns the first column of its first row. */
+    public long number(String query) throws SQLException {
+        try (Connection connection = dataSource().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            rows.next();
+            return rows.getLong(1);
+        }
+    }
+
+    /** Ends all of its processes with SIGKILL, and returns when a new server has recovered. */
+    public void killAndRestart() throws IOException {
+        // Stopped, it neither starts nor reaps a process.
+        signal("-STOP");
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            server.children().forEach(ProcessHandle::destroyForcibly);
+            return Program.run("ps", "-o", "state=", "--ppid", String.valueOf(server.pid()))
+                    .matches("[Z\\s]*");
+        });
+        server.destroyForcibly().onExit().join();
+        server = start();
+    }
+
+    private void signal(String name) {
+        Program.run("kill", name, String.valueOf(server.pid()));
+    }
+
+    @Override
+    public void close() {
+        if (server.isAlive()) {
+            signal("-QUIT");
+        }
+        server.onExit().join();
+        FileTree.delete(directory);
+    }
+}
