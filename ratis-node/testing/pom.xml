@@ -16,6 +16,7 @@
 
   <properties>
     <test.jvms>1</test.jvms>
+    <maven.source.excludeResources>true</maven.source.excludeResources>
   </properties>
 
   <dependencies>

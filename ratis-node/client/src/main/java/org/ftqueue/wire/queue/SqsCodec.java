@@ -20,7 +20,7 @@ import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
-/** Encodes and decodes {@link SqsReplies}. Each decoder throws {@link WireException} if the bytes are malformed. Thread-safe. */
+/** Encodes and decodes {@code SqsReplies}. Each decoder throws {@link WireException} if the bytes are malformed. Thread-safe. */
 public final class SqsCodec {
     private SqsCodec() {}
 

@@ -33,7 +33,7 @@ import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
-/** The rows of {@link QueueOps} for {@link SqsCommands}. Must not use that class, which adds these rows while it is initialised. */
+/** The rows of {@link QueueOps} for {@code SqsCommands}. Must not use that class, which adds these rows while it is initialised. */
 public final class SqsOps {
     /** Bounds what one remembered token or id takes of the heap. */
     private static final int TOKEN_BYTES = 40;
