@@ -27,8 +27,9 @@ final class SpringOutbox implements AutoCloseable {
 
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
         this.database = database;
-        this.relay = new OutboxRelay(database, client);
         this.inMemory = properties.inMemory();
+        // In a test, the relay uses the connection that has just committed: the pool may have no other.
+        this.relay = new OutboxRelay(inMemory ? new TransactionAwareDataSourceProxy(database) : database, client);
         try {
             if (properties.outbox().createTables()) {
                 Outbox.createTables(database);

@@ -5,13 +5,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.DaemonThreads;
 import org.ftqueue.env.Randomness;
 
 /** The workers of a client of the test kit: they take items only while a test lets them. Not for applications. Thread-safe. */
 public final class SteppedWorkers {
     private final List<WorkLoop> loops = new CopyOnWriteArrayList<>();
     private final Executor tasks;
-    private final Executor events = ClientThreads.whileNeeded("ftq-test-events", 1);
+
+    /** Not from {@link ClientThreads}, which would start Netty. */
+    private final Executor events = new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("ftq-test-events"));
+
     private final FtqClient client;
 
     /**
