@@ -129,11 +129,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Spring Cloud AWS needs it, and does not bring it. -->
+      <!-- Spring Cloud AWS and JobRunr need it, and do not bring it. -->
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>3.3.0</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.awspring.cloud</groupId>
@@ -173,12 +172,6 @@
       <groupId>org.jobrunr</groupId>
       <artifactId>jobrunr</artifactId>
       <version>${jobrunr.version}</version>
-    </dependency>
-    <dependency>
-      <!-- For JobRunr. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>org.ftqueue</groupId>
@@ -222,7 +215,8 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,jmh-core,jopt-simple,commons-math3,ftqueue-outbox,postgresql,HikariCP,jobrunr,asm,jackson-databind,jackson-annotations</includeArtifactIds>
+              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,jmh-core,jopt-simple,commons-math3,ftqueue-outbox,postgresql,HikariCP,jobrunr,asm,jackson-databind,jackson-core,jackson-annotations</includeArtifactIds>
+              <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
