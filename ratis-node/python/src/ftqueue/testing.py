@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from . import _handlers
 from ._results import Added
 from .items import Lease
 from .worker import WorkItem
@@ -26,28 +27,23 @@ def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any
 
     `fields` set those of the item, such as `attributes`, `deliveries` or `group`.
     """
+    if inspect.iscoroutinefunction(handler):
+        return asyncio.run(call_async(handler, body, **fields))
     item = _Recorded.of(body, fields)
-    try:
-        returned = handler(item)
-        if inspect.isawaitable(returned) and not isinstance(returned, Added):
-            asyncio.run(_wait_for(returned))
-        return item.pushed
-    finally:
-        item._results.closed = True
+    if (raised := _handlers.call(handler, item)) is not None:
+        raise raised
+    return item.pushed
 
 
 async def call_async(handler: Callable[[WorkItem], Awaitable[object]], body: bytes | str, **fields: Any) -> list[PushedItem]:
     """As `call`, for an async handler in a test that has an event loop."""
     item = _Recorded.of(body, fields)
     try:
-        await handler(item)
+        for part in _handlers._parts(await _handlers._awaited(handler(item))):
+            await _handlers._awaited(part)
         return item.pushed
     finally:
         item._results.closed = True
-
-
-async def _wait_for(result: Awaitable[object]) -> None:
-    await result
 
 
 def _bytes(body: bytes | str) -> bytes:
