@@ -27,6 +27,9 @@ record Transcript(List<Exchange> exchanges) {
     private static final Pattern NEW_AFTER_RESTORE =
             Pattern.compile(",\"ids\":\\[[^]]+]|,\"ReceiptHandle\":\"[^\"]*\"");
 
+    /** From level 4 on, the new receipt handle of a message that was moved ends with its id. */
+    private static final Pattern ID_IN_HANDLE = Pattern.compile("(\"ReceiptHandle\":\"[-0-9a-f]+)_[-0-9]+\"");
+
     record Exchange(String command, List<String> answer) {}
 
     static Transcript read(Path transcript, Path files) throws IOException {
@@ -65,6 +68,7 @@ record Transcript(List<Exchange> exchanges) {
             List<Object> then =
                     exchange.answer().stream().map(Transcript::value).toList();
             List<Object> now = answer(exchange.command(), ended).stream()
+                    .map(line -> ID_IN_HANDLE.matcher(line).replaceAll("$1\""))
                     .map(Transcript::value)
                     .toList();
             assertThat(common(now, then))
