@@ -124,6 +124,12 @@ final class StateMetrics {
                         metrics -> metrics.now.chunks().repaired())
                 .description("Chunks that were damaged or missing, and were repaired")
                 .register(registry);
+        FunctionCounter.builder(
+                        "ftqueue_chunk_read_bytes_total",
+                        this,
+                        metrics -> metrics.now.chunks().readBytes())
+                .description("Bytes read from chunks for deliveries and listings")
+                .register(registry);
     }
 
     private void raft() {

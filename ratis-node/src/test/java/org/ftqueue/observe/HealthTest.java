@@ -68,7 +68,7 @@ class HealthTest {
                 true,
                 well.shortage(),
                 well.memory(),
-                new ChunkFigures(9, 0, 0, 5, List.of("1-0a", "2-0b"), 0),
+                new ChunkFigures(9, 0, 0, 5, List.of("1-0a", "2-0b"), 0, 0),
                 new BacklogFigures(0, 0, 1, List.of("jobs waits")),
                 Progress.OK);
 

@@ -15,13 +15,14 @@ import org.ftqueue.env.FileAccess;
 
 /**
  * The files {@code chunks.NUMBER} of a real directory. It uses no channels: an interrupt would close them, and each thread would keep
- * a direct buffer. A read opens its file anew, so a deleted file frees its space at once.
+ * a direct buffer. A deletion closes the files that are kept open, so that it frees its space at once.
  */
 final class ChunkDirectory implements ChunkDisk {
     private static final String PREFIX = "chunks.";
     private static final Pattern NAME = Pattern.compile("chunks\\.[1-9]\\d{0,17}");
 
     private final Path directory;
+    private final KeptFiles kept = new KeptFiles();
 
     ChunkDirectory(Path directory) {
         this.directory = directory;
@@ -48,13 +49,41 @@ final class ChunkDirectory implements ChunkDisk {
 
     @Override
     public byte[] read(long file, long offset, int length) throws IOException {
-        try (RandomAccessFile in = new RandomAccessFile(path(file).toFile(), "r")) {
+        try (RandomAccessFile in = open(file)) {
+            return readFrom(in, offset, length);
+        }
+    }
+
+    @Override
+    public byte[] readAndKeepOpen(long file, long offset, int length) throws IOException {
+        RandomAccessFile idle = kept.take(file);
+        RandomAccessFile in = idle == null ? open(file) : idle;
+        try {
+            return readFrom(in, offset, length);
+        } finally {
+            kept.keep(file, in);
+        }
+    }
+
+    @Override
+    public void closeKeptFiles() {
+        kept.closeAll();
+    }
+
+    private RandomAccessFile open(long file) throws IOException {
+        try {
+            return new RandomAccessFile(path(file).toFile(), "r");
+        } catch (FileNotFoundException e) {
+            throw Files.notExists(path(file)) ? e : new CannotOpenException(e);
+        }
+    }
+
+    private static byte[] readFrom(RandomAccessFile in, long offset, int length) throws IOException {
+        try {
             byte[] bytes = new byte[length];
             in.seek(offset);
             in.readFully(bytes);
             return bytes;
-        } catch (FileNotFoundException e) {
-            throw Files.notExists(path(file)) ? e : new CannotOpenException(e);
         } catch (EOFException e) {
             throw new IOException("the file ends before byte " + (offset + length), e);
         }
@@ -94,6 +123,7 @@ final class ChunkDirectory implements ChunkDisk {
     @Override
     public void delete(long file) throws IOException {
         Files.deleteIfExists(path(file));
+        kept.closeAll();
     }
 
     @Override

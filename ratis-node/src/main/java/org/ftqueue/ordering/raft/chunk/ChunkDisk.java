@@ -21,6 +21,14 @@ public interface ChunkDisk {
      */
     byte[] read(long file, long offset, int length) throws IOException;
 
+    /** Reads as {@link #read} does, but may keep the file open until {@link #closeKeptFiles}, and miss that it was removed. */
+    default byte[] readAndKeepOpen(long file, long offset, int length) throws IOException {
+        return read(file, offset, length);
+    }
+
+    /** Closes the files that {@link #readAndKeepOpen} has left open. */
+    default void closeKeptFiles() {}
+
     /** Opens a file for one thread to write; creates it, and the directory, if necessary. */
     Output write(long file) throws IOException;
 

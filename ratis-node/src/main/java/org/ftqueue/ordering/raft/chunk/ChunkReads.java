@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.ordering.ChunkName;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class ChunkReads {
     private final LocalReads local;
     private final Repairs repairs;
     private final Map<ChunkName, byte[]> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final AtomicLong readBytes = new AtomicLong();
     private long cachedBytes;
 
     ChunkReads(LocalReads local, Repairs repairs) {
@@ -40,7 +42,10 @@ final class ChunkReads {
         }
         CompletableFuture<byte[]> result = new CompletableFuture<>();
         CompletableFuture<byte[]> here = local.soon(name);
-        CompletableFuture<Void> unusedSuccess = here.thenAccept(bytes -> complete(result, name, bytes));
+        CompletableFuture<Void> unusedSuccess = here.thenAccept(bytes -> {
+            readBytes.addAndGet(bytes.length);
+            complete(result, name, bytes);
+        });
         CompletableFuture<?> unusedFailure = here.copy()
                 .orTimeout(HANGING_MILLIS, TimeUnit.MILLISECONDS)
                 .whenComplete((bytes, failure) -> {
@@ -49,6 +54,11 @@ final class ChunkReads {
                     }
                 });
         return result;
+    }
+
+    /** Returns the length of all chunks that were read on this node and not from the cache. */
+    long readBytes() {
+        return readBytes.get();
     }
 
     private void askOthers(ChunkName name, CompletableFuture<byte[]> here, CompletableFuture<byte[]> result) {

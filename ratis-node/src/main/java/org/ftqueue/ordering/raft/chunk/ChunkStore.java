@@ -3,7 +3,6 @@ package org.ftqueue.ordering.raft.chunk;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +35,7 @@ public final class ChunkStore implements Chunks, AutoCloseable {
     private final LocalReads local;
     private final Repairs repairs;
     private final ChunkReads reads;
+    private final RangeReads ranges;
     private final Sweeper sweeper;
     private final Scrubber scrubber;
     private final LocalSearch search;
@@ -74,6 +74,7 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         this.local = new LocalReads(disk, index, writer, missing);
         this.repairs = new Repairs(missing, local, writer, () -> room);
         this.reads = new ChunkReads(local, repairs);
+        this.ranges = new RangeReads(disk, index, reads);
         this.sweeper = new Sweeper(index, writer, local, missing, () -> room);
         this.scrubber = new Scrubber(index, local);
         UnindexedCopies unindexed = new UnindexedCopies(disk, index, files::isPartlyIndexed);
@@ -256,13 +257,7 @@ public final class ChunkStore implements Chunks, AutoCloseable {
 
     @Override
     public CompletableFuture<byte[]> read(ChunkName name, int offset, int length, int crc) {
-        return read(name).thenCompose(bytes -> {
-            boolean inside = offset >= 0 && length >= 0 && length <= bytes.length - offset;
-            return inside && ChunkName.crcOf(bytes, offset, length) == crc
-                    ? CompletableFuture.completedFuture(Arrays.copyOfRange(bytes, offset, offset + length))
-                    : CompletableFuture.failedFuture(new IOException(
-                            "chunk " + name + " has no " + length + " bytes with that CRC32C at byte " + offset));
-        });
+        return ranges.read(name, offset, length, crc);
     }
 
     // ---- repairing
@@ -406,7 +401,8 @@ public final class ChunkStore implements Chunks, AutoCloseable {
                 index.chunkBytes(),
                 missing.count(),
                 missing.first(MISSING_NAMED).stream().map(ChunkName::toString).toList(),
-                missing.repaired());
+                missing.repaired(),
+                reads.readBytes() + ranges.readBytes());
     }
 
     /** Writes what waits and closes the open file; on return the directory is changed no more. Blocks. */
