@@ -2,6 +2,7 @@ package org.ftqueue.ordering;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import org.ftqueue.api.ItemId;
@@ -80,8 +81,9 @@ public interface Backlog {
      * @param bytes   of these bodies
      * @param stalled one line for each of the first queues whose next chunk no node has
      * @param stalledQueues how many such queues there are
+     * @param stoppedSearches how many queues have reached their {@linkplain View#searchLimits limit}
      */
-    record Figures(long items, long bytes, List<String> stalled, int stalledQueues) {}
+    record Figures(long items, long bytes, List<String> stalled, int stalledQueues, int stoppedSearches) {}
 
     /**
      * Names the chunk whose items {@code skip-lost} would delete.
@@ -125,13 +127,17 @@ public interface Backlog {
         List<Load> load(Want want, long aheadBytes);
 
         /**
-         * Returns loads that nobody waits for: of the next chunks of stalled queues, of what keeps a mostly dead chunk on disk, and of
-         * small chunks that become one.
+         * Returns loads that nobody waits for: of the next chunks of stalled queues, of what keeps a mostly dead chunk on disk, of
+         * items that have failed on disk, and of small chunks that become one.
          *
-         * @param mostBytes of the last two kinds together
+         * @param mostBytes of all but the first kind together
          * @param mostParts up to so many references to chunks, small ones stay as they are
+         * @param busy      by queue id, whether work can be put off because consumers may make it needless
          */
-        List<Load> tidy(long mostBytes, int chunkBytes, long mostParts);
+        List<Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy);
+
+        /** Returns the commands that stop long searches among groups where they are, or that let them go on. */
+        List<byte[]> searchLimits(boolean heapIsShort);
 
         /** Returns what is on disk. */
         Figures figures();

@@ -222,12 +222,16 @@ final class Node implements OrderingEngine, Clock {
         /** The pager's reads take time. A listing blocks its thread, so its reads end at once. */
         @Override
         public CompletableFuture<byte[]> read(ChunkName name) {
+            return read(name, name.length());
+        }
+
+        private CompletableFuture<byte[]> read(ChunkName name, int countedBytes) {
             CompletableFuture<byte[]> result = new CompletableFuture<>();
             Runnable read = () -> disk.chunk(name)
                     .ifPresentOrElse(
                             result::complete,
                             () -> result.completeExceptionally(new IOException("there is no chunk " + name)));
-            cluster.countRead(name.length());
+            cluster.countRead(countedBytes);
             if (inPager) {
                 world.reached.add("chunk loaded");
                 after(read, world.dice.below(world.strikes(Conditions.Fault.SLOW_READS, 3) ? 1_500_000_000 : 500_000));
@@ -237,10 +241,9 @@ final class Node implements OrderingEngine, Clock {
             return result;
         }
 
-        /** Reads the whole chunk, as the real store does. */
         @Override
         public CompletableFuture<byte[]> read(ChunkName name, int offset, int length, int crc) {
-            return read(name).thenApply(bytes -> Arrays.copyOfRange(bytes, offset, offset + length));
+            return read(name, length).thenApply(bytes -> Arrays.copyOfRange(bytes, offset, offset + length));
         }
     }
 

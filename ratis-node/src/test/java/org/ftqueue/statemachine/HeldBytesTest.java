@@ -302,8 +302,7 @@ class HeldBytesTest {
                 .spills(1 << 30, 1 << 30, 1_000, id -> 0)
                 .forEach(spill -> rig.one(Envelope.backlog(spill)));
 
-        // The body of a single leased item is not worth a chunk.
-        assertThat(rig.host.backlog().memory().movableBytes()).isEqualTo(state.equals("waiting") ? 100 : 0);
+        assertThat(rig.host.backlog().memory().movableBytes()).isZero();
         Size.of(rig).assertCountedSince(empty);
         Size.of(Rig.restored(rig.snapshot())).assertCountedSince(empty);
     }
@@ -353,7 +352,7 @@ class HeldBytesTest {
 
     private record Size(long counted, long real) {
         static Size of(Rig rig) {
-            return new Size(rig.host.heldBytes(), ReachableBytes.of(rig.host));
+            return new Size(rig.host.heldBytes() - rig.queues.reservedBytes(), ReachableBytes.of(rig.host));
         }
 
         void assertCountedSince(Size before) {

@@ -36,6 +36,11 @@ record ItemMemory(long configuredBytes, HeapBudget heap) {
         return Math.min(mostBytes(), Math.max(LEAST_LIMIT_BYTES, free / 2));
     }
 
+    /** Returns whether the parts of the state that cannot go to disk leave little of the heap. */
+    boolean isShort(long unmovableBytes) {
+        return unmovableBytes > heap.firstLimitBytes() * 3 / 4;
+    }
+
     /** Returns the length of a full chunk. */
     int chunkBytes() {
         return (int) Math.min(Item.MAX_BYTES, mostBytes() / CHUNKS_IN_MEMORY);

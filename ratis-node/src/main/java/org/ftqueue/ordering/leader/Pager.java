@@ -44,6 +44,9 @@ final class Pager {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long TIDY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** A disk with so many times the memory for items to spare need not be tidied at once. */
+    private static final int ROOMY_DISK_IN_LIMITS = 64;
+
     private static final long MOST_LOADING_BYTES = ItemMemory.ROUND_BYTES / 2;
 
     /** What is known of a queue that was read lately. */
@@ -257,6 +260,9 @@ final class Pager {
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
         exhaustedWaiting = memory.manyWait() && commands.isEmpty();
+        if (memory.manyWait()) {
+            limitSearches(movable);
+        }
         if (!commands.isEmpty()) {
             spilling = true;
             order(commands, applied -> {
@@ -268,6 +274,11 @@ final class Pager {
                 }
             });
         }
+    }
+
+    /** A search adds index entries without a request, so admission cannot bound it. */
+    private void limitSearches(long movable) {
+        order(state.backlog().view().searchLimits(budget.isShort(state.heldBytes() - movable)), applied -> {});
     }
 
     private static boolean isNeeded(Use use, long nowNanos) {
@@ -335,6 +346,10 @@ final class Pager {
                 parked.release(submission);
                 look();
             });
+            if (urgent && !loaded.commands().isEmpty()) {
+                // Directly behind the load, or later requests would take its items.
+                parked.release(submission);
+            }
         });
     }
 
@@ -342,7 +357,15 @@ final class Pager {
         if (chores.isEmpty() && tidying == 0 && nowNanos - tidyAtNanos >= 0) {
             tidyAtNanos = nowNanos + TIDY_NANOS;
             long mostBytes = movable <= limit ? Math.min(MOST_LOADING_BYTES, limit / 4) : 0;
-            chores.addAll(state.backlog().view().tidy(mostBytes, budget.chunkBytes(), budget.mostReferences()));
+            boolean roomy = spareDiskBytes.get().orElse(0) > ROOMY_DISK_IN_LIMITS * limit;
+            chores.addAll(state.backlog()
+                    .view()
+                    .tidy(
+                            mostBytes,
+                            budget.chunkBytes(),
+                            budget.mostReferences(),
+                            id -> roomy && uses.containsKey(id)));
+            limitSearches(movable);
         }
         while (!chores.isEmpty() && !isCrowded(movable, limit) && loadingBytes(nowNanos) < MOST_LOADING_BYTES / 2) {
             Backlog.Load load = chores.remove();

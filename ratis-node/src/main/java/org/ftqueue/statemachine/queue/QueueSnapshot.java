@@ -24,6 +24,7 @@ import org.ftqueue.statemachine.queue.command.LostChunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.IndexFormat;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.PushKeys;
 import org.ftqueue.statemachine.queue.items.RecordFormat;
@@ -58,13 +59,15 @@ record QueueSnapshot(
     private static final int PACE = 2;
     private static final int GROUPS = 4;
     private static final int SQS = 8;
+    private static final int INDEX = 16;
+    private static final int SEARCH_LIMIT = 32;
 
     @Override
     public ChunkList chunks() {
         TreeSet<ChunkName> names = new TreeSet<>();
         for (QueueView queue : queues) {
             queue.parts().forEach(part -> names.add(part.chunk()));
-            queue.tracked().forEachCold((number, body) -> names.add(body.chunk()));
+            queue.tracked().onDisk().chunks().forEach(use -> names.add(use.chunk()));
         }
         return new ChunkList(header.lastChunkNumber(), List.copyOf(names));
     }
@@ -114,12 +117,15 @@ record QueueSnapshot(
                 out.writeLong(queue.settings().maxItems());
                 out.writeLong(queue.settings().maxBytes());
                 queue.ids().writeTo(out);
-                writeOptional(out, queue);
+                writeOptional(
+                        out,
+                        queue,
+                        format.hasIndex() && queue.tracked().onDisk().size() > 0);
             }
         }
     }
 
-    private static void writeOptional(DataOutputStream out, QueueView queue) throws IOException {
+    private static void writeOptional(DataOutputStream out, QueueView queue, boolean index) throws IOException {
         ChunkName missing = queue.missingChunk();
         QueueSettings settings = queue.settings();
         boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
@@ -127,7 +133,9 @@ record QueueSnapshot(
         out.writeByte((missing == null ? 0 : MISSING_CHUNK)
                 | (pace ? PACE : 0)
                 | (groups ? GROUPS : 0)
-                | (queue.sqs().isUsed() ? SQS : 0));
+                | (queue.sqs().isUsed() ? SQS : 0)
+                | (index ? INDEX : 0)
+                | (queue.mostHeldBack() == 0 ? 0 : SEARCH_LIMIT));
         if (missing != null) {
             missing.writeTo(out);
         }
@@ -148,11 +156,17 @@ record QueueSnapshot(
         if (queue.sqs().isUsed()) {
             queue.sqs().writeTo(out);
         }
+        if (index) {
+            IndexFormat.write(out, queue.tracked().onDisk());
+        }
+        if (queue.mostHeldBack() != 0) {
+            out.writeLong(queue.mostHeldBack());
+        }
     }
 
     private static void readOptional(DataInputStream in, Queue queue) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (MISSING_CHUNK | PACE | GROUPS | SQS)) {
+        if (parts > (MISSING_CHUNK | PACE | GROUPS | SQS | INDEX | SEARCH_LIMIT)) {
             throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts);
         }
         queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
@@ -175,6 +189,10 @@ record QueueSnapshot(
         if ((parts & SQS) != 0) {
             queue.setSqs(SqsQueue.read(in));
         }
+        if ((parts & INDEX) != 0) {
+            IndexFormat.read(in, queue::restoreIndexed);
+        }
+        queue.setMostHeldBack((parts & SEARCH_LIMIT) == 0 ? 0 : in.readLong());
     }
 
     static QueueTable.Header read(

@@ -117,7 +117,7 @@ public final class QueueStateMachine implements StateMachine {
     /** @param traffic what is shown of queues beside their state */
     public QueueStateMachine(QueueChanges changes, Traffic traffic, Chunks chunks) {
         this.spills = new Spills(queues, store, chunks);
-        this.backlog = new QueueBacklog(queues, store, chunks);
+        this.backlog = new QueueBacklog(queues, store, chunks, () -> nowNanos);
         this.staleTops = new StaleTops(store, chunks);
         this.traffic = traffic;
         this.bookkeeping = new Bookkeeping(queues, changes);
@@ -179,7 +179,7 @@ public final class QueueStateMachine implements StateMachine {
         queues.idEra().entryBegins(logEra, crc);
         if (queues.isAt(Level.THIRD)) {
             queues.idEra().renewIfRestored();
-            queues.timeOfDay().follow(dayMillis);
+            queues.timeOfDay().follow(dayMillis, queues.level());
         }
     }
 
@@ -441,6 +441,13 @@ public final class QueueStateMachine implements StateMachine {
     /** Returns a length in bytes that no item exceeds. */
     public int longestItemBytes() {
         return queues.totals().longestBytes();
+    }
+
+    /** Returns the part of {@link #heldBytes} that is only reserved for what time can add. Passes over all queues. */
+    public long reservedBytes() {
+        return queues.freeze().values().stream()
+                .mapToLong(queue -> queue.tracked().reservedBytes(queue.indexes()))
+                .sum();
     }
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */

@@ -15,6 +15,7 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -26,6 +27,7 @@ import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups at sizes that {@link QueueModelTest} does not reach. */
@@ -33,7 +35,7 @@ class GroupsTest {
     private static final int BATCH = 10_000;
     private static final long SMALL_HEAP = 24 << 20;
 
-    private final PagedQueue queue = new PagedQueue();
+    private PagedQueue queue = new PagedQueue();
 
     @Test
     void aRetryHoldsItsGroupBackAndADeadLetterFreesIt() {
@@ -74,8 +76,9 @@ class GroupsTest {
 
     /** The workers acknowledge and take in one transaction, which is undone whenever the group that it frees is on disk. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 7, 300})
-    void interleavedGroupsThatAreAllBlockedGoToDiskAndComeBackInOrder(int groups) {
+    @CsvSource({"1,4", "7,3", "7,4", "300,4"})
+    void interleavedGroupsThatAreAllBlockedGoToDiskAndComeBackInOrder(int groups, int level) {
+        queue = new PagedQueue(level == 3 ? Level.THIRD : Level.FOURTH);
         int each = 40_000 / groups / 2 * 2;
         for (int at = 0; at < each; at += 2) {
             for (int group = 0; group < groups; group++) {
@@ -90,7 +93,7 @@ class GroupsTest {
             queue.runUntilQuiet();
         }
         assertThat(number(held.remove(groups))).isEqualTo(-1);
-        queue.machine.backlog().view().tidy(4 << 20, 256 << 10, 0).forEach(queue::load);
+        queue.machine.backlog().view().tidy(4 << 20, 256 << 10, 0, id -> false).forEach(queue::load);
         queue.restart();
 
         for (int at = 1; at < Math.min(each, 1_000); at++) {
@@ -170,6 +173,7 @@ class GroupsTest {
 
     @Test
     void anItemAmongOverlappingChunksIsDeletedByReadingOnlyItsOwn() {
+        queue = new PagedQueue(Level.THIRD);
         for (int i = 0; i < 2_000; i++) {
             queue.push("g" + i % 100, i, 1);
         }
@@ -197,6 +201,7 @@ class GroupsTest {
 
     @Test
     void deletingItemsOfManyGroupsCutsOnlyTheirOwnParts() {
+        queue = new PagedQueue(Level.THIRD);
         for (int i = 0; i < 5_000; i++) {
             queue.push("g" + i % 50, i, 1);
         }
@@ -228,7 +233,7 @@ class GroupsTest {
         int listed = 0;
         Optional<ItemPage.Cursor> from = Optional.empty();
         do {
-            ItemPage page = queue.list(from);
+            ItemPage page = queue.list(from, 100);
             assertThat(page.items()).isNotEmpty();
             listed += page.items().size();
             from = page.next();

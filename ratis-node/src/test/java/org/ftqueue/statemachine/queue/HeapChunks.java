@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
@@ -18,6 +19,8 @@ public final class HeapChunks implements Chunks {
     public final Map<ChunkName, byte[]> stored = new ConcurrentHashMap<>();
     public final Set<ChunkName> damaged = ConcurrentHashMap.newKeySet();
     public final Set<ChunkName> hanging = ConcurrentHashMap.newKeySet();
+
+    public final AtomicLong readBytes = new AtomicLong();
 
     /** Reads of hanging chunks end when this does. */
     public final CompletableFuture<Void> hang = new CompletableFuture<>();
@@ -30,6 +33,11 @@ public final class HeapChunks implements Chunks {
 
     @Override
     public CompletableFuture<byte[]> read(ChunkName name) {
+        return read(name, name.length());
+    }
+
+    private CompletableFuture<byte[]> read(ChunkName name, int countedBytes) {
+        readBytes.addAndGet(countedBytes);
         byte[] bytes = stored.get(name);
         if (bytes == null || damaged.contains(name)) {
             return CompletableFuture.failedFuture(new IOException("no chunk " + name));
@@ -39,7 +47,7 @@ public final class HeapChunks implements Chunks {
 
     @Override
     public CompletableFuture<byte[]> read(ChunkName name, int offset, int length, int crc) {
-        return read(name).thenApply(bytes -> {
+        return read(name, length).thenApply(bytes -> {
             assertThat(ChunkName.crcOf(bytes, offset, length)).isEqualTo(crc);
             return Arrays.copyOfRange(bytes, offset, offset + length);
         });

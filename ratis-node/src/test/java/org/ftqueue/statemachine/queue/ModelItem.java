@@ -38,9 +38,13 @@ final class ModelItem {
     long dueDayMillis = NEVER;
 
     /** The time to live that begins when it is ready. */
-    long ttlMillis;
+    long ttlNanos;
 
     long expiresNanos = NEVER;
+
+    /** When it would have expired without its last delivery. */
+    long undeliveredExpiresNanos = NEVER;
+
     Optional<Failure> failure = Optional.empty();
 
     /** The queue whose dead letter it is. */
@@ -76,8 +80,9 @@ final class ModelItem {
         copy.holder = holder;
         copy.dueNanos = dueNanos;
         copy.dueDayMillis = dueDayMillis;
-        copy.ttlMillis = ttlMillis;
+        copy.ttlNanos = ttlNanos;
         copy.expiresNanos = expiresNanos;
+        copy.undeliveredExpiresNanos = undeliveredExpiresNanos;
         copy.origin = origin;
         return copy;
     }

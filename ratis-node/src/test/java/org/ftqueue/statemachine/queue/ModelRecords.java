@@ -59,7 +59,9 @@ final class ModelRecords {
                         : item.countedDeliveries,
                 pushedAt(item),
                 dueAt,
-                item.ttlMillis > 0 ? dueAt.map(time -> time.plusMillis(item.ttlMillis)) : timeOfDay(item.expiresNanos),
+                item.ttlNanos > 0 && item.dueNanos == ModelItem.NEVER
+                        ? dueAt.map(time -> time.plusNanos(item.ttlNanos))
+                        : timeOfDay(item.ttlNanos > 0 ? item.dueNanos + item.ttlNanos : item.expiresNanos),
                 item.holder.filter(holder -> item.state == ItemState.LEASED),
                 item.failure,
                 item.group,

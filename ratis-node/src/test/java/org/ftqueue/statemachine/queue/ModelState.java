@@ -93,7 +93,7 @@ final class ModelState {
 
     void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
         nowNanos = stampNanos;
-        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > 60 * MINUTE_MILLIS)) {
+        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > MINUTE_MILLIS)) {
             dayMillis = leaderMillis;
         }
         if (queues.values().stream().noneMatch(this::hasAnyDue)) {
@@ -133,7 +133,7 @@ final class ModelState {
             item.excuses++;
             item.countedDeliveries--;
             fail(queue, item, "", Failure.LEASE_EXPIRED);
-            release(item, 0);
+            giveBack(queue, item, 0);
         } else if (queue.isExhausted(item) && leased) {
             giveUp(queue, item, "", Failure.LEASE_EXPIRED, 0);
         } else if (leased) {
@@ -153,9 +153,9 @@ final class ModelState {
     }
 
     void makeReady(ModelItem item) {
-        if (item.ttlMillis > 0) {
-            item.expiresNanos = Math.min(item.dueNanos, nowNanos) + TimeUnit.MILLISECONDS.toNanos(item.ttlMillis);
-            item.ttlMillis = 0;
+        if (item.ttlNanos > 0) {
+            item.expiresNanos = Math.min(item.dueNanos, nowNanos) + item.ttlNanos;
+            item.ttlNanos = 0;
         }
         item.state = ItemState.READY;
         item.dueNanos = NEVER;
@@ -171,6 +171,19 @@ final class ModelState {
             makeReady(item);
         }
         return new GivenBack(Optional.empty(), delayMillis);
+    }
+
+    /** As {@link #release}. An item none of whose deliveries counts expires when it would have without them. */
+    GivenBack giveBack(ModelQueue queue, ModelItem item, long delayMillis) {
+        if (item.countedDeliveries == 0 && item.undeliveredExpiresNanos != NEVER) {
+            item.ttlNanos = Math.max(0, item.undeliveredExpiresNanos - after(delayMillis));
+            item.expiresNanos = item.ttlNanos == 0 ? after(delayMillis) : NEVER;
+        }
+        GivenBack back = release(item, delayMillis);
+        if (item.expiresNanos <= nowNanos) {
+            expire(queue, item);
+        }
+        return back;
     }
 
     // ---- failures

@@ -40,20 +40,30 @@ final class PagedQueue implements QueueChanges {
     private static final long ITEM_MEMORY = 4 << 20;
 
     final HeapChunks chunks = new HeapChunks();
-    QueueStateMachine machine = newMachine();
+    private Level level;
+    QueueStateMachine machine;
     long nowNanos;
     int wakeUps;
     long peakBytes;
     long loadedBytes;
 
+    /** How often a request had to wait for a load. */
+    int waits;
+
     PagedQueue() {
+        this(Level.NEWEST);
+    }
+
+    PagedQueue(Level level) {
+        this.level = level;
+        machine = newMachine();
         apply(Rig.create("jobs"));
         apply(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER));
     }
 
     private QueueStateMachine newMachine() {
         QueueStateMachine fresh = new QueueStateMachine(this, Traffic.UNSEEN, chunks);
-        fresh.setLevel(Level.NEWEST);
+        fresh.setLevel(level);
         return fresh;
     }
 
@@ -64,6 +74,31 @@ final class PagedQueue implements QueueChanges {
 
     @Override
     public void queueDestroyed(int queueId) {}
+
+    void raiseLevel() {
+        level = Level.NEWEST;
+        machine.setLevel(level);
+    }
+
+    void countAnew() {
+        waits = 0;
+        chunks.readBytes.set(0);
+    }
+
+    /** Does what an idle leader without memory for items would, until nothing is left to do. */
+    void tidyAndSpillAll() {
+        for (int round = 0; round < MOST_ROUNDS; round++) {
+            List<Backlog.Load> loads =
+                    machine.backlog().view().tidy(ITEM_MEMORY / 4, 4 << 10, Long.MAX_VALUE, id -> false);
+            loads.forEach(this::load);
+            int before = chunks.stored.size();
+            spill(1 << 30, 0);
+            if (loads.isEmpty() && chunks.stored.size() == before) {
+                return;
+            }
+        }
+        throw new AssertionError("tidying does not end");
+    }
 
     void restart() {
         try {
@@ -85,6 +120,7 @@ final class PagedQueue implements QueueChanges {
             if (!outcome.equals(Backlog.NOT_LOADED)) {
                 return outcome;
             }
+            waits++;
         }
         throw new AssertionError("no load helps " + command);
     }
@@ -126,7 +162,7 @@ final class PagedQueue implements QueueChanges {
         order(load.read().get().join().commands());
     }
 
-    private void order(List<byte[]> commands) {
+    void order(List<byte[]> commands) {
         commands.forEach(command ->
                 assertThat(machine.applyToBacklog(Position.NONE, command)).isInstanceOf(Outcome.Applied.class));
     }
@@ -152,8 +188,8 @@ final class PagedQueue implements QueueChanges {
         return QueueReplies.decodeLeasedItems(((Outcome.Applied) outcome).reply());
     }
 
-    ItemPage list(Optional<ItemPage.Cursor> from) {
-        Query query = new Query.Items(JOBS, ItemFilter.ALL, from, 100, 10);
+    ItemPage list(Optional<ItemPage.Cursor> from, int count) {
+        Query query = new Query.Items(JOBS, ItemFilter.ALL, from, count, 10);
         Outcome outcome = ((Reading.Later) machine.read(Position.NONE, QueueOps.encode(query)))
                 .evaluation()
                 .get();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.Item;
@@ -233,7 +234,7 @@ public final class QueueModel {
         options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
         for (ModelItem item : added) {
             queue.add(item);
-            item.ttlMillis = options.ttlMillis();
+            item.ttlNanos = TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
             item.group = options.group();
             if (dueDay > state.dayMillis) {
                 item.state = ItemState.DELAYED;
@@ -338,6 +339,7 @@ public final class QueueModel {
         item.holder = Optional.of(new Holder("", worker, ModelState.time(state.dayMillis)));
         item.state = ItemState.LEASED;
         item.dueNanos = state.after(leaseMillis);
+        item.undeliveredExpiresNanos = item.expiresNanos;
         item.expiresNanos = NEVER;
         QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
         return new TakenItem(new Lease(queue.id, item.number, item.delivery), record);
@@ -384,7 +386,7 @@ public final class QueueModel {
         if (back.how() == GiveBack.How.RELEASE || !back.reason().isEmpty()) {
             state.fail(queue, item, back.reason(), Failure.RELEASED);
         }
-        return state.release(item, back.delayMillis());
+        return state.giveBack(queue, item, back.delayMillis());
     }
 
     /** An item, the queue that holds it, and its state as seen from the queue that was named. */

@@ -272,7 +272,7 @@ class SqsCommandsTest {
         List<Change> slow = receive("", 3);
         slow.forEach(held -> settle(held, 0));
         receive("", 2);
-        assertThat(queue.list(Optional.empty()).items())
+        assertThat(queue.list(Optional.empty(), 100).items())
                 .extracting(item -> item.failure().orElseThrow().reason())
                 .containsOnly("lease expired");
         assertThat(slow)
@@ -317,7 +317,11 @@ class SqsCommandsTest {
         assertThat(queue.machine.itemCount()).isEqualTo(2);
 
         queue.chunks.damaged.clear();
-        queue.machine.backlog().view().tidy(0, 256 << 10, Long.MAX_VALUE).forEach(queue::load);
+        queue.machine
+                .backlog()
+                .view()
+                .tidy(0, 256 << 10, Long.MAX_VALUE, id -> false)
+                .forEach(queue::load);
         assertThat(call(SqsOps.DELETE, delete)).containsExactly(Status.DONE);
         assertThat(queue.machine.itemCount()).isEqualTo(1);
     }
@@ -360,7 +364,8 @@ class SqsCommandsTest {
             queue.spill(Long.MAX_VALUE, 0);
             queue.restart();
             pass(1);
-            assertThat(queue.list(Optional.empty()).items().get(0).attributes()).isEqualTo(small);
+            assertThat(queue.list(Optional.empty(), 100).items().get(0).attributes())
+                    .isEqualTo(small);
             Received received = call(SqsOps.RECEIVE, new SqsReceive(JOBS, "", 1, 0, "w"));
             assertThat(received.deliveries().get(0).large().get(0).value()).isEqualTo(value);
             LeasedItem taken = queue.take(1).get(0);

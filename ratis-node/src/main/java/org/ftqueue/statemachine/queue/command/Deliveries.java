@@ -17,6 +17,7 @@ import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.NextItem;
@@ -74,7 +75,7 @@ public final class Deliveries {
     /** Makes items ready in the order of their times, or moves them away if they were given out too often. */
     public void timePasses(long stampNanos, ToLongFunction<String> excusedBeforeNanos) {
         bookkeeping.runDue(Timer.UNREADY, stampNanos, queue -> {
-            StoredItem item = queue.tracked().nextReady();
+            StoredItem item = queue.tracked().next(Due.READY);
             if (isExcused(item, excusedBeforeNanos)) {
                 // The lease ends for good, or a late settlement could uncount this delivery once more.
                 StoredItem excused = failures.failed(queue, item.excused(), "", Failure.LEASE_EXPIRED);
@@ -84,7 +85,7 @@ public final class Deliveries {
             expire(queue, stampNanos, item, Failure.LEASE_EXPIRED);
         });
         bookkeeping.runDue(Timer.TIME_OF_DAY, queues.timeOfDay().nanos(), queue -> {
-            StoredItem item = queue.tracked().nextByTimeOfDay();
+            StoredItem item = queue.tracked().next(Due.TIME_OF_DAY);
             queue.makeReady(item, item.releasedUntil(stampNanos));
         });
     }
@@ -243,6 +244,9 @@ public final class Deliveries {
         StoredItem released = after.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
         if (millis == 0 || (dead && !stranded)) {
             queue.makeReady(item, released);
+            if (released.expiresAtNanos() <= stampNanos) {
+                new Expiries(bookkeeping, deadLetters, failures).expire(queue, released, stampNanos);
+            }
         } else {
             queue.holdUntilDue(item, released);
         }

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -15,11 +16,12 @@ public record Expiries(Bookkeeping bookkeeping, DeadLetters deadLetters, Failure
     static final long OVER = 0;
 
     public void timePasses(long stampNanos) {
-        bookkeeping.runDue(Timer.EXPIRY, stampNanos, queue -> expire(queue, stampNanos));
+        bookkeeping.runDue(
+                Timer.EXPIRY, stampNanos, queue -> expire(queue, queue.tracked().next(Due.EXPIRY), stampNanos));
     }
 
-    private void expire(Queue queue, long stampNanos) {
-        StoredItem item = queue.tracked().nextExpiring();
+    /** Ends a ready item whose time to live is over. */
+    void expire(Queue queue, StoredItem item, long stampNanos) {
         if (queue.settings().dropExpired()) {
             queue.remove(item, Departure.EXPIRED);
             return;

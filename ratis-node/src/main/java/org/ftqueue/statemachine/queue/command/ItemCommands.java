@@ -2,7 +2,9 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -160,8 +162,9 @@ public final class ItemCommands {
         Result result = queues.allOrNothing(Result::isRejected, () -> {
             List<Optional<ItemState>> states = new ArrayList<>();
             List<ItemId> ids = retry.ids();
+            Map<ItemId, Integer> places = new TreeMap<>();
             for (int i = 0; i < ids.size(); i++) {
-                int earlier = ids.indexOf(ids.get(i));
+                int earlier = places.merge(ids.get(i), i, Math::min);
                 Found found = earlier < i ? null : find(retry.queue(), ids.get(i));
                 if (found == null) {
                     states.add(earlier < i ? states.get(earlier) : Optional.empty());

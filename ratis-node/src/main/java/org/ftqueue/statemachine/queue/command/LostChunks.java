@@ -8,13 +8,12 @@ import org.ftqueue.api.Right;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.ItemIndex;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
-import org.ftqueue.statemachine.queue.store.ColdBody;
-import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +30,10 @@ public final class LostChunks {
         return List.of(new Handler<>(QueueOps.SKIP_LOST, this::lacking, (call, skip) -> skip(skip.queue())));
     }
 
-    /** Returns whether the body of an item of the queue is in the chunk. Passes over its parts and its tracked items. */
+    /** Returns whether the body of an item of the queue is in the chunk. Passes over its parts. */
     public static boolean needs(QueueView queue, ChunkName chunk) {
-        return !partsIn(queue, chunk).isEmpty() || !trackedIn(queue, chunk).isEmpty();
+        return !partsIn(queue, chunk).isEmpty()
+                || !queue.tracked().onDisk().useOf(chunk).isEmpty();
     }
 
     /**
@@ -54,7 +54,7 @@ public final class LostChunks {
             ChunkName missing = source.missingChunk();
             if (missing != null
                     && source.deadLetters().map(QueueRef::of).equals(byLabel)
-                    && !trackedIn(source, missing).isEmpty()) {
+                    && !source.tracked().onDisk().useOf(missing).isEmpty()) {
                 return Optional.of(new Backlog.Skip(missing, false));
             }
         }
@@ -63,17 +63,6 @@ public final class LostChunks {
 
     private static List<ColdPart> partsIn(QueueView queue, ChunkName chunk) {
         return queue.parts().filter(part -> part.chunk().equals(chunk)).toList();
-    }
-
-    private static List<StoredItem> trackedIn(QueueView queue, ChunkName chunk) {
-        if (queue.tracked().coldCount() == 0) {
-            return List.of();
-        }
-        return queue.tracked()
-                .all()
-                .filter(item ->
-                        item.body() instanceof ColdBody cold && cold.chunk().equals(chunk))
-                .toList();
     }
 
     /** Returns the chunk at which the queue is stalled; null if it is not, or does not exist. */
@@ -117,7 +106,8 @@ public final class LostChunks {
         for (ColdPart part : partsIn(queue, chunk)) {
             queue.remove(part, Departure.LOST);
         }
-        trackedIn(queue, chunk).forEach(item -> queue.remove(item, Departure.LOST));
+        ItemIndex index = queue.tracked().onDisk();
+        index.in(index.useOf(chunk)).forEachRemaining(item -> queue.remove(item, Departure.LOST));
         if (chunk.equals(queue.missingChunk())) {
             queue.setMissingChunk(null);
         }

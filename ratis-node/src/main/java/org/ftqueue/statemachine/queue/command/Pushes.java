@@ -167,7 +167,9 @@ public final class Pushes {
             }
         }
         int count = push.items().size();
-        if (isDelayed(options) && queue.tracked().delayedCount() > QueueCommand.MAX_UNREADY - count) {
+        if (!queue.indexes()
+                && isDelayed(options)
+                && queue.tracked().delayedCount() > QueueCommand.MAX_UNREADY - count) {
             return Takes.tooMany(queue, queue.tracked().delayedCount() + " delayed");
         }
         return expiringRefusal(queue, options.ttlMillis() > 0 ? count : 0);
@@ -175,7 +177,7 @@ public final class Pushes {
 
     /** Returns null if the queue may have so many more items with a time to live. */
     private static @Nullable Result expiringRefusal(QueueView queue, long added) {
-        return added > 0 && queue.tracked().withTtlCount() > QueueCommand.MAX_UNREADY - added
+        return added > 0 && !queue.indexes() && queue.tracked().withTtlCount() > QueueCommand.MAX_UNREADY - added
                 ? Takes.tooMany(queue, queue.tracked().withTtlCount() + " expiring")
                 : null;
     }

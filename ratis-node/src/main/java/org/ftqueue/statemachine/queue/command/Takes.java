@@ -130,6 +130,9 @@ public final class Takes {
             // Each item is counted with a holder of its own, as it has after a snapshot.
             StoredItem leased = answer.marked(first.leasedUntil(
                     untilNanos, storedMillis, taken == 0 || holder.length == 0 ? holder : holder.clone()));
+            if (first.extras().expires() && queues.isAt(Level.FOURTH)) {
+                leased = leased.with(leased.extras().suspendedUntil(first.expiresAtNanos()));
+            }
             if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
                 break;
             }

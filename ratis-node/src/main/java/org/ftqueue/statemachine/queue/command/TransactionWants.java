@@ -12,6 +12,7 @@ import org.ftqueue.api.QueueCommand.Settlement;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
@@ -66,7 +67,7 @@ final class TransactionWants {
             queues.wants().needFirst(queue, demand.count() + 2 * queue.mostSetAside());
             return;
         }
-        Iterator<StoredItem> items = queue.tracked().coldReadyFrom(0);
+        Iterator<StoredItem> items = queue.tracked().onDisk().from(Standing.DELIVERABLE, 0);
         long bytes = 0;
         while (items.hasNext() && awaited.size() < demand.count() && bytes < QueueCommand.MAX_BATCH_BYTES) {
             ColdBody body = (ColdBody) items.next().body();

@@ -3,8 +3,11 @@ package org.ftqueue.statemachine.queue.items;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.ftqueue.api.Label;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -18,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param runs how many runs of neighbours with one group it has
  * @param only the group of all its items; null if they differ, or have none
- * @param gaps for a part with only one group: for each gap in its numbers, the items before it and its length. The parts of groups
- *             overlap, so a range alone would not tell where an item is
+ * @param gaps for each gap in its numbers, the items before it and its length. Only a part with one group has them, since such
+ *             parts overlap, and from level 4 on one from which items were picked
  */
 @SuppressWarnings("ArrayRecordComponent") // Parts are told apart by their numbers.
 public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
@@ -29,7 +32,7 @@ public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
     private static final int OBJECT_BYTES = 24;
 
     /** Returns those of these items, of which there must be one at least. */
-    static ColdGroups of(List<ItemPack.Entry> items) {
+    static ColdGroups of(List<ItemPack.Entry> items, boolean withGaps) {
         Label first = items.get(0).item().extras().group();
         Label previous = null;
         boolean same = true;
@@ -40,10 +43,13 @@ public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
             same &= Objects.equals(group, first);
             previous = group;
         }
-        if (runs == 0) {
-            return NONE;
-        }
-        return same ? new ColdGroups(runs, first, gapsOf(items)) : new ColdGroups(runs, null, NONE.gaps);
+        Label only = same ? first : null;
+        ColdGroups groups = new ColdGroups(runs, only, withGaps || only != null ? gapsOf(items) : NONE.gaps);
+        return groups.isEmpty() ? NONE : groups;
+    }
+
+    boolean isEmpty() {
+        return runs == 0 && gaps.length == 0;
     }
 
     private static byte[] gapsOf(List<ItemPack.Entry> items) {
@@ -74,24 +80,31 @@ public record ColdGroups(int runs, @Nullable Label only, byte[] gaps) {
     }
 
     /** Returns whether one of these numbers, of which none is below {@code first}, is in no gap. Passes over the gaps once. */
-    public boolean hasAny(long first, Iterable<Long> ascending) {
+    public boolean hasAny(long first, Collection<Long> ascending) {
+        return !present(first, ascending, Long::longValue).isEmpty();
+    }
+
+    /** Returns the elements whose numbers are in no gap; otherwise as {@link #hasAny}. */
+    <T> List<T> present(long first, Collection<T> ascending, ToLongFunction<T> numberOf) {
+        List<T> present = new ArrayList<>();
         WireReader in = new WireReader(gaps);
         long gapFirst = first;
         long gapEnd = first;
-        for (long number : ascending) {
+        for (T element : ascending) {
+            long number = numberOf.applyAsLong(element);
             while (gapEnd <= number && in.remaining() > 0) {
                 gapFirst = gapEnd + in.varint("items");
                 gapEnd = gapFirst + in.varint("gap");
             }
             if (number < gapFirst || number >= gapEnd) {
-                return true;
+                present.add(element);
             }
         }
-        return false;
+        return present;
     }
 
     long heldBytes() {
-        return runs == 0 ? 0 : OBJECT_BYTES + Group.heldBytes(only) + HeapSize.bytes(gaps.length);
+        return isEmpty() ? 0 : OBJECT_BYTES + Group.heldBytes(only) + HeapSize.bytes(gaps.length);
     }
 
     void writeTo(DataOutputStream out) throws IOException {

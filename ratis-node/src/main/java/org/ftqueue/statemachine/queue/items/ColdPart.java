@@ -10,7 +10,8 @@ import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /**
- * Stands for neighbouring {@link FreshItems} that are on disk: all items of an {@link ItemPack} from one number through another.
+ * Stands for neighbouring {@link FreshItems} that are on disk: all items of an {@link ItemPack} from one number through another,
+ * but for its {@linkplain ColdGroups#gaps gaps}.
  *
  * @param bytes        sum of the lengths of the items
  * @param packedBytes  what they take in the chunk
@@ -40,6 +41,11 @@ public record ColdPart(
 
     /** Returns the part with these items of the chunk, of which there must be one at least. */
     public static ColdPart of(ChunkName chunk, List<ItemPack.Entry> items) {
+        return of(chunk, items, false);
+    }
+
+    /** The same; {@code withGaps} must be true if the chunk may have other items among them. */
+    public static ColdPart of(ChunkName chunk, List<ItemPack.Entry> items, boolean withGaps) {
         int bytes = 0;
         int packedBytes = 0;
         int longestBytes = 0;
@@ -58,7 +64,7 @@ public record ColdPart(
                 longestBytes,
                 items.get(0).time().stampNanos(),
                 MovedIds.of(items),
-                ColdGroups.of(items));
+                ColdGroups.of(items, withGaps));
     }
 
     /** Returns whether this number is in its range; the item may be elsewhere or gone all the same. */
@@ -87,16 +93,23 @@ public record ColdPart(
      * @throws IOException if they are not there
      */
     public List<ItemPack.Entry> itemsIn(byte[] pack, ItemStore store) throws IOException {
-        List<ItemPack.Entry> items = ItemPack.read(pack, store).stream()
-                .filter(entry -> covers(entry.item().number()))
-                .toList();
+        return itemsAmong(ItemPack.read(pack, store));
+    }
+
+    /** As {@link #itemsIn}, from all items of its chunk. */
+    public List<ItemPack.Entry> itemsAmong(List<ItemPack.Entry> all) throws IOException {
+        List<ItemPack.Entry> items = groups.present(
+                first,
+                all.stream().filter(entry -> covers(entry.item().number())).toList(),
+                entry -> entry.item().number());
         if (items.size() != size) {
             throw new IOException("chunk " + chunk + " has " + items.size() + " items where " + size + " should be");
         }
         return items;
     }
 
-    long heldBytes() {
+    /** Returns the bytes of heap that this reference takes. */
+    public long heldBytes() {
         return HEAP_BYTES + moved.heldBytes() + groups.heldBytes();
     }
 
@@ -104,13 +117,13 @@ public record ColdPart(
         chunk.writeTo(out);
         out.writeLong(first);
         out.writeLong(last);
-        out.writeInt(groups.runs() == 0 ? size : size | HAS_GROUPS);
+        out.writeInt(groups.isEmpty() ? size : size | HAS_GROUPS);
         out.writeInt(bytes);
         out.writeInt(packedBytes);
         out.writeInt(longestBytes);
         out.writeLong(sinceNanos);
         moved.writeTo(out);
-        if (groups.runs() > 0) {
+        if (!groups.isEmpty()) {
             groups.writeTo(out);
         }
     }

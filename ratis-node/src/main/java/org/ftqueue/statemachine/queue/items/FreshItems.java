@@ -158,6 +158,12 @@ public final class FreshItems implements FreshItemsView {
         return run == null ? null : run.extras().group();
     }
 
+    @Override
+    public long firstRunItems() {
+        Runs.Run run = runs.of(first());
+        return run == null ? 0 : run.last() - first() + 1;
+    }
+
     private int firstAttributeBytes() {
         Runs.Run run = runs.of(first());
         return run == null ? 0 : run.extras().attributeBytes();

@@ -39,6 +39,9 @@ public interface FreshItemsView {
     /** Since when the first item has been here; the largest number if there is none, or nobody knows. */
     long firstSinceNanos();
 
+    /** Returns how many items in a row have the extras of the first; 0 if it has none. */
+    long firstRunItems();
+
     /** Returns the items from this number on. Any thread may call it on a copy that is no longer changed. */
     Iterator<StoredItem> from(long number);
 

@@ -7,19 +7,19 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * Those items of one group that are not in the queue's {@link FreshList}. A delivery begins with the first item of a group, and
- * only while none is leased. Immutable.
+ * Those items of one group that are not in the queue's {@link FreshList}. A delivery begins with the first item of a group, and only
+ * while none is leased. Immutable.
  *
  * @param tracked the numbers of those that are {@link TrackedItems}
  * @param parts   the first numbers of its parts on disk
  * @param leased  how many are leased; more than one only after an SQS receive
  */
-public record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, int leased) {
+public record Group(Label name, PackedRows tracked, TreePSet<Long> parts, int leased) {
     private static final TreePSet<Long> NO_NUMBERS = TreePSet.empty();
 
     /** Returns a group without items. */
     static Group named(Label name) {
-        return new Group(name, NO_NUMBERS, NO_NUMBERS, 0);
+        return new Group(name, PackedRows.empty(), NO_NUMBERS, 0);
     }
 
     /** Returns the bytes of heap that the name of a group takes; 0 for null. */
@@ -29,7 +29,12 @@ public record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, in
 
     /** Returns the lowest number; {@link StoredItem#NO_NUMBER} if it has no item. */
     long first() {
-        return Math.min(tracked.isEmpty() ? StoredItem.NO_NUMBER : tracked.first(), firstOnDisk());
+        return Math.min(tracked.first, firstOnDisk());
+    }
+
+    /** Returns the lowest number of a tracked item above this one, or {@link StoredItem#NO_NUMBER}. */
+    public long trackedAfter(long number) {
+        return tracked.ceiling(number + 1);
     }
 
     /** Returns the lowest number in a part on disk, or {@link StoredItem#NO_NUMBER}. */
@@ -44,15 +49,15 @@ public record Group(Label name, TreePSet<Long> tracked, TreePSet<Long> parts, in
 
     /** Returns whether its first item is tracked, and the next one is in a part on disk. */
     public boolean continuesOnDisk() {
-        if (parts.isEmpty() || beginsOnDisk()) {
-            return false;
-        }
-        Long second = tracked.higher(first());
-        return second == null || second > parts.first();
+        return !parts.isEmpty() && !beginsOnDisk() && trackedAfter(first()) > parts.first();
     }
 
-    Group withTracked(TreePSet<Long> numbers, int moreLeased) {
-        return new Group(name, numbers.isEmpty() ? NO_NUMBERS : numbers, parts, leased + moreLeased);
+    Group plus(long number, int leases) {
+        return new Group(name, tracked.plus(Row.of(number)), parts, leased + leases);
+    }
+
+    Group minus(long number, int leases) {
+        return new Group(name, tracked.minus(number), parts, leased - leases);
     }
 
     Group withParts(TreePSet<Long> firstNumbers) {

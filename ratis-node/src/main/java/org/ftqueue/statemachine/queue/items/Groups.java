@@ -1,6 +1,6 @@
 package org.ftqueue.statemachine.queue.items;
 
-import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import org.ftqueue.api.Label;
 import org.ftqueue.statemachine.machine.HeapSize;
@@ -14,8 +14,8 @@ import org.pcollections.TreePSet;
  * {@link TrackedItems} changes them. Each change costs O(log n); a copy costs nothing.
  */
 public final class Groups {
-    /** The record, one set of numbers, and its place by name. */
-    private static final long BYTES_PER_GROUP = 32 + 24 + HeapSize.TREE_NODE;
+    /** The record and its place by name. */
+    private static final long BYTES_PER_GROUP = 32 + HeapSize.TREE_NODE;
 
     private static final long BYTES_PER_NUMBER = HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
@@ -63,8 +63,13 @@ public final class Groups {
         return group == null ? Group.named(name) : group;
     }
 
-    public Collection<Group> all() {
-        return byName.values();
+    /** Returns the groups that have parts on disk. */
+    public List<Group> withParts() {
+        return parts.values().stream()
+                .map(part -> Objects.requireNonNull(part.groups().only()))
+                .distinct()
+                .map(this::get)
+                .toList();
     }
 
     /** Returns whether an item of this group, if it has one, must wait for one with a lower number. */
@@ -116,6 +121,11 @@ public final class Groups {
         return referenceBytes;
     }
 
+    /** Returns the bytes of heap that the groups of so many items take at most, about. */
+    long bytesOf(int items) {
+        return items >= byName.size() ? groupBytes : groupBytes / byName.size() * items;
+    }
+
     long heldBytes() {
         return referenceBytes + groupBytes;
     }
@@ -138,7 +148,7 @@ public final class Groups {
             groupBytes += sign
                     * (BYTES_PER_GROUP
                             + Group.heldBytes(group.name())
-                            + group.tracked().size() * BYTES_PER_NUMBER);
+                            + group.tracked().heldBytes());
         }
     }
 

@@ -32,6 +32,7 @@ public final class RecordFormat {
     private static final int LARGE_ATTRIBUTES = 64;
 
     private final boolean hasRecords;
+    private final boolean hasIndex;
     private final ItemStore store;
 
     /** Labels that were read, so that failures share them as they did before the snapshot. */
@@ -42,7 +43,13 @@ public final class RecordFormat {
 
     public RecordFormat(Level level, ItemStore store) {
         this.hasRecords = level.isAtLeast(Level.THIRD);
+        this.hasIndex = level.isAtLeast(Level.FOURTH);
         this.store = store;
+    }
+
+    /** Returns whether tracked items on disk are written in the {@link IndexFormat}. */
+    public boolean hasIndex() {
+        return hasIndex;
     }
 
     /** Returns whether the snapshot has the fields that begin at level 3. */
@@ -133,7 +140,11 @@ public final class RecordFormat {
         ChunkName chunk = chunks.computeIfAbsent(ChunkName.read(in), same -> same);
         int offset = SnapshotFormat.readCount(in, "bytes before a body", chunk.length());
         return new ColdBody(
-                chunk, offset, SnapshotFormat.readCount(in, "bytes of a body", chunk.length() - offset), in.readInt());
+                chunk,
+                offset,
+                SnapshotFormat.readCount(in, "bytes of a body", chunk.length() - offset),
+                0,
+                in.readInt());
     }
 
     private static byte[] readHolder(DataInputStream in) throws IOException {
@@ -147,7 +158,7 @@ public final class RecordFormat {
         Label group = extras.group();
         out.writeByte((id == null ? 0 : ID)
                 | (extras.attributeBytes() == 0 ? 0 : ATTRIBUTES)
-                | (extras.expires() ? TIME_TO_LIVE : 0)
+                | (extras.ttlNanos() != ItemExtras.NO_TTL ? TIME_TO_LIVE : 0)
                 | (failure == null ? 0 : FAILURE)
                 | (group == null ? 0 : GROUP)
                 | (extras.firstReceivedMillis() == 0 ? 0 : FIRST_RECEIVED)
@@ -163,7 +174,7 @@ public final class RecordFormat {
         if (extras.largeBytes() > 0) {
             out.writeInt(extras.largeBytes());
         }
-        if (extras.expires()) {
+        if (extras.ttlNanos() != ItemExtras.NO_TTL) {
             out.writeLong(extras.ttlNanos());
         }
         if (failure != null) {

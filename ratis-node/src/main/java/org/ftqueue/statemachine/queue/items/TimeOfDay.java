@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.items;
 
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Level;
 
 /**
  * The cluster's time of day, which the leader puts into each entry from level 3 on. It does not go back when the next leader's clock is
@@ -11,7 +12,10 @@ public final class TimeOfDay {
     /** Stands for a time that is not known. */
     public static final long UNKNOWN = 0;
 
-    private static final long CORRECTION_MILLIS = TimeUnit.HOURS.toMillis(1);
+    /** The longest that it stands still. Meanwhile, what is pushed for a time of day is due that much too early. */
+    private static final long CORRECTION_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    private static final long LEVEL_3_CORRECTION_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     /** The year 2200, so that times of day fit a long in nanoseconds. */
     private static final long LAST_MILLIS = 7_258_118_400_000L;
@@ -19,8 +23,9 @@ public final class TimeOfDay {
     private long millis = UNKNOWN;
 
     /** Takes the time of an entry, in milliseconds since 1970; does nothing if that is {@link #UNKNOWN}. */
-    public void follow(long entryMillis) {
-        if (entryMillis > UNKNOWN && (entryMillis > millis || entryMillis < millis - CORRECTION_MILLIS)) {
+    public void follow(long entryMillis, Level level) {
+        long correction = level.isAtLeast(Level.FOURTH) ? CORRECTION_MILLIS : LEVEL_3_CORRECTION_MILLIS;
+        if (entryMillis > UNKNOWN && (entryMillis > millis || entryMillis < millis - correction)) {
             millis = Math.min(entryMillis, LAST_MILLIS);
         }
     }

@@ -4,53 +4,73 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.Objects;
-import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
-import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Read-only access to the items of a queue that have records of their own. An item that is due next may be asked for only if its time
- * is not {@link Deadline#NEVER}.
- */
+/** Read-only access to the items of a queue that have a state of their own, wherever they are. */
 public interface TrackedItemsView {
+    ItemSet inHeap();
+
+    ItemIndex onDisk();
+
+    /** Returns the groups, to look at. */
+    Groups groups();
+
+    // ---- how many
+
+    default int size() {
+        return inHeap().size() + onDisk().size();
+    }
+
+    default int count(Standing standing) {
+        return inHeap().count(standing) + onDisk().count(standing);
+    }
+
     /** Returns how many are ready, also if their groups hold them back. */
-    int readyCount();
-
-    /** Returns how many are ready and not held back. */
-    int deliverableCount();
-
-    /** Returns how many deliverable items have a lower number. */
-    int readyCountBelow(long number);
+    default int readyCount() {
+        return count(Standing.DELIVERABLE) + count(Standing.HELD_BACK);
+    }
 
     int leasedCount();
 
-    int delayedCount();
+    default int delayedCount() {
+        return count(Standing.UNREADY) - leasedCount();
+    }
 
     int withTtlCount();
 
-    int size();
+    /** Returns whether an item, as it is here, is held back in the heap and could go into a part of its group. */
+    boolean isWaiting(StoredItem item);
+
+    int waitingCount();
 
     /** Sum of the lengths of the items. */
     long bytes();
 
-    Stream<StoredItem> all();
+    /**
+     * Returns the bytes of heap that could go to disk.
+     *
+     * @param indexes whether the level is 4 or more; below it, only long bodies and waiting items can go
+     */
+    long movableBytes(boolean indexes);
 
-    /** Returns the ready items that their groups hold back, from this number on. */
-    Iterator<StoredItem> heldBackFrom(long number);
+    /**
+     * Returns the bytes of heap that time alone can add to the items.
+     *
+     * @param indexes whether the level is 4 or more. Below it, an item on disk counts with a whole record, which it has in snapshots
+     *                and on nodes of FTQueue 0.3.0
+     */
+    long reservedBytes(boolean indexes);
 
-    /** Returns the other ready items from this number on. */
-    Iterator<StoredItem> readyFrom(long number);
-
-    /** Returns the leased and delayed items from this number on. */
-    Iterator<StoredItem> unreadyFrom(long number);
+    // ---- single items
 
     /** The item, or null. */
-    @Nullable
-    StoredItem get(long number);
+    default @Nullable StoredItem get(long number) {
+        StoredItem item = inHeap().get(number);
+        return item == null ? onDisk().get(number) : item;
+    }
 
     /** Returns an item that is known to be here. */
     default StoredItem existing(long number) {
@@ -58,65 +78,108 @@ public interface TrackedItemsView {
     }
 
     /** The item that came from elsewhere with this id, or null. */
-    @Nullable
-    StoredItem getMoved(ItemId id);
+    default @Nullable StoredItem getMoved(ItemId id) {
+        StoredItem item = inHeap().getMoved(id);
+        return item == null ? onDisk().getMoved(id) : item;
+    }
+
+    /** Returns whether any item came from another queue. */
+    default boolean hasMoved() {
+        return inHeap().hasMoved() || onDisk().hasMoved();
+    }
+
+    /** Returns null if no tracked item has this number. */
+    default @Nullable Standing standingOf(long number) {
+        Standing standing = inHeap().standingOf(number);
+        return standing == null ? onDisk().standingOf(number) : standing;
+    }
 
     /** Returns the state of any item of the queue, tracked or not. */
-    ItemState stateOf(StoredItem item);
+    default ItemState stateOf(StoredItem item) {
+        if (standingOf(item.number()) != Standing.UNREADY) {
+            return ItemState.READY;
+        }
+        return item.leaseHolds() ? ItemState.LEASED : ItemState.DELAYED;
+    }
+
+    // ---- by number
+
+    /** Returns the items from this number on. Later changes do not show. */
+    default Iterator<StoredItem> from(Standing standing, long number) {
+        Iterator<StoredItem> items = inHeap().from(standing, number);
+        return onDisk().count(standing) == 0
+                ? items
+                : Lookahead.merge(StoredItem.BY_NUMBER, items, onDisk().from(standing, number));
+    }
+
+    /** Returns the item with the lowest number, or null. */
+    default @Nullable StoredItem first(Standing standing) {
+        StoredItem one = inHeap().first(standing);
+        StoredItem other = onDisk().first(standing);
+        return numberOf(other) < numberOf(one) ? other : one;
+    }
+
+    private static long numberOf(@Nullable StoredItem item) {
+        return item == null ? StoredItem.NO_NUMBER : item.number();
+    }
 
     /** The deliverable one with the lowest number, or null. */
-    @Nullable
-    StoredItem firstReady();
+    default @Nullable StoredItem firstReady() {
+        return first(Standing.DELIVERABLE);
+    }
+
+    /** Returns the lowest number of a deliverable item on disk, or {@link StoredItem#NO_NUMBER}. */
+    default long firstColdReadyNumber() {
+        return numberOf(onDisk().first(Standing.DELIVERABLE));
+    }
+
+    /** Returns whether so many deliverable items have a lower number. */
+    default boolean hasDeliverableBelow(long number, int count) {
+        Iterator<StoredItem> items = from(Standing.DELIVERABLE, 0);
+        int found = 0;
+        while (found < count && items.hasNext() && items.next().number() < number) {
+            found++;
+        }
+        return found == count;
+    }
 
     /** Returns the lowest number of a ready item here or in the parts of groups, held back or not; or {@link StoredItem#NO_NUMBER}. */
-    long lowestReadyNumber();
-
-    /** Returns the groups, to look at. */
-    Groups groups();
-
-    /** Returns whether an item, as it is here, is held back and can go to disk with its record. */
-    boolean isWaiting(StoredItem item);
-
-    int waitingCount();
-
-    /** Returns the bytes of heap that the waiting items take. */
-    long waitingBytes();
+    default long lowestReadyNumber() {
+        return Math.min(
+                Math.min(numberOf(firstReady()), numberOf(first(Standing.HELD_BACK))),
+                groups().parts().isEmpty()
+                        ? StoredItem.NO_NUMBER
+                        : groups().parts().firstKey());
+    }
 
     /** Returns since when the first item that is held back has been ready; the largest number if there is none. */
-    long heldBackSinceNanos();
+    default long heldBackSinceNanos() {
+        StoredItem first = first(Standing.HELD_BACK);
+        return Math.min(
+                first == null ? Long.MAX_VALUE : first.readyAtNanos(),
+                groups().parts().isEmpty()
+                        ? Long.MAX_VALUE
+                        : groups().parts().firstEntry().getValue().sinceNanos());
+    }
 
-    /** Returns the sum of the lengths of the bodies that could go to disk alone: not those of waiting items. */
-    long movableBytes();
+    // ---- by time
 
-    int coldCount();
+    /** Returns when the next item is due, or {@link Deadline#NEVER}. */
+    default long nextNanos(Due due) {
+        return Math.min(inHeap().nextNanos(due), onDisk().nextNanos(due));
+    }
 
-    long coldBytes();
+    /** Returns the item that is due next, which must exist; of several, that with the lowest number. */
+    default StoredItem next(Due due) {
+        int order = Long.compare(inHeap().nextNanos(due), onDisk().nextNanos(due));
+        if (order != 0) {
+            return order < 0 ? inHeap().next(due) : onDisk().next(due);
+        }
+        StoredItem one = inHeap().next(due);
+        StoredItem other = onDisk().next(due);
+        return one.number() < other.number() ? one : other;
+    }
 
-    /** Returns the lowest number of a ready item whose body is on disk, or {@link StoredItem#NO_NUMBER}. */
-    long firstColdReadyNumber();
-
-    /** Returns those items in their order, from this number on. */
-    Iterator<StoredItem> coldReadyFrom(long number);
-
-    /** Passes the number and the body of each item whose body is on disk. */
-    void forEachCold(BiConsumer<Long, ColdBody> action);
-
-    /** The one that replicated time makes ready next. */
-    StoredItem nextReady();
-
-    long nextReadyNanos();
-
-    /** The one that the time of day makes ready next. */
-    StoredItem nextByTimeOfDay();
-
-    long nextTimeOfDayNanos();
-
-    StoredItem nextExpiring();
-
-    long nextExpiryNanos();
-
+    /** Writes the records. From level 4 on, those of the items on disk are left to {@link IndexFormat}. */
     void writeTo(DataOutputStream out, RecordFormat format) throws IOException;
-
-    /** Returns whether an item in the heap may have come from another queue. */
-    boolean hasMoved();
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
@@ -11,30 +12,36 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.ColdIds;
+import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
-import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /** Plans spills and loads from frozen queues. Any thread. */
-record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunks, long mostReferenceBytes)
+record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, Chunks chunks, long mostReferenceBytes)
         implements Backlog.View {
 
-    /** Bounds one round of reads for ids or for single bodies. */
+    /** Bounds the parts that one load reads. */
     private static final int MOST_READS = 1_024;
 
     private static final int MOST_STALLED_LINES = 10;
+
+    /** A search that holds fewer items back is not what fills the heap. */
+    private static final int LEAST_SEARCH_LIMIT = 10_000;
 
     /** Of each item, a chunk has a record beside its body. */
     private static final int LEAST_RECORD_BYTES = 2;
 
     @Override
     public List<byte[]> spills(long freedBytes, long mostBytes, int chunkBytes, IntToLongFunction keptBytes) {
-        return new SpillPlan(chunkBytes, keptBytes)
-                .commands(queues.values(), freedBytes, mostBytes).stream()
+        return new SpillPlan(now, mostBytes, chunkBytes, keptBytes)
+                .commands(queues.values(), freedBytes).stream()
                         .map(command -> command.encode(store))
                         .toList();
     }
@@ -47,43 +54,60 @@ record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunk
         } else if (queue != null && want.count() == Backlog.Want.OF_TASK) {
             return load(new Backlog.Want(queue.id(), 1, List.of(), ReadyOnDisk.firstNumber(queue)), aheadBytes);
         }
-        if (queue == null || (!queue.hasReadyOnDisk() && queue.groups().parts().isEmpty() && want.place() < 0)) {
+        if (queue == null) {
             return List.of();
         }
+        Loads loads = new Loads(queue, store, chunks);
         if (!want.ids().isEmpty()) {
-            Loads loads = new Loads(queue, store, chunks);
+            Picks picks = new Picks(queue, want.ids(), store, now);
             ColdIds.partsWith(queue, want.ids()).values().stream()
                     .limit(MOST_READS)
-                    .forEach(part -> loads.addPicked(part, want.ids()));
+                    .forEach(part -> loads.addPicked(part, picks));
             return loads.finish(false);
         }
-        long itemBytes = queue.bytes() / Math.max(1, queue.itemCount()) + LEAST_RECORD_BYTES;
-        long inHeap = ReadyOnDisk.bytesBefore(queue, 2L * ItemPack.MAX_ITEMS, aheadBytes);
-        // The count ends at a group that begins on disk, and says nothing about the list then.
-        boolean counted = !queue.groups().firstParts().contains(ReadyOnDisk.firstNumber(queue));
-        // One chunk at a time: its entry is written while consumers are answered, whereas several in a row hold them
-        // up.
-        boolean due = inHeap <= Math.max(aheadBytes / 2, aheadBytes - Item.MAX_BYTES);
-        long ahead = counted && due && itemBytes <= aheadBytes ? aheadBytes - inHeap : 0;
         // A transaction can need more than fills one reply, since each of its steps has that limit.
         long lacking = ReadyOnDisk.lacking(queue, want.count());
-        Loads loads = new Loads(queue, store, chunks);
-        GroupLoads ofGroups = new GroupLoads(queue, loads);
-        if (!ofGroups.addNeeded(want.place())) {
+        Upcoming.ofGroups(queue, want.place(), 1).forEach(loads::addBody);
+        GroupLoads ofGroups = new GroupLoads(queue, loads, aheadBytes);
+        if (!ofGroups.addNeeded(want.place(), want.count())) {
             // Reads end at a missing chunk, which a transaction may have passed.
             long from = queue.missingChunk() == null ? 0 : want.place();
-            addFirst(loads, queue, from, ahead, lacking > 0 ? lacking : want.count());
+            addFirst(loads, queue, from, aheadOfList(queue, aheadBytes), lacking > 0 ? lacking : want.count());
+        }
+        Upcoming.ofGroups(queue, want.place(), want.count()).forEach(loads::addAhead);
+        if (queue.tracked().onDisk().size() > 0
+                && Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.NEAR).stream()
+                        .anyMatch(StoredItem::isOnDisk)) {
+            Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.LOADED).forEach(loads::addAhead);
         }
         ofGroups.addAhead();
         return loads.finish(true);
+    }
+
+    /** Returns how many bytes of the list are to be loaded ahead. */
+    private static long aheadOfList(QueueView queue, long aheadBytes) {
+        ColdPart next = queue.fresh().firstCold();
+        if (next == null) {
+            return 0;
+        }
+        long items = 0;
+        long inHeap = 0;
+        for (FreshItemsView part : queue.fresh().loaded().headMap(next.last()).values()) {
+            items += part.size();
+            inHeap += part.bytes() + part.extrasBytes();
+        }
+        // One chunk at a time: its entry is written while consumers are answered, and several would hold them up.
+        boolean due =
+                items < 2L * ItemPack.MAX_ITEMS && inHeap <= Math.max(aheadBytes / 2, aheadBytes - Item.MAX_BYTES);
+        return due && queue.bytes() / queue.itemCount() + LEAST_RECORD_BYTES <= aheadBytes ? aheadBytes - inHeap : 0;
     }
 
     private List<Backlog.Load> bodies(QueueView queue, List<ItemId> ids) {
         Loads loads = new Loads(queue, store, chunks);
         for (ItemId id : ids) {
             StoredItem item = queue.find(id);
-            if (item != null && item.body() instanceof ColdBody body) {
-                loads.addBody(item.number(), body);
+            if (item != null) {
+                loads.addBody(item);
             }
         }
         return loads.finish(true);
@@ -92,28 +116,28 @@ record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunk
     /** Returns a load of the first ready item that is on disk. */
     private List<Backlog.Load> first(QueueView queue) {
         Loads loads = new Loads(queue, store, chunks);
-        if (!new GroupLoads(queue, loads).addNeeded(ReadyOnDisk.firstNumber(queue))) {
+        if (!new GroupLoads(queue, loads, 0).addNeeded(ReadyOnDisk.firstNumber(queue), 1)) {
             addFirst(loads, queue, 0, 0, 1);
         }
         return loads.finish(true);
     }
 
     /**
-     * Adds the ready items on disk from a number on, apart from groups' parts: so many bytes, and so many items unless fewer fill a reply.
+     * Adds the ready items on disk from a number on, apart from groups' parts: so many, or a reply's fill; of the list, so many bytes.
      */
     private static void addFirst(Loads loads, QueueView queue, long from, long bytes, long count) {
         Iterator<ColdPart> parts =
                 queue.fresh().cold().tailMap(from, true).values().iterator();
-        Iterator<StoredItem> items = queue.tracked().coldReadyFrom(from);
+        Iterator<StoredItem> items = queue.tracked().onDisk().from(Standing.DELIVERABLE, from);
         ColdPart part = parts.hasNext() ? parts.next() : null;
         StoredItem item = items.hasNext() ? items.next() : null;
         long leftItems = count;
-        for (int reads = 0; reads < MOST_READS; reads++) {
+        for (int reads = 0; reads < MOST_READS; ) {
             if (loads.bytes() >= bytes && (leftItems <= 0 || loads.bytes() >= QueueCommand.MAX_BATCH_BYTES)) {
                 break;
             }
-            if (item != null && (part == null || item.number() < part.first())) {
-                loads.addBody(item.number(), (ColdBody) item.body());
+            if (item != null && leftItems > 0 && (part == null || item.number() < part.first())) {
+                loads.addBody(item);
                 leftItems--;
                 item = items.hasNext() ? items.next() : null;
             } else if (part != null) {
@@ -126,6 +150,7 @@ record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunk
                     break;
                 }
                 leftItems -= part.size();
+                reads++;
                 loads.addFront(part, whole ? part.packedBytes() : left);
                 part = parts.hasNext() ? parts.next() : null;
             } else {
@@ -135,12 +160,23 @@ record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunk
     }
 
     @Override
-    public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts) {
+    public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy) {
         List<Backlog.Load> loads = new ArrayList<>();
         queues.values().stream().filter(ReadyOnDisk::isMissing).forEach(queue -> loads.addAll(first(queue)));
-        loads.addAll(new TidyPlan(store, chunks, mostBytes)
+        loads.addAll(new TidyPlan(store, chunks, mostBytes, busy)
                 .loads(queues.values(), chunkBytes, mostParts, mostReferenceBytes));
         return loads;
+    }
+
+    @Override
+    public List<byte[]> searchLimits(boolean heapIsShort) {
+        return queues.values().stream()
+                .filter(queue -> heapIsShort
+                        ? now.indexes() && queue.mostHeldBack() == 0 && queue.heldBackCount() >= LEAST_SEARCH_LIMIT
+                        : queue.mostHeldBack() > 0)
+                .map(queue -> new BacklogCommand.LimitSearch(queue.id(), heapIsShort ? queue.heldBackCount() : 0)
+                        .encode(store))
+                .toList();
     }
 
     @Override
@@ -152,14 +188,15 @@ record BacklogView(Map<Integer, QueueView> queues, ItemStore store, Chunks chunk
         for (QueueView queue : queues.values()) {
             items += queue.fresh().coldItems()
                     + queue.groups().partItems()
-                    + queue.tracked().coldCount();
+                    + queue.tracked().onDisk().size();
             bytes += queue.fresh().coldBytes()
                     + queue.groups().partBytes()
-                    + queue.tracked().coldBytes();
+                    + queue.tracked().onDisk().bytes();
             if (ReadyOnDisk.isMissing(queue) && stalledQueues++ < MOST_STALLED_LINES) {
                 stalled.add(ReadyOnDisk.describeMissing(queue));
             }
         }
-        return new Backlog.Figures(items, bytes, stalled, stalledQueues);
+        return new Backlog.Figures(items, bytes, stalled, stalledQueues, (int)
+                queues.values().stream().filter(NextItem::isStopped).count());
     }
 }

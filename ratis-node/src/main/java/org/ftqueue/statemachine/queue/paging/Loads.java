@@ -2,24 +2,22 @@ package org.ftqueue.statemachine.queue.paging;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.ftqueue.api.Item;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
-import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -31,16 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Loads {
 
-    /** A picked item that is longer keeps its body on disk, so that a command with a thousand ids needs little heap. */
-    private static final int LONGEST_PICKED_BYTES = 4 << 10;
-
-    /** With the largest record and all parts that are left, so much of picked items still fits one command. */
-    private static final int MOST_PICKED_BYTES = 256 << 10;
-
     /** A number and a length stand beside each body. */
     private static final int BESIDE_BODY_BYTES = 12;
 
-    /** What an item takes in the heap beside its body, about, once it is picked or loaded alone. */
+    /** What an item takes in the heap beside its body, about, once it is tracked. */
     private static final int RECORD_BYTES = 256;
 
     /** Makes commands of what was read. */
@@ -49,15 +41,17 @@ final class Loads {
         void of(byte[] read) throws IOException;
     }
 
-    private record Step(ChunkName chunk, Supplier<CompletableFuture<byte[]>> read, Use use) {}
+    /** Reads from one chunk, and adds the commands. */
+    private record Step(ChunkName chunk, Supplier<CompletableFuture<?>> run) {}
 
     private final int queueId;
-    private final ItemIds ids;
+
     private final @Nullable ChunkName knownMissing;
     private final ItemStore store;
     private final Chunks chunks;
     private final List<Step> steps = new ArrayList<>();
     private final List<BacklogCommand> last = new ArrayList<>();
+    private final Map<ChunkName, BodyReads> bodyReads = new TreeMap<>();
     private long bytes;
 
     // Filled by the steps, one after the other.
@@ -66,12 +60,17 @@ final class Loads {
     private final List<byte[]> bodies = new ArrayList<>();
     private int bodyBytes;
 
+    // The chunk of the last part. Deletes at level 3 cut a chunk into many parts.
+    private @Nullable ChunkName lastChunk;
+    private byte[] lastPack = {};
+    private List<ItemPack.Entry> lastItems = List.of();
+
     /** Whether the last read that failed was only slow, which says nothing about its chunk. */
     private boolean timedOut;
 
     Loads(QueueView queue, ItemStore store, Chunks chunks) {
         this.queueId = queue.id();
-        this.ids = queue.ids();
+
         this.knownMissing = queue.missingChunk();
         this.store = store;
         this.chunks = chunks;
@@ -103,94 +102,88 @@ final class Loads {
 
     private BacklogCommand front(ColdPart part, byte[] pack, long wantedBytes, int mostItems) throws IOException {
         if (wantedBytes >= part.packedBytes() && mostItems == part.size() && part.isWholeChunk()) {
-            return load(part, pack, List.of(), List.of());
+            return load(part, pack, List.of());
         }
-        List<ItemPack.Entry> items = part.itemsIn(pack, store);
+        List<ItemPack.Entry> items = itemsOf(part);
         int count = 0;
         for (long sum = 0; count < mostItems && (count == 0 || sum < wantedBytes); count++) {
             sum += items.get(count).packedBytes();
         }
-        List<ColdPart> rest = new ArrayList<>();
-        addRest(rest, part, items.subList(count, items.size()));
-        return load(part, ItemPack.of(items.subList(0, count), store), List.of(), rest);
+        List<ColdPart> rest = count == items.size()
+                ? List.of()
+                : List.of(ColdPart.of(
+                        part.chunk(),
+                        items.subList(count, items.size()),
+                        part.groups().gaps().length > 0));
+        return load(part, ItemPack.of(items.subList(0, count), store), rest);
     }
 
-    private BacklogCommand load(ColdPart part, byte[] pack, List<StoredItem> picked, List<ColdPart> rest) {
-        return new BacklogCommand.Load(queueId, part.chunk(), part.first(), part.last(), pack, picked, rest);
+    private BacklogCommand load(ColdPart part, byte[] pack, List<ColdPart> rest) {
+        return new BacklogCommand.Load(queueId, part.chunk(), part.first(), part.last(), pack, List.of(), rest);
     }
 
-    private static void addRest(List<ColdPart> rest, ColdPart part, List<ItemPack.Entry> items) {
-        if (!items.isEmpty()) {
-            rest.add(ColdPart.of(part.chunk(), items));
-        }
-    }
-
-    /** Adds the items of a part that have these ids. Afterwards, no part that is left of it seems to have one, or fewer do. */
-    void addPicked(ColdPart part, List<ItemId> wanted) {
-        bytes += Math.min(MOST_PICKED_BYTES, part.packedBytes() + (long) part.size() * RECORD_BYTES);
-        addStep(part, pack -> add(picked(part, pack, wanted)));
-    }
-
-    private BacklogCommand picked(ColdPart part, byte[] pack, List<ItemId> wantedIds) throws IOException {
-        NavigableSet<ItemId> wanted = new TreeSet<>(wantedIds);
-        NavigableSet<Long> ownNumbers = new TreeSet<>();
-        wanted.stream().filter(id -> id.queueId() == queueId).forEach(id -> ownNumbers.add(id.number()));
-        List<ItemPack.Entry> items = part.itemsIn(pack, store);
-        List<StoredItem> picked = new ArrayList<>();
-        List<ColdPart> rest = new ArrayList<>();
-        int from = 0;
-        int pickedBytes = 0;
-        for (int at = 0; at < items.size() && pickedBytes < MOST_PICKED_BYTES; at++) {
-            StoredItem item = items.get(at).item();
-            ItemId id = item.extras().id() == null
-                    ? ids.of(queueId, item.number())
-                    : item.extras().id();
-            Long ownBefore = ownNumbers.lower(item.number());
-            if (wanted.contains(id) || ownNumbers.contains(item.number())) {
-                addRest(rest, part, items.subList(from, at));
-                StoredItem tracked = tracked(part, pack, items.get(at));
-                picked.add(tracked);
-                pickedBytes += (int) tracked.partsHeldBytes() + RECORD_BYTES;
-                from = at + 1;
-            } else if (at > from
-                    && part.groups().only() == null
-                    && ownBefore != null
-                    && ownBefore > items.get(at - 1).item().number()) {
-                // An item that is gone: its number must lie between two parts. A part with one group knows its gaps.
-                addRest(rest, part, items.subList(from, at));
-                pickedBytes += RECORD_BYTES;
-                from = at;
-            }
-        }
-        addRest(rest, part, items.subList(from, items.size()));
-        return load(part, new byte[0], picked, rest);
-    }
-
-    private StoredItem tracked(ColdPart part, byte[] pack, ItemPack.Entry entry) {
-        StoredItem item = entry.item();
-        int length = item.body().length();
-        Body body = length > LONGEST_PICKED_BYTES
-                ? ColdBody.in(part.chunk(), pack, store.offsetOf(item.body()), length)
-                : item.body();
-        return StoredItem.of(item.number(), body, entry.time().stampNanos(), item.pushedAtMillis(), item.extras());
+    /** Adds the items of a part that a command names. */
+    void addPicked(ColdPart part, Picks picks) {
+        bytes += picks.bytesOf(part);
+        addStep(part, pack -> add(picks.of(part, pack, itemsOf(part))));
     }
 
     private void addStep(ColdPart part, Use use) {
-        steps.add(new Step(part.chunk(), () -> chunks.read(part.chunk()), use));
+        steps.add(new Step(
+                part.chunk(),
+                () -> packOf(part.chunk()).thenAccept(pack -> {
+                    try {
+                        use.of(pack);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                })));
     }
 
-    /** Adds the body of a tracked item. */
-    void addBody(long number, ColdBody body) {
-        bytes += body.length() + BESIDE_BODY_BYTES;
-        steps.add(new Step(
-                body.chunk(), () -> chunks.read(body.chunk(), body.offset(), body.length(), body.crc()), read -> {
-                    if (bodyBytes + read.length > Item.MAX_BYTES || bodies.size() == BacklogCommand.MAX_ELEMENTS) {
-                        endBodies();
-                    }
-                    numbers.add(number);
-                    bodies.add(read);
-                    bodyBytes += read.length + BESIDE_BODY_BYTES;
-                }));
+    private CompletableFuture<byte[]> packOf(ChunkName chunk) {
+        return chunk.equals(lastChunk)
+                ? CompletableFuture.completedFuture(lastPack)
+                : chunks.read(chunk).thenApply(pack -> {
+                    lastChunk = chunk;
+                    lastPack = pack;
+                    lastItems = List.of();
+                    return pack;
+                });
+    }
+
+    private List<ItemPack.Entry> itemsOf(ColdPart part) throws IOException {
+        lastItems = lastItems.isEmpty() ? ItemPack.read(lastPack, store) : lastItems;
+        return part.itemsAmong(lastItems);
+    }
+
+    /** Adds a tracked item, unless it is in the heap or was added before. */
+    void addBody(StoredItem item) {
+        if (item.body() instanceof ColdBody body
+                && bodyReads.computeIfAbsent(body.chunk(), this::addReads).add(item.number(), body)) {
+            bytes += body.storedBytes() + RECORD_BYTES;
+        }
+    }
+
+    /** As {@link #addBody}, for an item that nobody waits for: its chunk is not tried again if it is missing. */
+    void addAhead(StoredItem item) {
+        if (item.body() instanceof ColdBody body && !body.chunk().equals(knownMissing)) {
+            addBody(item);
+        }
+    }
+
+    private BodyReads addReads(ChunkName chunk) {
+        BodyReads reads = new BodyReads(chunk);
+        steps.add(new Step(chunk, () -> reads.read(chunks, this::bodyRead)));
+        return reads;
+    }
+
+    private void bodyRead(long number, byte[] read) {
+        if (bodyBytes + read.length > Item.MAX_BYTES || bodies.size() == BacklogCommand.MAX_ELEMENTS) {
+            endBodies();
+        }
+        numbers.add(number);
+        bodies.add(read);
+        bodyBytes += read.length + BESIDE_BODY_BYTES;
     }
 
     private void endBodies() {
@@ -243,19 +236,15 @@ final class Loads {
 
     /** Returns how many steps have succeeded, of which so many did before this one. */
     private CompletableFuture<Integer> run(int index, int succeeded) {
-        Step step = steps.get(index);
-        return step.read().get().handle((read, unavailable) -> {
-            if (unavailable != null) {
-                Throwable cause = unavailable instanceof CompletionException ? unavailable.getCause() : unavailable;
-                timedOut = cause instanceof InterruptedIOException;
-                return succeeded;
-            }
-            try {
-                step.use().of(read);
+        return steps.get(index).run().get().handle((done, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause == null) {
                 return succeeded + 1;
-            } catch (IOException e) {
-                throw new CompletionException(e);
+            } else if (!(cause instanceof IOException)) {
+                throw new CompletionException(cause);
             }
+            timedOut = cause instanceof InterruptedIOException;
+            return succeeded;
         });
     }
 }

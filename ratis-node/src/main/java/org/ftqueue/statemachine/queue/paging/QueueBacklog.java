@@ -1,6 +1,8 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.List;
+import java.util.function.LongSupplier;
+import org.ftqueue.api.Level;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
@@ -9,7 +11,8 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 
 /** Shows the queues to a leader that moves their items. Only the thread that may change the queues can call it. */
-public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) implements Backlog {
+public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, LongSupplier stampNanos)
+        implements Backlog {
 
     @Override
     public Memory memory() {
@@ -32,6 +35,7 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks) im
 
     @Override
     public View view() {
-        return new BacklogView(queues.freeze(), store, chunks, queues.mostReferenceBytes());
+        Moment now = new Moment(stampNanos.getAsLong(), queues.timeOfDay().nanos(), queues.isAt(Level.FOURTH));
+        return new BacklogView(queues.freeze(), now, store, chunks, queues.mostReferenceBytes());
     }
 }

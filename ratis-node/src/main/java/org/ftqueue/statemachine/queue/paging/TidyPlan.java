@@ -3,31 +3,42 @@ package org.ftqueue.statemachine.queue.paging;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Group;
+import org.ftqueue.statemachine.queue.items.ItemIndex;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.QueueView;
-import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /** Chooses the loads that free disk space or references; see {@link Backlog.View#tidy}. What they load is spilled like all else. Used once. */
 final class TidyPlan {
 
+    /** While consumers empty the chunks of an index anyway, one stays until it has shrunk to this share. */
+    private static final int SHARE_WHILE_BUSY = 8;
+
+    /** Bounds the ranges that one pass over an index compares. */
+    private static final int MOST_EMPTIED = 256;
+
+    private final IntPredicate busy;
     private final ItemStore store;
     private final Chunks chunks;
     private final List<Backlog.Load> planned = new ArrayList<>();
     private long leftBytes;
 
-    TidyPlan(ItemStore store, Chunks chunks, long mostBytes) {
+    TidyPlan(ItemStore store, Chunks chunks, long mostBytes, IntPredicate busy) {
+        this.busy = busy;
         this.store = store;
         this.chunks = chunks;
         this.leftBytes = mostBytes;
@@ -40,9 +51,14 @@ final class TidyPlan {
         for (QueueView queue : queues) {
             parts += queue.fresh().cold().size() + queue.groups().parts().size();
             referenceBytes += queue.groups().referenceBytes();
-            if (!sparse.isEmpty() && leftBytes > 0) {
-                empty(queue, sparse);
+            Loads loads = new Loads(queue, store, chunks);
+            if (queue.indexes() && leftBytes > 0) {
+                IndexChores.add(queue, loads, leftBytes, chunkBytes / 4, busy.test(queue.id()));
             }
+            if (!sparse.isEmpty() && leftBytes > 0 && loads.bytes() == 0) {
+                empty(queue, sparse, loads);
+            }
+            add(loads);
         }
         if (parts > mostParts && planned.isEmpty()) {
             queues.stream()
@@ -53,7 +69,7 @@ final class TidyPlan {
                     .forEach(queue -> merge(queue, chunkBytes));
         }
         if (parts > mostParts || referenceBytes > mostReferenceBytes / 2) {
-            queues.forEach(queue -> queue.groups().all().stream()
+            queues.forEach(queue -> queue.groups().withParts().stream()
                     .takeWhile(group -> leftBytes > 0)
                     .forEach(group -> merge(queue, group, chunkBytes)));
         }
@@ -82,7 +98,7 @@ final class TidyPlan {
                             .merge(part.chunk(), part.packedBytes(), Integer::sum);
                 }
             }
-            queue.tracked().forEachCold((number, body) -> needed.merge(body.chunk(), body.length(), Integer::sum));
+            queue.tracked().onDisk().chunks().forEach(use -> needed.merge(use.chunk(), use.bytes(), Integer::sum));
         }
         needed.entrySet()
                 .removeIf(chunk -> staying.containsKey(chunk.getKey())
@@ -90,8 +106,7 @@ final class TidyPlan {
         return needed;
     }
 
-    private void empty(QueueView queue, Map<ChunkName, Integer> sparse) {
-        Loads loads = new Loads(queue, store, chunks);
+    private void empty(QueueView queue, Map<ChunkName, Integer> sparse, Loads loads) {
         for (ColdPart part : queue.fresh().cold().values()) {
             if (loads.bytes() < leftBytes && sparse.containsKey(part.chunk())) {
                 loads.addFront(part, part.packedBytes());
@@ -102,12 +117,22 @@ final class TidyPlan {
                 loads.addOfGroup(part, part.size(), part.packedBytes());
             }
         }
-        queue.tracked().forEachCold((Long number, ColdBody body) -> {
-            if (loads.bytes() < leftBytes && sparse.containsKey(body.chunk())) {
-                loads.addBody(number, body);
+        List<ItemIndex.Use> emptied = new ArrayList<>();
+        long bytes = loads.bytes();
+        int share = busy.test(queue.id()) ? SHARE_WHILE_BUSY : 1;
+        for (ItemIndex.Use use : queue.tracked().onDisk().chunks()) {
+            if (bytes < leftBytes
+                    && emptied.size() < MOST_EMPTIED
+                    && sparse.containsKey(use.chunk())
+                    && share * use.bytes() < use.chunk().length()) {
+                emptied.add(use);
+                bytes += use.bytes();
             }
-        });
-        add(loads);
+        }
+        for (Iterator<StoredItem> items = queue.tracked().onDisk().in(emptied);
+                loads.bytes() < leftBytes && items.hasNext(); ) {
+            loads.addBody(items.next());
+        }
     }
 
     /** Loads runs of neighbouring small parts, and spills each run as one chunk. */

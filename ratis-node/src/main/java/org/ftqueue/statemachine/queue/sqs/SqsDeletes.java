@@ -108,7 +108,7 @@ public final class SqsDeletes {
         return handle.epoch() != memory.epoch() || handle.lease().queueId() != source.id();
     }
 
-    /** An item that was delivered keeps its record in the heap until it leaves its queue. */
+    /** An item that was delivered stays tracked until it leaves its queue. */
     private boolean isInPlace(Lease lease) {
         return queues.existing(QueueRef.of(lease.queueId())).tracked().get(lease.item()) != null;
     }

@@ -23,6 +23,7 @@ import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.MoveTasks;
@@ -217,7 +218,7 @@ public final class SqsTasks {
     private Retention expire(Queue queue, long stampNanos) {
         long periodNanos = TimeUnit.SECONDS.toNanos(queue.sqs().number(SqsAttribute.RETENTION_PERIOD));
         Retention retention = queue.sqs().retention().at(stampNanos, periodNanos, queue.pushed());
-        for (Iterator<StoredItem> unready = queue.tracked().unreadyFrom(0);
+        for (Iterator<StoredItem> unready = queue.tracked().from(Standing.UNREADY, 0);
                 unready.hasNext() && itemsLeft > 0;
                 itemsLeft--) {
             StoredItem item = unready.next();

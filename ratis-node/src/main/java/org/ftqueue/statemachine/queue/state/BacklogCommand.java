@@ -37,13 +37,15 @@ public sealed interface BacklogCommand {
     int LOAD_BODIES = 4;
     int STALL = 5;
     int SPILL_GROUP = 6;
+    int RELIST = 7;
+    int LIMIT_SEARCH = 8;
 
     int queueId();
 
     /** Packs the loaded parts whose keys are in this range into chunks, in their order and until so many bytes are packed. */
     record Spill(int queueId, long fromKey, long toKey, int mostBytes, int chunkBytes) implements BacklogCommand {}
 
-    /** Moves the bodies of these tracked items into one chunk. */
+    /** Moves the bodies of these tracked items into one chunk; from level 4 on also short ones, and each with its note. */
     record SpillBodies(int queueId, List<Long> numbers) implements BacklogCommand {}
 
     /**
@@ -72,6 +74,12 @@ public sealed interface BacklogCommand {
 
     /** Packs the waiting items of a group whose numbers are in this range into chunks. */
     record SpillGroup(int queueId, Label group, long first, long last, int chunkBytes) implements BacklogCommand {}
+
+    /** Returns the tracked dead letters in the heap whose numbers are in this range to the list. From level 4 on. */
+    record Relist(int queueId, long first, long last) implements BacklogCommand {}
+
+    /** Stops the search among groups while so many items are held back; 0 for no limit. From level 4 on. */
+    record LimitSearch(int queueId, long mostHeldBack) implements BacklogCommand {}
 
     /** Returns the bytes of this command. */
     default byte[] encode(ItemStore store) {
@@ -114,6 +122,13 @@ public sealed interface BacklogCommand {
             out.writeLong(spill.first());
             out.writeLong(spill.last());
             out.writeInt(spill.chunkBytes());
+        } else if (this instanceof Relist relist) {
+            out.writeByte(RELIST);
+            out.writeLong(relist.first());
+            out.writeLong(relist.last());
+        } else if (this instanceof LimitSearch limit) {
+            out.writeByte(LIMIT_SEARCH);
+            out.writeLong(limit.mostHeldBack());
         } else {
             out.writeByte(STALL);
             ((Stall) this).chunk().writeTo(out);
@@ -150,6 +165,8 @@ public sealed interface BacklogCommand {
             case STALL -> new Stall(queueId, ChunkName.read(in));
             case SPILL_GROUP ->
                 new SpillGroup(queueId, format.readLabel(in), in.readLong(), in.readLong(), in.readInt());
+            case RELIST -> new Relist(queueId, in.readLong(), in.readLong());
+            case LIMIT_SEARCH -> new LimitSearch(queueId, in.readLong());
             default -> throw new IOException("opcode " + opcode + " is no command for the backlog");
         };
         if (in.available() > 0) {

@@ -1,8 +1,8 @@
 package org.ftqueue.statemachine.queue.state;
 
-import java.util.NavigableSet;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
 /**
@@ -18,8 +18,10 @@ final class GroupLeases {
         if (group == null || item.deliveries() == 0 || !level.isAtLeast(Level.FOURTH)) {
             return;
         }
-        NavigableSet<Long> numbers = queue.groups().get(group).tracked();
-        for (Long number = numbers.higher(item.number()); number != null; number = numbers.higher(number)) {
+        Group members = queue.groups().get(group);
+        for (long number = members.trackedAfter(item.number());
+                number != StoredItem.NO_NUMBER;
+                number = members.trackedAfter(number)) {
             StoredItem later = queue.tracked().existing(number);
             if (later.deliveries() == 0) {
                 return;

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.state;
 
 import java.util.Iterator;
 import java.util.TreeSet;
+import org.ftqueue.api.Level;
 import org.ftqueue.statemachine.queue.items.FreshList;
 
 /**
@@ -19,8 +20,8 @@ public final class Heads {
     /** The leader writes waiting items to disk when all queues together have more. */
     public static final int MANY_WAITING = MOST_WAITING / 2;
 
-    // Each queue may have so much beyond the limits, until these are exceeded by half.
-    private static final int OWN_WAITING = 64;
+    // Each queue may have so much beyond the limits. At level 3, only until these are exceeded by half.
+    static final int OWN_WAITING = 64;
     private static final int OWN_REFERENCE_SHARES = 1_024;
 
     private final QueueTable queues;
@@ -77,6 +78,11 @@ public final class Heads {
 
     private boolean hasSpace(QueueView queue) {
         Totals totals = queues.totals();
+        if (queues.isAt(Level.FOURTH)) {
+            boolean hasOwn =
+                    queue.tracked().waitingCount() < OWN_WAITING && totals.ownWaitingItems() < MOST_WAITING / 2;
+            return (hasOwn || totals.waitingItems() < MOST_WAITING) && !NextItem.isStopped(queue);
+        }
         return isBelow(totals.waitingItems(), MOST_WAITING, queue.tracked().waitingCount() < OWN_WAITING)
                 && isBelow(
                         totals.referenceBytes(),

@@ -7,6 +7,7 @@ import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionHints;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.Group;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
@@ -68,17 +69,17 @@ public final class NextItem {
     public static boolean isThrottled(QueueView queue, long stampNanos) {
         return !queue.settings().paused()
                 && queue.readyCount() > 0
-                && (allowed(queue, stampNanos) == 0 || isSearched(queue));
+                && (allowed(queue, stampNanos) == 0 || isSearched(queue) || queue.firstIsOverdue(stampNanos));
     }
 
     /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */
     public static long deliverable(QueueView queue, long stampNanos) {
-        if (queue.settings().paused() || queue.isStalled() || !exists(queue)) {
+        if (!queue.delivers(stampNanos)) {
             return 0;
         }
         long known = queue.groups().isEmpty()
                 ? queue.readyCount()
-                : queue.tracked().deliverableCount()
+                : queue.tracked().count(Standing.DELIVERABLE)
                         + queue.groups().firstParts().size()
                         + Math.min(1, queue.fresh().size());
         return Math.min(known, allowed(queue, stampNanos));
@@ -87,10 +88,9 @@ public final class NextItem {
     /** Returns the item of a group that follows the leased one with this number, if its taker can get it too; otherwise null. */
     public static @Nullable StoredItem after(QueueView queue, Label name, long number, long stampNanos) {
         Group group = queue.groups().get(name);
-        Long next = group.tracked().higher(number);
+        long next = group.trackedAfter(number);
         // An earlier item of the group may be on disk, or anywhere in the list.
-        if (next == null
-                || next > group.firstOnDisk()
+        if (next >= group.firstOnDisk()
                 || (queue.fresh().size() > 0 && queue.fresh().first() < next)) {
             return null;
         }
@@ -120,6 +120,8 @@ public final class NextItem {
             return RejectionHints.of(Obstacle.MAX_LEASED, queue.label(), String.valueOf(settings.maxLeased()));
         } else if (allowed(queue, stampNanos) == 0) {
             return RejectionHints.of(Obstacle.RATE, queue.label(), String.valueOf(settings.rate()));
+        } else if (queue.indexes() && queue.firstIsOverdue(stampNanos)) {
+            return "expired items are being removed; " + searching(queue);
         }
         return groupObstacle(queue);
     }
@@ -129,6 +131,19 @@ public final class NextItem {
         if (queue.readyCount() == 0 || exists(queue)) {
             return null;
         }
-        return RejectionHints.of(isFresh(queue) ? Obstacle.SEARCHING : Obstacle.GROUPS, queue.label(), "");
+        if (isStopped(queue)) {
+            return "the heap has no space for more than " + queue.mostHeldBack()
+                    + " items behind blocked groups; until these go on, " + searching(queue);
+        }
+        return isFresh(queue) ? searching(queue) : RejectionHints.of(Obstacle.GROUPS, queue.label(), "");
+    }
+
+    private static String searching(QueueView queue) {
+        return RejectionHints.of(Obstacle.SEARCHING, queue.label(), "");
+    }
+
+    /** Returns whether the search is not finished, and has reached the limit that a leader has set for want of heap. */
+    public static boolean isStopped(QueueView queue) {
+        return queue.mostHeldBack() > 0 && queue.heldBackCount() >= queue.mostHeldBack() && isSearched(queue);
     }
 }

@@ -10,6 +10,7 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
@@ -20,6 +21,7 @@ import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.PushKeys;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
 import org.ftqueue.statemachine.queue.items.Runs;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
@@ -58,6 +60,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** How much was set aside, item by item, in the search that is going on. */
     private long setAsideBytes;
+
+    private long mostHeldBack;
 
     // What the totals have of this queue's groups.
     private int countedWaiting;
@@ -128,6 +132,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         queue.pace = pace;
         queue.sqs = sqs;
         queue.setAsideBytes = setAsideBytes;
+        queue.mostHeldBack = mostHeldBack;
         queue.countedWaiting = countedWaiting;
         queue.countedReferenceBytes = countedReferenceBytes;
         queue.missingChunk = missingChunk;
@@ -227,10 +232,15 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         return !settings.paused()
                 && NextItem.exists(this)
                 && NextItem.allowed(this, stampNanos) > 0
-                && (tracked.nextExpiryNanos() > stampNanos
-                        || firstIsFresh()
-                        || firstTracked().expiresAtNanos() > stampNanos)
+                && !firstIsOverdue(stampNanos)
                 && !isStalled();
+    }
+
+    @Override
+    public boolean firstIsOverdue(long stampNanos) {
+        return tracked.nextNanos(Due.EXPIRY) <= stampNanos
+                && !firstIsFresh()
+                && firstTracked().expiresAtNanos() <= stampNanos;
     }
 
     @Override
@@ -353,6 +363,20 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         return (int) (Math.min(setAsideBytes, NextItem.LONG_SEARCH_BYTES) / SET_ASIDE_RECORD_BYTES);
     }
 
+    @Override
+    public long mostHeldBack() {
+        return mostHeldBack;
+    }
+
+    public void setMostHeldBack(long most) {
+        mostHeldBack = most;
+    }
+
+    /** For a queue that was read from a snapshot. */
+    public void restoreIndexed(StoredItem item, Standing standing) {
+        tracked.add(item, standing);
+    }
+
     void endSearch() {
         setAsideBytes = 0;
     }
@@ -371,7 +395,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     void countGroups() {
         int waiting = tracked.waitingCount();
         long referenceBytes = groups().referenceBytes();
-        context.totals.addOfGroups((long) waiting - countedWaiting, referenceBytes - countedReferenceBytes);
+        context.totals.addOfGroups(countedWaiting, waiting, referenceBytes - countedReferenceBytes);
         countedWaiting = waiting;
         countedReferenceBytes = referenceBytes;
     }
@@ -456,7 +480,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     private void unlink(StoredItem item) {
-        if (item.deliveries() > 0 || tracked.get(item.number()) != null) {
+        if (item.deliveries() > 0 || tracked.standingOf(item.number()) != null) {
             tracked.remove(item);
         } else {
             fresh.remove(item);
@@ -479,7 +503,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     // ---- all
 
-    /** Bytes of heap that it takes, with all that it holds. */
+    @Override
+    public boolean indexes() {
+        return context.level.isAtLeast(Level.FOURTH);
+    }
+
+    /** Bytes of heap that it takes with all that it holds, and that time alone can add. */
     long heldBytes() {
         Label named = options.deadLetters().orElse(null);
         return EMPTY_BYTES
@@ -491,6 +520,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
                 + sqs.heldBytes()
                 + fresh.heldBytes()
                 + tracked.heldBytes()
+                + tracked.reservedBytes(indexes())
                 + keys.heldBytes();
     }
 
@@ -500,7 +530,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         countGroups();
         fresh.forEachLength(context.totals::noteLength);
         groups().parts().values().forEach(part -> context.totals.noteLength(part.longestBytes()));
-        tracked.all().forEach(item -> context.totals.noteLength(item.body().length()));
+        for (Standing standing : Standing.values()) {
+            tracked.from(standing, 0)
+                    .forEachRemaining(
+                            item -> context.totals.noteLength(item.body().length()));
+        }
     }
 
     @Override

@@ -11,7 +11,9 @@ public final class QueueContext {
     final TimeOfDay timeOfDay = new TimeOfDay();
     final IdEra idEra = new IdEra();
     final MoveTargets moveTargets = new MoveTargets();
-    Level level = Level.FIRST;
+
+    /** Any thread may read it. */
+    volatile Level level = Level.FIRST;
 
     QueueContext(ItemStore store) {
         this.store = store;

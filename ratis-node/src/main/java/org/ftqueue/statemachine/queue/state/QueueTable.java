@@ -141,7 +141,7 @@ public final class QueueTable {
         return queues.size();
     }
 
-    /** Returns the heap for references to the parts of groups, of all queues together, beyond which nothing is set aside. */
+    /** Returns the heap for references to the parts of groups, of all queues together, beyond which level 3 sets nothing aside. */
     public long mostReferenceBytes() {
         return mostReferenceBytes;
     }
@@ -203,6 +203,10 @@ public final class QueueTable {
 
     public void setLevel(Level newLevel) {
         context.level = newLevel;
+        // What their tracked items count with depends on the level.
+        for (Queue queue : queues.values()) {
+            writeAgain(queue.id());
+        }
     }
 
     public void setLimits(QueueLimits newLimits) {

@@ -12,6 +12,7 @@ import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.PushKeysView;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -26,9 +27,14 @@ public interface QueueView {
     long readyCount();
 
     /**
-     * Returns whether a take or a pop gets an item now. The first one can have expired if more did at once than one entry removes.
-     */
+     * Returns whether a take or a pop gets an item now. */
     boolean delivers(long stampNanos);
+
+    /** Returns whether the first ready item has expired, because more did at once than one entry removes. */
+    boolean firstIsOverdue(long stampNanos);
+
+    /** Returns whether the cluster is at level 4 or above by now, so that any tracked item can go to disk. */
+    boolean indexes();
 
     /** Returns whether the body of any ready item is on disk, apart from those that wait with their groups. */
     boolean hasReadyOnDisk();
@@ -45,7 +51,7 @@ public interface QueueView {
 
     /** Returns whether the first so many ready items, or all if there are fewer, have records of their own. */
     default boolean firstAreTracked(int count) {
-        return fresh().size() == 0 || tracked().readyCountBelow(fresh().first()) >= count;
+        return fresh().size() == 0 || tracked().hasDeliverableBelow(fresh().first(), count);
     }
 
     /** The first ready item with its record, left where it is. */
@@ -75,6 +81,14 @@ public interface QueueView {
 
     /** Returns a bound on how many items the search that is going on has set aside one by one. */
     int mostSetAside();
+
+    /** Returns how many items wait with their groups. */
+    default long heldBackCount() {
+        return tracked().count(Standing.HELD_BACK) + groups().partItems();
+    }
+
+    /** Returns the {@link #heldBackCount} at which its search stops; 0 if there is none. */
+    long mostHeldBack();
 
     Pace pace();
 
@@ -107,7 +121,7 @@ public interface QueueView {
 
     /** Returns the bytes of heap that could go to disk. */
     default long movableBytes() {
-        return fresh().movableBytes() + tracked().movableBytes() + tracked().waitingBytes();
+        return fresh().movableBytes() + tracked().movableBytes(indexes());
     }
 
     /** Returns the parts on disk of its list and of its groups. */

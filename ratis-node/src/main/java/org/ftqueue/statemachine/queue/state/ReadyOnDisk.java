@@ -10,6 +10,7 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
@@ -65,22 +66,12 @@ public final class ReadyOnDisk {
 
     /** Returns by how many the ready items before that item are fewer than this; 0 if they fill a reply. */
     public static long lacking(QueueView queue, int count) {
-        Sum sum = before(queue, count, QueueCommand.MAX_BATCH_BYTES);
+        Sum sum = before(queue, count);
         return sum.isEnough() ? 0 : count - sum.items;
     }
 
-    /**
-     * Returns the bytes of the ready items that come before that item, with their extras.
-     *
-     * @return {@code enoughBytes} or more if there are so many, or {@code enoughItems}
-     */
-    public static long bytesBefore(QueueView queue, long enoughItems, long enoughBytes) {
-        Sum sum = before(queue, enoughItems, enoughBytes);
-        return sum.isEnough() ? Math.max(sum.bytes, enoughBytes) : sum.bytes + sum.extrasBytes;
-    }
-
-    private static Sum before(QueueView queue, long enoughItems, long enoughBytes) {
-        Sum sum = new Sum(firstNumber(queue), enoughItems, enoughBytes);
+    private static Sum before(QueueView queue, long enoughItems) {
+        Sum sum = new Sum(firstNumber(queue), enoughItems);
         FreshListView list = queue.fresh();
         Iterator<? extends Map.Entry<Long, ? extends FreshItemsView>> parts =
                 list.loaded().entrySet().iterator();
@@ -96,7 +87,7 @@ public final class ReadyOnDisk {
             sum.add(FreshList.TAIL_KEY, list.tail());
         }
         if (!sum.isEnough()) {
-            sum.add(queue.tracked().readyFrom(0));
+            sum.add(queue.tracked().inHeap().from(Standing.DELIVERABLE, 0));
         }
         return sum;
     }
@@ -105,19 +96,17 @@ public final class ReadyOnDisk {
     private static final class Sum {
         private final long end;
         private final long enoughItems;
-        private final long enoughBytes;
+
         private long items;
         private long bytes;
-        private long extrasBytes;
 
-        Sum(long end, long enoughItems, long enoughBytes) {
+        Sum(long end, long enoughItems) {
             this.end = end;
             this.enoughItems = enoughItems;
-            this.enoughBytes = enoughBytes;
         }
 
         boolean isEnough() {
-            return items >= enoughItems || bytes >= enoughBytes;
+            return items >= enoughItems || bytes >= QueueCommand.MAX_BATCH_BYTES;
         }
 
         /** Returns whether all of the part is below the number. */
@@ -125,7 +114,7 @@ public final class ReadyOnDisk {
             if (key < end) {
                 items += part.size();
                 bytes += part.bytes();
-                extrasBytes += part.extrasBytes();
+
             } else if (part.size() > 0 && part.first() < end) {
                 add(part.from(0));
             }

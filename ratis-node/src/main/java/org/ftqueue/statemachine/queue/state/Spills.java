@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
@@ -14,9 +15,11 @@ import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
+import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -57,8 +60,14 @@ public final class Spills {
             load(queue, load);
         } else if (command instanceof BacklogCommand.LoadBodies load) {
             loadBodies(queue, load);
+        } else if (command instanceof BacklogCommand.Stall stall) {
+            queue.setMissingChunk(stall.chunk());
+        } else if (!queues.isAt(Level.FOURTH)) {
+            throw new IOException("it needs level 4");
+        } else if (command instanceof BacklogCommand.Relist relist) {
+            new Relisting(queue, relist).apply(store);
         } else {
-            queue.setMissingChunk(((BacklogCommand.Stall) command).chunk());
+            queue.setMostHeldBack(((BacklogCommand.LimitSearch) command).mostHeldBack());
         }
     }
 
@@ -97,10 +106,9 @@ public final class Spills {
     private void spillGroup(TrackedItems tracked, BacklogCommand.SpillGroup spill) {
         int chunkBytes = Math.min(spill.chunkBytes(), Item.MAX_BYTES);
         ItemPack pack = new ItemPack(store);
-        for (long number : tracked.groups().get(spill.group()).tracked().tailSet(spill.first(), true)) {
-            if (number > spill.last()) {
-                break;
-            }
+        Group group = tracked.groups().get(spill.group());
+        long last = Math.min(spill.last(), StoredItem.NO_NUMBER - 1);
+        for (long number = group.trackedAfter(spill.first() - 1); number <= last; number = group.trackedAfter(number)) {
             StoredItem item = tracked.existing(number);
             if (tracked.isWaiting(item) && !pack.add(item, ItemPack.Entry.timeOf(item), chunkBytes)) {
                 replace(tracked, pack);
@@ -119,16 +127,16 @@ public final class Spills {
     }
 
     private void spillBodies(TrackedItems tracked, List<Long> numbers) {
+        boolean notes = queues.isAt(Level.FOURTH);
         List<StoredItem> items = new ArrayList<>();
         int length = 0;
         for (long number : new TreeSet<>(numbers)) {
-            StoredItem item = tracked.get(number);
+            StoredItem item = tracked.inHeap().get(number);
             if (item != null
-                    && item.hasMovableBody()
-                    && !tracked.isWaiting(item)
-                    && length + item.body().length() <= ChunkName.MAX_BYTES) {
+                    && (notes || (item.hasMovableBody() && !tracked.isWaiting(item)))
+                    && length + storedBytes(item, notes) <= ChunkName.MAX_BYTES) {
                 items.add(item);
-                length += item.body().length();
+                length += storedBytes(item, notes);
             }
         }
         if (items.isEmpty()) {
@@ -138,14 +146,23 @@ public final class Spills {
         int at = 0;
         for (StoredItem item : items) {
             store.copy(item.body(), bytes, at);
-            at += item.body().length();
+            if (notes) {
+                System.arraycopy(
+                        FailureNote.of(item), 0, bytes, at + item.body().length(), FailureNote.length(item));
+            }
+            at += storedBytes(item, notes);
         }
         ChunkName chunk = add(bytes);
         at = 0;
         for (StoredItem item : items) {
-            tracked.setBody(item, ColdBody.in(chunk, bytes, at, item.body().length()));
-            at += item.body().length();
+            ColdBody place = ColdBody.in(chunk, bytes, at, item.body().length(), notes ? FailureNote.length(item) : 0);
+            tracked.relocate(item, FailureNote.stored(item, place));
+            at += place.storedBytes();
         }
+    }
+
+    private static int storedBytes(StoredItem item, boolean withNote) {
+        return item.body().length() + (withNote ? FailureNote.length(item) : 0);
     }
 
     private ChunkName add(byte[] bytes) {
@@ -163,6 +180,14 @@ public final class Spills {
             return;
         }
         List<ItemPack.Entry> front = load.pack().length == 0 ? List.of() : ItemPack.read(load.pack(), store);
+        if (queues.isAt(Level.FOURTH)
+                && front.size()
+                                + load.picked().size()
+                                + load.rest().stream().mapToInt(ColdPart::size).sum()
+                        > part.size()) {
+            // Items were picked from its middle since this load was planned.
+            return;
+        }
         requireSameItems(part, front, load);
         boolean ofGroup = queue.groups().parts().containsKey(part.first());
         if (ofGroup && front.size() > BacklogCommand.MOST_LOADED_OF_GROUP) {
@@ -208,10 +233,10 @@ public final class Spills {
 
     private void loadBodies(Queue queue, BacklogCommand.LoadBodies load) {
         for (int i = 0; i < Math.min(load.numbers().size(), load.bodies().size()); i++) {
-            StoredItem item = queue.trackedToPage().get(load.numbers().get(i));
+            StoredItem item = queue.tracked().onDisk().get(load.numbers().get(i));
             byte[] body = load.bodies().get(i);
             if (item != null && item.body() instanceof ColdBody cold && cold.matches(body)) {
-                queue.trackedToPage().setBody(item, store.add(body));
+                queue.trackedToPage().relocate(item, FailureNote.loaded(item, body, store));
                 loaded(queue, cold.chunk());
             }
         }

@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
 import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.items.Due;
 
 /** The kinds of things that become due in a queue. All but {@link #TIME_OF_DAY} go by replicated time. */
 public enum Timer {
@@ -20,9 +21,9 @@ public enum Timer {
     /** Returns when the next thing of this kind is due in the queue, or {@link Deadline#NEVER}. */
     long dueNanos(QueueView queue) {
         return switch (this) {
-            case UNREADY -> queue.tracked().nextReadyNanos();
-            case TIME_OF_DAY -> queue.tracked().nextTimeOfDayNanos();
-            case EXPIRY -> queue.tracked().nextExpiryNanos();
+            case UNREADY -> queue.tracked().nextNanos(Due.READY);
+            case TIME_OF_DAY -> queue.tracked().nextNanos(Due.TIME_OF_DAY);
+            case EXPIRY -> queue.tracked().nextNanos(Due.EXPIRY);
             case KEY -> queue.keys().firstEndNanos();
             case PACE -> queue.pace().wakeAtNanos();
             case SQS -> queue.sqs().dueNanos();

@@ -23,9 +23,18 @@ public final class Totals {
     private long waitingItems;
     private long referenceBytes;
 
-    void addOfGroups(long items, long bytes) {
-        waitingItems += items;
+    private long ownWaitingItems;
+
+    /** Notes that one queue has another number of waiting items, and so many more bytes of references. */
+    void addOfGroups(int waitingBefore, int waiting, long bytes) {
+        waitingItems += (long) waiting - waitingBefore;
+        ownWaitingItems += (long) Math.min(waiting, Heads.OWN_WAITING) - Math.min(waitingBefore, Heads.OWN_WAITING);
         referenceBytes += bytes;
+    }
+
+    /** As {@link #waitingItems}, but no queue counts with more than {@link Heads#OWN_WAITING}. */
+    long ownWaitingItems() {
+        return ownWaitingItems;
     }
 
     /** Returns the sum of {@link TrackedItems#waitingCount}. */
@@ -102,6 +111,7 @@ public final class Totals {
     void set(Totals other) {
         items = other.items;
         waitingItems = other.waitingItems;
+        ownWaitingItems = other.ownWaitingItems;
         referenceBytes = other.referenceBytes;
         longestBytes = other.longestBytes;
         pushed = other.pushed;
@@ -113,6 +123,7 @@ public final class Totals {
         items = 0;
         longestBytes = 0;
         waitingItems = 0;
+        ownWaitingItems = 0;
         referenceBytes = 0;
     }
 }

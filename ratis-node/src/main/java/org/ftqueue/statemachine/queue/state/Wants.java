@@ -26,6 +26,9 @@ public final class Wants {
     /** Returns whether an operation on so many of the first ready items must wait; it ends at the first one that is on disk. */
     public boolean needFirst(QueueView queue, int count) {
         if (!queue.hasReadyOnDisk()) {
+            if (queue.tracked().onDisk().size() > 0) {
+                note(queue, 0);
+            }
             return false;
         }
         // Among groups, nobody can tell how far the disk must be read for a number of items.

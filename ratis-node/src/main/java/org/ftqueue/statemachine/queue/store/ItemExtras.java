@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param id             null while the item has the place that it was pushed to, from which its id follows
  * @param attributeBytes how many of the stored bytes are attributes
  * @param largeBytes     how many of those, at their beginning, only SQS programs receive
- * @param ttlNanos       how long it may be ready without being delivered, or {@link #NO_TTL}
+ * @param ttlNanos       how long it may be ready without being delivered, {@link #NO_TTL}, or see {@link #suspendedUntil}
  * @param failure        null if no attempt has failed
  * @param group          null if it is in none
  * @param firstReceivedMillis time of day at which an SQS program first received it; 0 if none has
@@ -55,7 +55,17 @@ public record ItemExtras(
 
     /** Returns whether the item has a time to live. */
     public boolean expires() {
-        return ttlNanos != NO_TTL;
+        return ttlNanos > NO_TTL;
+    }
+
+    /** Returns those of a leased item that would have expired at this replicated time. They keep it as a number below {@link #NO_TTL}. */
+    public ItemExtras suspendedUntil(long nanos) {
+        return withTtl(NO_TTL - 1 - nanos);
+    }
+
+    /** Returns them with what is left of a suspended time to live, for an item that is ready at this replicated time. */
+    ItemExtras resumedAt(long nanos) {
+        return ttlNanos < NO_TTL ? withTtl(Math.max(0, NO_TTL - 1 - ttlNanos - nanos)) : this;
     }
 
     /** Returns whether the item came to its queue as a dead letter. */
@@ -102,7 +112,7 @@ public record ItemExtras(
                 lasting,
                 attributeBytes,
                 largeBytes,
-                dead ? NO_TTL : ttlNanos,
+                dead || !expires() ? NO_TTL : ttlNanos,
                 failure == null ? null : failure.asDead(dead),
                 group,
                 dead ? firstReceivedMillis : 0);

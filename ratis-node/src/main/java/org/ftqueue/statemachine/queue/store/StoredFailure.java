@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last failure of an item. Immutable, and compared by content.
  *
- * @param reason   UTF-8
+ * @param reason   UTF-8; empty while it is in a {@link FailureNote}, with the holder
  * @param atMillis time of day; 0 if it is not known
  * @param holder   as in {@link StoredItem}
  * @param queue    in which it failed; the label object is shared, and not counted here
@@ -53,6 +53,20 @@ public record StoredFailure(byte[] reason, long atMillis, byte[] holder, Label q
     /** Returns it as a failure in another queue. */
     public StoredFailure in(Label other, int itsDeliveries) {
         return new StoredFailure(reason, atMillis, holder, other, itsDeliveries, dead);
+    }
+
+    /** Returns whether reason and holder are in a {@link FailureNote}. */
+    public boolean isOnDisk() {
+        return reason.length == 0;
+    }
+
+    /** Returns whether it has a holder, or a reason that is none of the standard ones. */
+    public boolean hasOwnText() {
+        return holder.length > 0 || standard(reason) == null;
+    }
+
+    StoredFailure withText(byte[] itsReason, byte[] itsHolder) {
+        return new StoredFailure(itsReason, atMillis, itsHolder, queue, deliveries, dead);
     }
 
     /** Returns the bytes of heap that it takes. */

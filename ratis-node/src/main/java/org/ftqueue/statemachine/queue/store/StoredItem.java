@@ -43,6 +43,9 @@ public record StoredItem(
     /** The number of an item that does not exist, after all others. */
     public static final long NO_NUMBER = Long.MAX_VALUE;
 
+    /** The order of a queue. */
+    public static final Comparator<StoredItem> BY_NUMBER = Comparator.comparingLong(StoredItem::number);
+
     /** The order in which items become ready. */
     public static final Comparator<StoredItem> BY_TIME =
             Comparator.comparingLong(StoredItem::readyAtNanos).thenComparingLong(StoredItem::number);
@@ -131,10 +134,13 @@ public record StoredItem(
                 extras);
     }
 
-    /** Returns it without a lease, and ready at this replicated time. */
+    /** Returns it without a lease, and ready at this replicated time. It expires again if no delivery has counted. */
     public StoredItem releasedUntil(long nanos) {
+        ItemExtras after = counted() == 0
+                ? extras.resumedAt(nanos)
+                : extras.withTtl(Math.max(ItemExtras.NO_TTL, extras.ttlNanos()));
         return new StoredItem(
-                number, body, deliveries, uncounted, excuses, false, 0, nanos, false, pushedAtMillis, NOBODY, extras);
+                number, body, deliveries, uncounted, excuses, false, 0, nanos, false, pushedAtMillis, NOBODY, after);
     }
 
     /** Returns it without a lease, and ready at this time of day. */
@@ -169,9 +175,18 @@ public record StoredItem(
                 extras);
     }
 
-    /** Returns whether its body is in the heap, and long enough to go to disk. */
+    public boolean isOnDisk() {
+        return body instanceof ColdBody;
+    }
+
+    /** Returns whether it is a dead letter that was never delivered from its present queue. */
+    public boolean isUntouchedDeadLetter() {
+        return deliveries == 0 && extras.isDead() && !extras.expires();
+    }
+
+    /** Returns whether its body is in the heap, and long enough to go to disk at level 3. */
     public boolean hasMovableBody() {
-        return body.length() > ColdBody.SHORT_BYTES && !(body instanceof ColdBody);
+        return body.length() > ColdBody.SHORT_BYTES && !isOnDisk();
     }
 
     /** Returns it with the same bytes in another place. */

@@ -20,9 +20,12 @@ import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.items.Lookahead;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.ColdIds;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +37,7 @@ public final class ColdReader {
     private static final long PATIENCE_MILLIS = 1_000;
 
     /** A single body costs a call to the disk, and counts as at least so much. */
-    private static final int LEAST_READ_BYTES = 8 << 10;
+    private static final int LEAST_READ_BYTES = 2 << 10;
 
     /** A chunk was not to be had in time. It may also have been deleted since the queues were frozen. */
     public static final class Unavailable extends RuntimeException {
@@ -48,6 +51,10 @@ public final class ColdReader {
     private final Chunks chunks;
     private final ItemStore store;
     private long readBytes;
+
+    // Deletes at level 3 cut a chunk into many parts.
+    private @Nullable ChunkName lastChunk;
+    private List<ItemPack.Entry> lastItems = List.of();
 
     public ColdReader(Chunks chunks, ItemStore store) {
         this.chunks = chunks;
@@ -64,8 +71,8 @@ public final class ColdReader {
         if (!(item.body() instanceof ColdBody cold)) {
             return item;
         }
-        byte[] body = await(cold.chunk(), chunks.read(cold.chunk(), cold.offset(), cold.length(), cold.crc()));
-        return item.with(store.add(body));
+        byte[] body = await(cold.chunk(), chunks.read(cold.chunk(), cold.offset(), cold.storedBytes(), cold.crc()));
+        return FailureNote.loaded(item, body, store);
     }
 
     /** Returns the item with this id, wherever it is in the queue, or null. */
@@ -86,15 +93,15 @@ public final class ColdReader {
         if (number >= queue.pushed()) {
             return Collections.emptyIterator();
         }
-        return new ByNumber(
+        return byNumber(
                 ready
-                        ? new ByNumber(
-                                new ByNumber(from(queue.fresh(), number), from(queue.groups(), number)),
-                                new ByNumber(
-                                        queue.tracked().readyFrom(number),
-                                        queue.tracked().heldBackFrom(number)))
+                        ? byNumber(
+                                byNumber(from(queue.fresh(), number), from(queue.groups(), number)),
+                                byNumber(
+                                        queue.tracked().from(Standing.DELIVERABLE, number),
+                                        queue.tracked().from(Standing.HELD_BACK, number)))
                         : Collections.emptyIterator(),
-                unready ? queue.tracked().unreadyFrom(number) : Collections.emptyIterator());
+                unready ? queue.tracked().from(Standing.UNREADY, number) : Collections.emptyIterator());
     }
 
     /** Returns the items of a list from this number on. A chunk is read when its first item is asked for. */
@@ -173,7 +180,11 @@ public final class ColdReader {
 
     private List<ItemPack.Entry> itemsOf(ColdPart part) {
         try {
-            return part.itemsIn(await(part.chunk(), chunks.read(part.chunk())), store);
+            if (!part.chunk().equals(lastChunk)) {
+                lastItems = ItemPack.read(await(part.chunk(), chunks.read(part.chunk())), store);
+                lastChunk = part.chunk();
+            }
+            return part.itemsAmong(lastItems);
         } catch (IOException e) {
             throw new Unavailable(part.chunk(), e);
         }
@@ -188,5 +199,9 @@ public final class ColdReader {
             // An interrupt means that the node stops, and its executor knows that without the flag.
             throw new Unavailable(chunk, e);
         }
+    }
+
+    private static Iterator<StoredItem> byNumber(Iterator<StoredItem> one, Iterator<StoredItem> other) {
+        return Lookahead.merge(StoredItem.BY_NUMBER, one, other);
     }
 }

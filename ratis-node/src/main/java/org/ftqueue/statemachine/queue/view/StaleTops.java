@@ -12,6 +12,7 @@ import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,8 @@ public final class StaleTops {
         StoredItem tracked = queue.tracked().get(number);
         if (tracked != null) {
             ColdBody cold = (ColdBody) tracked.body();
-            return chunks.read(cold.chunk(), cold.offset(), cold.length(), cold.crc())
-                    .thenApply(body -> tracked.with(store.add(body)).content());
+            return chunks.read(cold.chunk(), cold.offset(), cold.storedBytes(), cold.crc())
+                    .thenApply(body -> FailureNote.loaded(tracked, body, store).content());
         }
         ColdPart part = Objects.requireNonNull(ReadyOnDisk.firstPart(queue));
         return chunks.read(part.chunk()).thenApply(pack -> {

@@ -1,0 +1,58 @@
+package org.ftqueue.statemachine.queue.paging;
+
+import java.util.Iterator;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.ItemIndex;
+import org.ftqueue.statemachine.queue.items.Lookahead;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+
+/** Loads the items that failed while they were on disk, so that they can go back there in a form that takes less heap. */
+final class IndexChores {
+    /** About what the index entry of a dead letter takes. */
+    private static final int ENTRY_BYTES = 40;
+
+    private IndexChores() {}
+
+    /**
+     * Adds items of one queue until the load has so many bytes.
+     *
+     * @param leastBytes less heap than this is not worth the writes
+     * @param busy       whether consumers will soon take the dead letters anyway
+     */
+    static void add(QueueView queue, Loads loads, long bytes, long leastBytes, boolean busy) {
+        ItemIndex index = queue.tracked().onDisk();
+        // Behind a blocked group, they would be set aside again.
+        boolean blocked = !queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0;
+        if (!busy && !blocked && (long) index.listableCount() * ENTRY_BYTES > leastBytes) {
+            addDeadLetters(queue, loads, bytes);
+        } else if (index.lateFailureBytes() > leastBytes) {
+            for (Iterator<StoredItem> items = index.withLateFailures(); items.hasNext() && loads.bytes() < bytes; ) {
+                loads.addBody(items.next());
+            }
+        }
+    }
+
+    /** Adds the first ones, with the parts among whose items they lie. */
+    private static void addDeadLetters(QueueView queue, Loads loads, long bytes) {
+        Lookahead<StoredItem> items = Lookahead.of(queue.tracked().onDisk().listable());
+        StoredItem item = items.next();
+        long first = item.number();
+        long last = first;
+        Lookahead<ColdPart> parts =
+                Lookahead.of(queue.fresh().cold().tailMap(first, true).values().iterator());
+        for (; item != null && (item.number() == first || loads.bytes() < bytes); item = items.poll()) {
+            ColdPart part = parts.peek();
+            if (part != null && part.last() < item.number()) {
+                break;
+            } else if (part != null && part.first() < item.number()) {
+                loads.addFront(parts.next(), part.packedBytes());
+            }
+            loads.addBody(item);
+            last = item.number();
+        }
+        loads.addLast(new BacklogCommand.Relist(queue.id(), first, last));
+    }
+}

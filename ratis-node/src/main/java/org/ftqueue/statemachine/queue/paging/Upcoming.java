@@ -1,0 +1,172 @@
+package org.ftqueue.statemachine.queue.paging;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.statemachine.queue.items.Due;
+import org.ftqueue.statemachine.queue.items.Group;
+import org.ftqueue.statemachine.queue.items.Lookahead;
+import org.ftqueue.statemachine.queue.items.Standing;
+import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.items.TrackedItemsView;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tracked items of a frozen queue that consumers will get next, in the heap or on disk: the first deliverable ones, the delayed
+ * ones that will soon come before these, and those that follow deliverable and leased items in their groups. Loads bring them, and
+ * spills leave them, so the two do not work against each other. Used once.
+ */
+final class Upcoming {
+    /** Says how far to look, in quarters of what a load brings. */
+    enum Reach {
+        /** If one of these is on disk, it is time for a load. */
+        NEAR(1),
+        LOADED(4),
+        KEPT(8);
+
+        private final int quarters;
+
+        Reach(int quarters) {
+            this.quarters = quarters;
+        }
+    }
+
+    // Of a load, for each kind of item.
+    private static final int MOST_ITEMS = 4_096;
+    private static final int MOST_HELD_BACK = 1_024;
+    private static final long SOON_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int MOST_LEASES = 2_048;
+
+    private final TrackedItemsView tracked;
+    private final Map<Long, StoredItem> found = new LinkedHashMap<>();
+
+    private Upcoming(QueueView queue) {
+        this.tracked = queue.tracked();
+    }
+
+    /** Returns the items for a queue that may have about so many bytes of them in the heap. */
+    static Collection<StoredItem> of(QueueView queue, Moment now, long aheadBytes, Reach reach) {
+        Upcoming upcoming = new Upcoming(queue);
+        upcoming.collect(now, aheadBytes / 8 * reach.quarters, reach);
+        return upcoming.found.values();
+    }
+
+    /**
+     * Returns what so many pops or moves would get of the groups, if these began with a tracked item.
+     *
+     * @param first the number of that item, which a transaction may have freed itself
+     */
+    static Collection<StoredItem> ofGroups(QueueView queue, long first, int count) {
+        Upcoming upcoming = new Upcoming(queue);
+        StoredItem item = queue.tracked().get(first);
+        if (item != null && item.extras().group() != null) {
+            Iterator<StoredItem> firsts = Lookahead.merge(
+                    StoredItem.BY_NUMBER,
+                    List.of(item).iterator(),
+                    queue.tracked().from(Standing.DELIVERABLE, first + 1));
+            upcoming.add(upcoming.withFollowers(firsts), QueueCommand.MAX_BATCH_BYTES, Math.min(count, MOST_HELD_BACK));
+        }
+        return upcoming.found.values();
+    }
+
+    private void collect(Moment now, long bytes, Reach reach) {
+        int items = MOST_ITEMS / 4 * reach.quarters;
+        Iterator<StoredItem> deliverable = tracked.from(Standing.DELIVERABLE, 0);
+        add(deliverable, bytes, items);
+        long end = deliverable.hasNext() ? deliverable.next().number() : StoredItem.NO_NUMBER;
+        long soonNanos = SOON_NANOS / 4 * reach.quarters;
+        add(delayed(Due.READY, now.stampNanos() + soonNanos, end), bytes, items);
+        add(delayed(Due.TIME_OF_DAY, now.dayNanos() + soonNanos, end), bytes, items);
+        if ((reach == Reach.KEPT ? tracked.inHeap() : tracked.onDisk()).count(Standing.HELD_BACK) > 0) {
+            int heldBack = MOST_HELD_BACK / 4 * reach.quarters;
+            addBehindLeases(bytes, heldBack);
+            add(withFollowers(tracked.from(Standing.DELIVERABLE, 0)), bytes, heldBack);
+        }
+    }
+
+    /** Adds items until they have reached one of the limits. */
+    private void add(Iterator<StoredItem> items, long bytes, int count) {
+        long sum = 0;
+        for (int added = 0; added < count && sum < bytes && items.hasNext(); added++) {
+            StoredItem item = items.next();
+            sum += TrackedItems.recordBytes(item) + (item.body() instanceof ColdBody cold ? cold.storedBytes() : 0);
+            found.putIfAbsent(item.number(), item);
+        }
+    }
+
+    private Iterator<StoredItem> delayed(Due due, long untilNanos, long below) {
+        Lookahead<StoredItem> unready = Lookahead.merge(
+                StoredItem.BY_TIME,
+                tracked.inHeap().until(due, untilNanos, below),
+                tracked.onDisk().until(due, untilNanos, below));
+        return new Lookahead<>(() -> {
+            for (int passed = 0; passed < MOST_LEASES && unready.hasNext(); passed++) {
+                StoredItem item = unready.next();
+                if (!item.leaseHolds()
+                        && !tracked.groups().holdBack(item.extras().group(), item.number())) {
+                    return item;
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Each group gets its share, or one that stays blocked would use up all. */
+    private void addBehindLeases(long bytes, int count) {
+        List<StoredItem> seconds = new ArrayList<>();
+        Iterator<StoredItem> unready = tracked.inHeap().from(Standing.UNREADY, 0);
+        long sum = 0;
+        for (int seen = 0; seen < MOST_LEASES && sum < bytes && unready.hasNext(); seen++) {
+            StoredItem item = unready.next();
+            StoredItem second = item.leaseHolds() ? follower(item) : null;
+            if (second != null) {
+                seconds.add(second);
+                sum += second.body().length();
+            }
+        }
+        for (StoredItem second : seconds) {
+            add(withFollowers(List.of(second).iterator()), bytes / seconds.size() + 1, count / seconds.size() + 1);
+        }
+    }
+
+    /** Returns these items and those that they hold back, by their numbers. */
+    private Iterator<StoredItem> withFollowers(Iterator<StoredItem> items) {
+        Lookahead<StoredItem> firsts = Lookahead.of(items);
+        PriorityQueue<StoredItem> followers = new PriorityQueue<>(StoredItem.BY_NUMBER);
+        return new Lookahead<>(() -> {
+            StoredItem first = firsts.peek();
+            StoredItem item = first != null
+                            && (followers.isEmpty()
+                                    || first.number() < followers.element().number())
+                    ? firsts.poll()
+                    : followers.poll();
+            StoredItem follower = item == null ? null : follower(item);
+            if (follower != null) {
+                followers.add(follower);
+            }
+            return item;
+        });
+    }
+
+    /** Returns the next item of its group if that is tracked and ready. */
+    private @Nullable StoredItem follower(StoredItem item) {
+        Label name = item.extras().group();
+        if (name == null) {
+            return null;
+        }
+        Group group = tracked.groups().get(name);
+        long next = group.trackedAfter(item.number());
+        return next < group.firstOnDisk() && tracked.standingOf(next) == Standing.HELD_BACK ? tracked.get(next) : null;
+    }
+}
