@@ -251,6 +251,11 @@ final class NodeView implements NodeDirectory {
             return BacklogFigures.NONE;
         }
         Backlog.Figures figures = backlog.view().figures();
-        return new BacklogFigures(figures.items(), figures.bytes(), figures.stalledQueues(), figures.stalled());
+        return new BacklogFigures(
+                figures.items(),
+                figures.bytes(),
+                figures.stalledQueues(),
+                figures.stalled(),
+                figures.stoppedSearches());
     }
 }

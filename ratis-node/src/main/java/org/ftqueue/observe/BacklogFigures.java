@@ -9,9 +9,10 @@ import java.util.List;
  * @param bytes         of these bodies
  * @param stalledQueues how many queues wait for a chunk that no node has
  * @param someStalled   one line for each of the first of them
+ * @param stoppedSearches how many queues have stopped the search among their groups for want of heap
  */
-public record BacklogFigures(long items, long bytes, int stalledQueues, List<String> someStalled) {
+public record BacklogFigures(long items, long bytes, int stalledQueues, List<String> someStalled, int stoppedSearches) {
 
     /** Of a state that never made a chunk. */
-    public static final BacklogFigures NONE = new BacklogFigures(0, 0, 0, List.of());
+    public static final BacklogFigures NONE = new BacklogFigures(0, 0, 0, List.of(), 0);
 }

@@ -105,6 +105,10 @@ final class StateMetrics {
                 "ftqueue_stalled_queues",
                 "Queues that wait for a chunk that no node has",
                 at -> at.backlog().stalledQueues());
+        gauge(
+                "ftqueue_stopped_searches",
+                "Queues that cannot pass their blocked groups for want of heap",
+                at -> at.backlog().stoppedSearches());
         gauge("ftqueue_chunks", "Chunks that this node keeps", at -> at.chunks().chunks());
         gauge(
                 "ftqueue_chunk_needed_bytes",

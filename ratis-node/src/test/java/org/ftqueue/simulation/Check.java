@@ -25,15 +25,15 @@ enum Check {
     /** The state fits the heap, and the files fit the disk. Both are free again when all queues are gone. */
     BOUNDS(true),
     /** Without requests, the state does not grow past the heap limit that admitted its items. */
-    HEAP_AFTER_TIME(false),
+    HEAP_AFTER_TIME(true),
     /** Beyond the memory for items, only leases take much heap; an item that waits for a time takes 48 bytes. */
-    HEAP_PER_ITEM(false),
+    HEAP_PER_ITEM(true),
     /** The two limits below, for items without groups, times or failures. */
     PLAIN_COST(true),
     /** Draining takes a few log entries for each full batch and each chunk. */
-    ENTRIES(false),
+    ENTRIES(true),
     /** Draining or listing reads at most ten times the bytes of the items. */
-    READS(false);
+    READS(true);
 
     private final boolean inBuild;
 

@@ -17,6 +17,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
+import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.simulation.Conditions.Jobs;
@@ -34,8 +35,8 @@ final class Run {
     private static final int BYTES_PER_TIMED_ITEM = 48;
     private static final int BYTES_PER_LEASE = 1_500;
 
-    /** For the references to chunks, which have only a few KiB here. */
-    private static final int CHUNK_BYTES_PER_HEAP_BYTE = 8;
+    /** The reference to a pack of dead letters of one group, which is the largest kind. */
+    private static final int BYTES_PER_CHUNK = 350;
 
     /** For queues and SQS tokens. */
     private static final int OTHER_HEAP_BYTES = 256 << 10;
@@ -202,8 +203,11 @@ final class Run {
 
     private void checkHeapPerItem() {
         StateMemory.Usage usage = cluster.foremost().replica.usage();
+        ChunkList chunks = cluster.foremost().replica.freeze().chunks();
+        // A full chunk is a sixteenth of the memory for items. They must be half full on average.
+        long references = Math.min(chunks.names().size(), 2 * 16 * chunks.bytes() / conditions.itemMemoryBytes());
         long allowed = OTHER_HEAP_BYTES
-                + cluster.foremost().disk.chunkBytes() / CHUNK_BYTES_PER_HEAP_BYTE
+                + references * BYTES_PER_CHUNK
                 + usage.sessionBytes()
                 + conditions.itemMemoryBytes()
                 + BYTES_PER_LEASE * model.leasedItems()
@@ -211,8 +215,13 @@ final class Run {
         if (usage.heldBytes() > allowed) {
             world.violated(
                     Check.HEAP_PER_ITEM,
-                    "the state takes %d KiB, and %d are allowed; %s"
-                            .formatted(usage.heldBytes() >> 10, allowed >> 10, model));
+                    "the state takes %d KiB, of which %d cannot go to disk, and %d are allowed; %s; %s"
+                            .formatted(
+                                    usage.heldBytes() >> 10,
+                                    unmovableBytes() >> 10,
+                                    allowed >> 10,
+                                    cluster.foremost(),
+                                    model));
         }
     }
 

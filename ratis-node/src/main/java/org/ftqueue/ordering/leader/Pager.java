@@ -355,7 +355,8 @@ final class Pager {
 
     private void tidy(long movable, long limit, long nowNanos) {
         if (chores.isEmpty() && tidying == 0 && nowNanos - tidyAtNanos >= 0) {
-            tidyAtNanos = nowNanos + TIDY_NANOS;
+            // A spill is about to make the space that this round lacks.
+            tidyAtNanos = nowNanos + (spilling && movable > limit ? NEEDED_NANOS : TIDY_NANOS);
             long mostBytes = movable <= limit ? Math.min(MOST_LOADING_BYTES, limit / 4) : 0;
             boolean roomy = spareDiskBytes.get().orElse(0) > ROOMY_DISK_IN_LIMITS * limit;
             chores.addAll(state.backlog()

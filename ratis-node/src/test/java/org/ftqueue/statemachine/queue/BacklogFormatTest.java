@@ -11,6 +11,7 @@ import java.util.List;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -90,7 +91,9 @@ class BacklogFormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"spill", "spill-bodies", "load", "load-bodies", "stall", "spill-group"})
+    @ValueSource(
+            strings = {"spill", "spill-bodies", "load", "load-bodies", "stall", "spill-group", "relist", "limit-search"
+            })
     void aCommandIsWrittenAsItIsReadAndChangesNothingIfItIsCut(String name) throws IOException {
         byte[] command = Golden.bytes("backlog-" + name);
         HeapItemStore store = new HeapItemStore();
@@ -127,6 +130,44 @@ class BacklogFormatTest {
                 .asHexString()
                 .isEqualTo(HexFormat.of().withUpperCase().formatHex(golden));
         assertThat(QueueModelTest.write(restored.freeze())).isEqualTo(golden);
+    }
+
+    /** The delayed item went to disk at level 3, and so has no note. */
+    @Test
+    void theIndexOfLevelFourIsItsGoldenBytes() throws IOException {
+        assertMalformed(Golden.bytes("backlog-limit-search"));
+        queues.setLevel(Level.FOURTH);
+        QueueCommand delete = new QueueCommand.DeleteItems(QueueRef.of(1), List.of(new ItemId(1, 2, 0)));
+        assertThat(queues.apply(Position.NONE, STAMP_NANOS, QueueOps.encode(delete)))
+                .isEqualTo(Backlog.NOT_LOADED);
+        queues.backlog()
+                .view()
+                .load(queues.backlog().takeWants().get(0), 0)
+                .get(0)
+                .read()
+                .get()
+                .join()
+                .commands()
+                .forEach(load -> queues.applyToBacklog(Position.NONE, load));
+        apply(delete);
+        order("backlog-limit-search");
+        apply(Rig.create("b"));
+        apply(new QueueCommand.Push(
+                QueueRef.of(2), List.of(Item.of("d"), Item.of("e")), PushOptions.NONE.expiringAfter(1)));
+        apply(new QueueCommand.TakeItems(new QueueCommand.Take(List.of(QueueRef.of(2)), 2, 1_000), "w"));
+        apply(new QueueCommand.GiveBack(new Lease(2, 0, 1), QueueCommand.GiveBack.How.RELEASE, 1_000, "why"));
+        queues.applyToBacklog(
+                Position.NONE, new BacklogCommand.SpillBodies(2, List.of(0L, 1L)).encode(new HeapItemStore()));
+
+        byte[] golden = Golden.bytes("queues-snapshot-index");
+        QueueStateMachine restored = machine();
+        restored.setLevel(Level.FOURTH);
+        restored.restore(new DataInputStream(new ByteArrayInputStream(golden)));
+
+        assertThat(QueueModelTest.write(queues.freeze())).isEqualTo(golden);
+        assertThat(QueueModelTest.write(restored.freeze())).isEqualTo(golden);
+        assertThat(chunks.stored.get(restored.freeze().chunks().names().get(2)))
+                .isEqualTo(Golden.bytes("chunk-of-failed-items"));
     }
 
     @Test

@@ -306,10 +306,13 @@ public final class FollowingModel {
         return allItems().filter(item -> item.state == ItemState.LEASED).count();
     }
 
-    /** Returns the number of items in all queues that are delayed or can expire. */
+    /** Returns the number of items in all queues that wait or have waited there for a time or for their group. */
     public long timedItems() {
         return allItems()
-                .filter(item -> item.state == ItemState.DELAYED || item.expiresNanos != ModelItem.NEVER)
+                .filter(item -> item.state == ItemState.DELAYED
+                        || item.expiresNanos != ModelItem.NEVER
+                        || item.hasWaited
+                        || (item.group.isPresent() && item.origin.isEmpty()))
                 .count();
     }
 

@@ -28,6 +28,9 @@ final class ModelItem {
     int countedDeliveries;
     int excuses;
 
+    /** Whether it was delayed or leased in this queue. */
+    boolean hasWaited;
+
     /** Present while the last lease is valid, also after it has expired. */
     Optional<Holder> holder = Optional.empty();
 
@@ -77,6 +80,7 @@ final class ModelItem {
         copy.delivery = delivery;
         copy.countedDeliveries = countedDeliveries;
         copy.excuses = excuses;
+        copy.hasWaited = hasWaited;
         copy.holder = holder;
         copy.dueNanos = dueNanos;
         copy.dueDayMillis = dueDayMillis;

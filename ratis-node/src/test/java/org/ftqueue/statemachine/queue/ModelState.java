@@ -157,6 +157,7 @@ final class ModelState {
             item.expiresNanos = Math.min(item.dueNanos, nowNanos) + item.ttlNanos;
             item.ttlNanos = 0;
         }
+        item.hasWaited |= item.state != ItemState.READY;
         item.state = ItemState.READY;
         item.dueNanos = NEVER;
         item.dueDayMillis = NEVER;

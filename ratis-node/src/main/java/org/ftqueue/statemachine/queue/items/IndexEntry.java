@@ -84,7 +84,8 @@ final class IndexEntry {
         boolean late = failure != null && !failure.isOnDisk() && !item.leaseHolds() && failure.hasOwnText();
         return (due == null ? 0 : 1 << due.timer)
                 | (standing == Standing.UNREADY ? 0 : tagsOf(standing))
-                | (standing != Standing.UNREADY && item.isUntouchedDeadLetter() ? LISTABLE : late ? LATE_FAILURE : 0);
+                | (standing != Standing.UNREADY && item.isUntouchedDeadLetter() ? LISTABLE : 0)
+                | (late ? LATE_FAILURE : 0);
     }
 
     /** Returns era and queue of an id as one number. */

@@ -123,8 +123,8 @@ public final class TrackedItems implements TrackedItemsView {
         long ofItems = indexes
                 ? (growing - growingOnDisk) * GROWTH_OF_RECORD + (long) growingOnDisk * GROWTH_OF_INDEX_ENTRY
                 : growing * GROWTH_OF_RECORD + Math.max(0, onDisk.recordBytes() - onDisk.heldBytes());
-        // A dead letter on disk makes its group known in its new queue too.
-        return ofItems + groups.bytesOf(growingOnDisk);
+        // A dead letter on disk makes its chunk and its group known in its new queue too.
+        return ofItems + onDisk.bytesOfSharedChunks(growingOnDisk) + groups.bytesOf(growingOnDisk);
     }
 
     @Override

@@ -14,19 +14,24 @@ final class IndexChores {
     /** About what the index entry of a dead letter takes. */
     private static final int ENTRY_BYTES = 40;
 
+    /** About what the reference to a pack takes more than that to a chunk of the index. So large items stay in the index. */
+    private static final int PACK_BYTES = 240;
+
     private IndexChores() {}
 
     /**
      * Adds items of one queue until the load has so many bytes.
      *
-     * @param leastBytes less heap than this is not worth the writes
-     * @param busy       whether consumers will soon take the dead letters anyway
+     * @param busy whether consumers will soon take the dead letters anyway
      */
-    static void add(QueueView queue, Loads loads, long bytes, long leastBytes, boolean busy) {
+    static void add(QueueView queue, Loads loads, long bytes, int chunkBytes, boolean busy) {
+        // Less heap is not worth the writes.
+        long leastBytes = chunkBytes / 4;
         ItemIndex index = queue.tracked().onDisk();
         // Behind a blocked group, they would be set aside again.
         boolean blocked = !queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0;
-        if (!busy && !blocked && (long) index.listableCount() * ENTRY_BYTES > leastBytes) {
+        long savedOfEach = ENTRY_BYTES - PACK_BYTES * index.storedBytes() / Math.max(1, index.size()) / chunkBytes;
+        if (!busy && !blocked && index.listableCount() * savedOfEach > leastBytes) {
             addDeadLetters(queue, loads, bytes);
         } else if (index.lateFailureBytes() > leastBytes) {
             for (Iterator<StoredItem> items = index.withLateFailures(); items.hasNext() && loads.bytes() < bytes; ) {

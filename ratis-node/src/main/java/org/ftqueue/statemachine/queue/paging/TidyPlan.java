@@ -53,7 +53,7 @@ final class TidyPlan {
             referenceBytes += queue.groups().referenceBytes();
             Loads loads = new Loads(queue, store, chunks);
             if (queue.indexes() && leftBytes > 0) {
-                IndexChores.add(queue, loads, leftBytes, chunkBytes / 4, busy.test(queue.id()));
+                IndexChores.add(queue, loads, leftBytes, chunkBytes, busy.test(queue.id()));
             }
             if (!sparse.isEmpty() && leftBytes > 0 && loads.bytes() == 0) {
                 empty(queue, sparse, loads);
