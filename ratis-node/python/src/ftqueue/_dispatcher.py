@@ -17,6 +17,8 @@ from .errors import FtqError, Reason
 
 _TICK_SECONDS = 0.05
 _RETRY_SECONDS = 0.01
+#: The pause doubles while the cluster answers BUSY, up to this multiple.
+_MOST_RETRY_FACTOR = 50
 _SILENCE_SECONDS = 2.0
 #: After this silence other nodes are asked who leads: by default just before they can have elected one.
 _SUSPICIOUS_SECONDS = 0.2
@@ -60,6 +62,7 @@ class Dispatcher:
         self._correlations = count(1)
         self._why_unsent = Refusal(Reason.NO_LEADER, "no node answered in time; tried " + ", ".join(settings.addresses))
         self._opening = self._retrying = self._ticking = self.closed = False
+        self._retry_factor = 1
         #: How often another cluster has taken the place of this client's. A request id means nothing there.
         self.replacements = 0
         self._sessions_used_until = self._quiet_seconds = self._unconnected_seconds = 0.0
@@ -245,14 +248,16 @@ class Dispatcher:
         self._sessions_used_until = used_until
         return True
 
-    def _retry_soon(self) -> None:
+    def _retry_soon(self, busy: bool = False) -> None:
         def retry() -> None:
             self._retrying = False
             self.send_all()
 
         if not self._retrying:
             self._retrying = True
-            self._loop.call_later(_RETRY_SECONDS, retry)
+            self._loop.call_later(_RETRY_SECONDS * (self._retry_factor if busy else 1), retry)
+            if busy:
+                self._retry_factor = min(2 * self._retry_factor, _MOST_RETRY_FACTOR)
 
     def _tick(self) -> None:
         self._expire(self._loop.time())
@@ -314,6 +319,9 @@ class Dispatcher:
         if request is None or request.abandoned:
             return
         request.in_flight = False
+        if not rejection or rejection.reason not in (Reason.BUSY, Reason.OUT_OF_ORDER):
+            self._retry_factor = 1
+            self._session.shed_if_full(self._loop.time() + self._timeout / 10)
         if status == _wire.APPLIED:
             self._applied(request, position, reply)
         elif rejection:
@@ -350,7 +358,7 @@ class Dispatcher:
             self._sessions_used_until -= _SECONDS_PER_SESSION
         if refusal.reason.retryable or (in_session and refusal.reason is Reason.OUT_OF_ORDER):
             request.last_refusal = self._why_unsent = refusal
-            self._retry_soon()
+            self._retry_soon(refusal.reason is Reason.BUSY)
             if refusal.reason in (Reason.NO_LEADER, Reason.STOPPING):
                 self._route.leave(refusal.hint)
         elif in_session:

@@ -199,6 +199,12 @@ class Session:
         while self.unsent and self.unsent[0].deadline <= now:
             self.unsent.popleft().end_unexecuted(why_unsent)
 
+    def shed_if_full(self, until: float) -> None:
+        """Ends the commands behind a full window whose deadline is this near: sent so late, their outcome would be unknown."""
+        while self.unsent and len(self.outstanding) >= MAX_OUTSTANDING and self.unsent[0].deadline <= until:
+            hint = "this client has more commands than the cluster answers in time; this one was not sent"
+            self.unsent.popleft().end_unexecuted(Refusal(Reason.BUSY, hint))
+
     def refuse_unsent(self, refusal: Refusal) -> None:
         while self.unsent:
             self.unsent.popleft().finish(None, refusal.error())

@@ -6,7 +6,7 @@ from functools import partial
 from unittest import mock
 
 import ftqueue
-from ftqueue import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError, _dispatcher, _wire, commands
+from ftqueue import FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError, _dispatcher, _session, _wire, commands
 from tests import LIMIT, eventually
 from tests.unit.fake import DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, SAY_NOTHING, WithFakeNodes, once
 
@@ -35,6 +35,22 @@ class RequestTest(WithFakeNodes):
     def with_usual_timeout(self):
         self.fake.script = lambda attempt: None
         self.client._engine().dispatcher._timeout = LIMIT
+
+    def test_the_pause_grows_while_the_cluster_is_busy(self):
+        client, attempts = self.impatient_client(), []
+        self.fake.script = lambda attempt: attempts.append(attempt) or Reason.BUSY
+        self.assertRaises(FtqError, client.push, "q", "refused")
+        self.assertLess(len(attempts), 10)
+
+    def test_a_command_behind_a_full_window_is_not_sent_just_before_its_deadline(self):
+        session, errors = _session.Session(), []
+        session.id = b"session"
+        for deadline in [1] * _session.MAX_OUTSTANDING + [2, 9]:
+            session.unsent.append(_session.Request(_wire.COMMAND, commands.push("q", "a"), lambda _, error: errors.append(error)))
+            session.unsent[-1].deadline = deadline
+            session.next_to_send()
+        session.shed_if_full(3)
+        self.assertEqual(([error.reason for error in errors], len(session.unsent)), ([Reason.BUSY], 1))
 
     def test_any_single_fault_leaves_each_command_executed_once_and_in_order(self):
         for fault in (DROP, EXECUTE_AND_DROP, EXECUTE_AND_SAY_UNKNOWN, *(reason for reason in Reason if reason.retryable)):

@@ -31,6 +31,11 @@ public final class AnswerCleanup {
                         : client.unnumbered(correlation -> new ClientFrame.Submit(correlation, Envelope.close(id))));
     }
 
+    /** Ends a submitted command with {@link Reason#BUSY} if it still waits behind a full window. Does not block. */
+    public void dropIfWaiting(CompletableFuture<Answer> submitted) {
+        dispatcher.thread().execute(() -> dispatcher.session().dropIfWaiting(submitted));
+    }
+
     /** Lets the cluster forget the answers that have arrived, as the next command would. Does not block. */
     public void acknowledgeAnswers() {
         dispatcher

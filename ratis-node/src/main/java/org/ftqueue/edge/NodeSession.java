@@ -72,7 +72,7 @@ public final class NodeSession {
     /** Creates one without sending anything; its commands have the rights of {@code origin}. */
     public NodeSession(RequestRouter router, Origin origin, EventThread thread) {
         this.router = router;
-        this.origin = origin;
+        continueAs(origin);
         this.thread = thread;
         this.clock = router.clock();
     }
@@ -84,7 +84,8 @@ public final class NodeSession {
 
     /** Sends all further requests with the rights of another caller. If it does not own the session, a new one is opened. */
     public void continueAs(Origin caller) {
-        origin = caller;
+        // A logout, and lines that a script sends before it closes, outlive their connection.
+        origin = caller.presentWhile(() -> true);
     }
 
     /** Executes a queue command, as {@link #submit(Machine, byte[], Consumer)} does. */

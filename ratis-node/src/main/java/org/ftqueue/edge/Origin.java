@@ -1,6 +1,7 @@
 package org.ftqueue.edge;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.ftqueue.api.Identity;
 import org.ftqueue.env.Connection;
 import org.ftqueue.tls.Caller;
@@ -10,13 +11,29 @@ import org.ftqueue.tls.Caller;
  *
  * @param identity as a certificate or an access key proves it
  * @param address  of the other side, for people
+ * @param present  whether the caller is still there; asked on any thread
  */
-public record Origin(Identity identity, String address) {
+public record Origin(Identity identity, String address, BooleanSupplier present) {
     /** Of what a node asks for clients whose protocols know no certificates. */
     public static final Origin UNKNOWN = new Origin(Identity.UNKNOWN, "");
 
+    /** Creates the origin of a caller that never leaves. */
+    public Origin(Identity identity, String address) {
+        this(identity, address, () -> true);
+    }
+
     public static Origin of(Connection connection) {
-        return of(connection.caller(), connection.peer());
+        return of(connection.caller(), connection.peer()).presentWhile(connection::isOpen);
+    }
+
+    /** Returns this origin with the identity that an access key has proved. */
+    public Origin as(Identity holder) {
+        return new Origin(holder, address, present);
+    }
+
+    /** Returns this origin with another test of whether its caller is still there. */
+    public Origin presentWhile(BooleanSupplier test) {
+        return new Origin(identity, address, test);
     }
 
     public static Origin of(Caller caller, String address) {

@@ -21,6 +21,7 @@ import org.ftqueue.env.EventThread;
 import org.ftqueue.observe.AccessLog;
 import org.ftqueue.observe.RequestMetrics;
 import org.ftqueue.ordering.OrderingEngine;
+import org.ftqueue.ordering.Recipient;
 import org.ftqueue.wire.AccessCodec;
 
 /**
@@ -30,6 +31,10 @@ import org.ftqueue.wire.AccessCodec;
  */
 public final class RequestRouter {
     private static final long RETRY_MILLIS = 50;
+
+    /** A program may send a command and close without waiting. That works unless the command has to wait for longer than this. */
+    private static final long UNATTENDED_NANOS = Duration.ofMillis(250).toNanos();
+
     private static final int MAX_PARKED = 10_000;
     private static final long MAX_PARKED_BYTES = 64L << 20;
 
@@ -56,7 +61,7 @@ public final class RequestRouter {
     private Optional<NodeId> lastLeader = Optional.empty();
 
     /** One request of a client of this node, from its arrival to its answer. Made once for each: no lambdas, no futures. */
-    private final class Request implements Consumer<Outcome> {
+    private final class Request implements Recipient {
         private final long arrival = arrivals.incrementAndGet();
         private final long arrivedNanos = clock.monotonicNanos();
         private final Envelope envelope;
@@ -67,6 +72,17 @@ public final class RequestRouter {
             this.envelope = envelope.by(origin.named());
             this.origin = origin;
             this.client = client;
+        }
+
+        @Override
+        public boolean waits() {
+            if (origin.present().getAsBoolean() && Recipient.waits(client)) {
+                return true;
+            }
+            // A CLOSE frees memory, so it is never dropped.
+            return envelope.kind() == Envelope.Kind.CLOSE
+                    || envelope.kind() == Envelope.Kind.COMMAND
+                            && clock.monotonicNanos() - arrivedNanos < UNATTENDED_NANOS;
         }
 
         /** What became of it where it was sent to. */

@@ -45,7 +45,7 @@ public final class ShownKey {
                     } else if (failure == null) {
                         connection.identified();
                         hold(holder, end);
-                        known.accept(new Origin(holder, Origin.of(connection).address()));
+                        known.accept(Origin.of(connection).as(holder));
                     } else {
                         end.accept((RejectedException) failure);
                     }

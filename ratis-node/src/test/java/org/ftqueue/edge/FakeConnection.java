@@ -15,6 +15,7 @@ import org.ftqueue.wire.WireWriter;
 public class FakeConnection implements Connection {
     public boolean closed;
     public int unfinishedBytes;
+    public long unsentBytes;
     public Caller caller = Caller.PLAIN;
     private final EventThread thread;
     private final FrameAssembler sent = new FrameAssembler();
@@ -68,7 +69,12 @@ public class FakeConnection implements Connection {
 
     @Override
     public long unsentBytes() {
-        return 0;
+        return unsentBytes;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !closed;
     }
 
     @Override

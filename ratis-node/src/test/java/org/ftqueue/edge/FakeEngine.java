@@ -13,11 +13,16 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.OrderingEngine;
+import org.ftqueue.ordering.Recipient;
 
 /** An engine that does what a test says: it keeps what is submitted until the test answers it. */
 public class FakeEngine implements OrderingEngine {
     /** An envelope that waits for its answer. */
-    public record Submitted(Envelope envelope, CompletableFuture<Outcome> outcome) {}
+    public record Submitted(Envelope envelope, CompletableFuture<Outcome> outcome, Consumer<Outcome> client) {
+        public boolean isAwaited() {
+            return Recipient.waits(client);
+        }
+    }
 
     public final List<Submitted> submitted = new CopyOnWriteArrayList<>();
 
@@ -57,7 +62,7 @@ public class FakeEngine implements OrderingEngine {
             client.accept(Outcome.rejected(Reason.NO_LEADER, "does not lead"));
             return;
         }
-        Submitted each = new Submitted(envelope, new CompletableFuture<>());
+        Submitted each = new Submitted(envelope, new CompletableFuture<>(), client);
         submitted.add(each);
         each.outcome().thenAccept(client);
         Optional.ofNullable(answer.apply(envelope)).ifPresent(each.outcome()::complete);

@@ -31,7 +31,7 @@ import org.ftqueue.wire.NodeFrame;
  */
 final class Dispatcher {
     private static final long TICK_MILLIS = 50;
-    private static final long RETRY_MILLIS = 10;
+
     private static final long KEEP_ALIVE_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private static final Outcome CLOSED = Outcome.rejected(Reason.NO_LEADER, "the client was closed");
@@ -56,6 +56,7 @@ final class Dispatcher {
     private final InboxWatches inboxes;
     private final SessionAllowance allowance;
     private final SilenceTimeout silence;
+    private final RetryPause pause = new RetryPause();
     private final UnreadFailures unread;
     private Operation opening;
     private long lastCorrelation;
@@ -295,6 +296,7 @@ final class Dispatcher {
         if (operation.isGivenUp()) {
             return;
         }
+        pause.heard(outcome);
         if (operation == opening && outcome instanceof Outcome.Rejected) {
             allowance.giveBack();
         }
@@ -314,12 +316,20 @@ final class Dispatcher {
                 && refusal.position().isEmpty()) {
             session.turnedAway(operation, refusal);
         } else {
+            session.shedIfFull(earliestDeadlineToSend(operation));
             session.answered(operation, outcome);
         }
         if (session.withdrawing()) {
             session.withdraw();
             retrySoon();
         }
+    }
+
+    /** A command needs twice the time that the last one took; at least a tenth of the timeout, and at most half. */
+    private long earliestDeadlineToSend(Operation answered) {
+        long now = clock.monotonicNanos();
+        long timeout = options.deadline().toNanos();
+        return now + Math.max(timeout / 10, Math.min(timeout / 2, 2 * (now - answered.attemptNanos())));
     }
 
     private boolean isRetryable(Operation operation, Outcome.Rejected refusal) {
@@ -329,7 +339,7 @@ final class Dispatcher {
     private void retrySoon() {
         if (!retrying) {
             retrying = true;
-            thread.schedule(RETRY_MILLIS, () -> {
+            thread.schedule(pause.nextMillis(), () -> {
                 retrying = false;
                 sendAll();
             });

@@ -104,7 +104,14 @@ final class KnownNodes {
 
     /** Starts to find out whether a node of this cluster answers at the address, unless it is usable or being checked. */
     void check(NodeAddress address, UUID cluster) {
-        if (!isUsable(address) && !checks.containsKey(address)) {
+        if (!isUsable(address)) {
+            checkAgain(address, cluster);
+        }
+    }
+
+    /** Starts the same check also for a usable address. */
+    void checkAgain(NodeAddress address, UUID cluster) {
+        if (!checks.containsKey(address)) {
             Check check = new Check(address, cluster);
             checks.put(address, check.link);
             check.link.dropIfSilent(options.attemptTimeout());

@@ -59,8 +59,13 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     /** What the node said last of who leads. */
     private NodeFrame.Leader leader;
 
-    /** Could not be reached from here; tried again when another term begins. */
+    /** Could not be reached from here; tried again when another term begins, or by {@link #checkAgain}. */
     private final Set<NodeAddress> unreachable = new HashSet<>();
+
+    /** The last leader that served this client itself. If it is not reached later, it may only have been overloaded. */
+    private NodeAddress servingLeader;
+
+    private EventThread.Timer recheck = () -> {};
 
     /** The open question on this link asks for the cluster's id, not for its members. */
     private boolean askingForId;
@@ -177,6 +182,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
     @Override
     public void close() {
         closed = true;
+        recheck.cancel();
         nodes.forget();
         leave("the client was closed");
     }
@@ -212,6 +218,7 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         }
         unreachable.remove(link.address());
         nodes.served(link.address());
+        servingLeader = now.leader().filter(id -> id.equals(node)).isPresent() ? link.address() : servingLeader;
         leader = now;
         ledTerm = now.leader().isPresent() ? now.term() : ledTerm;
         explore();
@@ -276,11 +283,28 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
             if (away) {
                 nodes.check(address, cluster.id().get());
             }
+            recheck.cancel();
+            if (address.equals(servingLeader) && unreachable.contains(address)) {
+                // After two to four attempt timeouts, so that the clients do not all return at once.
+                long millis = options.attemptTimeout().toMillis() * (200 + CHANCE.below(200)) / 100;
+                recheck = thread.schedule(millis, () -> checkAgain(address));
+            }
+        }
+    }
+
+    /** Without this, each overload would leave more clients with the followers, where a request costs twice. */
+    private void checkAgain(NodeAddress address) {
+        if (ready) {
+            cluster.id().ifPresent(id -> nodes.checkAgain(address, id));
+            follow();
         }
     }
 
     @Override
     public void reached(NodeAddress address) {
+        if (address.equals(servingLeader)) {
+            unreachable.remove(address);
+        }
         if (ready) {
             follow();
             moveIfQuiet();
@@ -295,6 +319,8 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         unreachable.add(address);
         if (!ready) {
             cluster.failed(address);
+        } else if (address.equals(servingLeader)) {
+            follow();
         }
     }
 

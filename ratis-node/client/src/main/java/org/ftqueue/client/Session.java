@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.ftqueue.api.Envelope;
@@ -25,6 +26,9 @@ import org.ftqueue.api.SessionId;
  * is being left.
  */
 final class Session {
+    private static final Outcome BEHIND = Outcome.rejected(
+            Reason.BUSY, "this client has more commands than the cluster answers in time; this one was not sent");
+
     private final ArrayDeque<Operation> unsent = new ArrayDeque<>();
     private final ArrayDeque<Operation> outstanding = new ArrayDeque<>();
     private final int maxOutstanding;
@@ -244,14 +248,32 @@ final class Session {
                 leaving = true;
             }
         }
-        unsent.removeIf(operation -> {
-            boolean expired = expired(operation, nowNanos);
-            if (expired) {
-                operation.expiredUnsent(whyUnsent);
-            }
-            return expired;
-        });
+        expireUnsent(nowNanos, whyUnsent);
         leaveOnceAllHasEnded();
+    }
+
+    /**
+     * Ends the unsent commands whose deadline comes before this time, if the window is full. Otherwise, under a lasting overload, each
+     * would be sent just before its deadline and end as unknown.
+     */
+    void shedIfFull(long untilNanos) {
+        if (outstanding.size() >= maxOutstanding) {
+            expireUnsent(untilNanos, BEHIND);
+        }
+    }
+
+    /** Ends the command with this future if it waits for a place in a full window. */
+    void dropIfWaiting(CompletableFuture<Answer> answer) {
+        if (outstanding.size() >= maxOutstanding && unsent.removeIf(operation -> operation.future() == answer)) {
+            answer.complete(new Answer(Optional.empty(), BEHIND));
+        }
+    }
+
+    /** They are in the order of their deadlines, and there can be millions. */
+    private void expireUnsent(long untilNanos, Outcome why) {
+        while (!unsent.isEmpty() && expired(unsent.peek(), untilNanos)) {
+            unsent.poll().expiredUnsent(why);
+        }
     }
 
     /** The cluster does not want this session: nothing that waits for it will be sent. */

@@ -23,6 +23,7 @@ final class SilenceTimeout {
     private final long patienceNanos;
     private long lookNanos;
     private long quietNanos;
+    private long unansweredNanos;
 
     SilenceTimeout(Duration patience) {
         this.patienceNanos = patience.toNanos();
@@ -39,8 +40,9 @@ final class SilenceTimeout {
         long listened = Math.min(nowNanos - lookNanos, LISTENED_NANOS);
         lookNanos = nowNanos;
         quietNanos = heard ? 0 : Math.min(quietNanos + listened, nowNanos - sinceNanos);
+        unansweredNanos = Math.min(unansweredNanos + listened, nowNanos - sinceNanos);
         long sending = sentBytes * TimeUnit.SECONDS.toNanos(1) / BYTES_PER_SECOND;
-        return quietNanos > patienceNanos + sending || nowNanos - sinceNanos > STUCK * patienceNanos + sending;
+        return quietNanos > patienceNanos + sending || unansweredNanos > STUCK * patienceNanos + sending;
     }
 
     /** Returns whether, at the last look, the node had been silent for long enough to ask others who leads. */

@@ -142,6 +142,11 @@ final class ChannelBridge extends ChannelInboundHandlerAdapter implements Connec
     }
 
     @Override
+    public boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    @Override
     public boolean congested() {
         return !channel.isWritable();
     }

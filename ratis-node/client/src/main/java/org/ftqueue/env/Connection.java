@@ -15,6 +15,11 @@ public interface Connection {
     /** Whether so much waits to be sent that the sender should stop until {@link Handler#congestion} says otherwise. */
     boolean congested();
 
+    /** Returns false once the connection has closed. Any thread. */
+    default boolean isOpen() {
+        return true;
+    }
+
     /** Bytes given to {@link #send} that are still in this process; 0 once the connection is closed. */
     long unsentBytes();
 

@@ -43,5 +43,8 @@ class SilenceTimeoutTest {
     @Test
     void pausesOfTheClientAreNotSilenceOfTheNode() {
         assertThat(leftAfter(30, 400, after -> false)).isGreaterThan(7_000);
+        assertThat(leftAfter(30, 400, after -> true))
+                .as("while an answer arrives")
+                .isGreaterThan(30_000);
     }
 }

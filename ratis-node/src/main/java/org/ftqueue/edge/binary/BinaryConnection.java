@@ -12,11 +12,13 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.edge.ClusterChanges;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.OutputBudget;
+import org.ftqueue.ordering.Recipient;
 import org.ftqueue.tls.Caller;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
@@ -89,6 +91,9 @@ final class BinaryConnection implements Connection.Handler {
 
     /** It has asked for something that other nodes can do as well. */
     private volatile boolean serves;
+
+    /** What {@link #isSlow} said last, for other threads. */
+    private volatile boolean slow;
 
     BinaryConnection(
             NodeDirectory node,
@@ -294,7 +299,7 @@ final class BinaryConnection implements Connection.Handler {
     }
 
     private void staleRead(ClientFrame.StaleRead read) {
-        Outcome outcome = isSlow() ? SLOW_READER : local.staleRead(read.machine(), read.query());
+        Outcome outcome = isSlow() ? SLOW_READER : LargeAnswers.ifItFits(local.staleRead(read.machine(), read.query()));
         if (outcome instanceof Outcome.Rejected) {
             refuse(read.correlation(), "stale read", outcome);
         } else {
@@ -411,7 +416,7 @@ final class BinaryConnection implements Connection.Handler {
     }
 
     /** Takes the outcome of one request on any thread, and writes it on the connection's. */
-    private final class Reply implements Consumer<Outcome>, Runnable {
+    private final class Reply implements Recipient, Runnable {
         private final long correlation;
         private final boolean toRead;
         private Outcome outcome;
@@ -420,6 +425,11 @@ final class BinaryConnection implements Connection.Handler {
         Reply(long correlation, boolean toRead) {
             this.correlation = correlation;
             this.toRead = toRead;
+        }
+
+        @Override
+        public boolean waits() {
+            return !toRead || !slow && connection.isOpen();
         }
 
         @Override
@@ -434,7 +444,8 @@ final class BinaryConnection implements Connection.Handler {
         @Override
         public void run() {
             outstanding--;
-            reply(correlation, toRead && isSlow() ? SLOW_READER : outcome, toRead);
+            // A node reads for many clients, which would all ask again. Its further reads are not executed.
+            reply(correlation, toRead && !nodeLink && isSlow() ? SLOW_READER : outcome, toRead);
             // From here on the connection counts it.
             if (outcome instanceof Outcome.Applied applied) {
                 OutputBudget.ofProcess().left(applied.reply().length);
@@ -475,6 +486,7 @@ final class BinaryConnection implements Connection.Handler {
     }
 
     private void readIfRoom() {
+        slow = isSlow();
         connection.read(!connection.congested() && outstanding < MAX_OUTSTANDING);
     }
 

@@ -14,11 +14,13 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.env.Connection;
 import org.ftqueue.env.EventThread;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Sockets;
+import org.ftqueue.ordering.Recipient;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
@@ -103,6 +105,10 @@ final class LeaderLink implements Connection.Handler {
                 next.answer().accept(notSent());
                 continue;
             }
+            if (!Recipient.waits(next.answer())) {
+                next.answer().accept(Recipient.DROPPED);
+                continue;
+            }
             if (awaitingAnswer.size() + beforeWelcome.size() >= MAX_OUTSTANDING
                     || outstandingBytes >= MAX_OUTSTANDING_BYTES) {
                 next.answer().accept(Outcome.rejected(Reason.BUSY, "the link to the leader is full"));
@@ -110,7 +116,7 @@ final class LeaderLink implements Connection.Handler {
             }
             if (next.envelope().kind() == Envelope.Kind.READ
                     && OutputBudget.ofProcess().room() < 0) {
-                next.answer().accept(Outcome.rejected(Reason.BUSY, "concurrent reads exceed this node's memory limit"));
+                next.answer().accept(LargeAnswers.NO_MEMORY);
                 continue;
             }
             outstandingBytes += next.envelope().command().length;

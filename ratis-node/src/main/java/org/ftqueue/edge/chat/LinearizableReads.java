@@ -52,7 +52,7 @@ final class LinearizableReads {
             boolean again = outcome instanceof Outcome.Unknown
                     || outcome instanceof Outcome.Rejected rejected
                             && rejected.reason().passing();
-            if (again) {
+            if (again && origin.present().getAsBoolean()) {
                 last = outcome;
                 thread.schedule(RETRY_MILLIS, this::ask);
             } else {

@@ -48,7 +48,10 @@ final class CallOrigin implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         Caller known = call.getAttributes().get(CallerCheck.CALLER);
         Caller caller = known == null ? Caller.PLAIN : known;
-        Origin origin = Origin.of(caller, String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
+        // Also cancelled when the deadline of the call has passed.
+        Context ofCall = Context.current();
+        Origin origin = Origin.of(caller, String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)))
+                .presentWhile(() -> !ofCall.isCancelled());
         String authorization = headers.get(AUTHORIZATION);
         // Without TLS, others may use this header for themselves.
         if (authorization != null
@@ -84,7 +87,7 @@ final class CallOrigin implements ServerInterceptor {
             if (identified != null) {
                 identified.run();
             }
-            Context of = context.withValue(KEY, new Origin(holder, origin.address()));
+            Context of = context.withValue(KEY, origin.as(holder));
             return Contexts.interceptCall(of, checked, headers, next);
         });
         return waiting;

@@ -8,6 +8,7 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.env.EventThread;
 
@@ -52,7 +53,8 @@ final class Calls {
     /** @param answer called once, on any thread; must not block */
     void read(Machine machine, boolean stale, byte[] query, Origin origin, Consumer<Outcome> answer) {
         if (stale) {
-            Outcome outcome = local.forCaller(origin.identity()).staleRead(machine, query);
+            Outcome outcome =
+                    LargeAnswers.ifItFits(local.forCaller(origin.identity()).staleRead(machine, query));
             requests.refusedIfDenied(origin, "stale read", outcome);
             answer.accept(outcome);
         } else {
@@ -75,6 +77,9 @@ final class Calls {
 
     private <R> Consumer<Outcome> answerOnce(StreamObserver<R> call, Function<Outcome, R> response) {
         UnaryCall<R> unary = unary(call);
-        return outcome -> unary.answer(() -> response.apply(outcome));
+        return outcome -> {
+            unary.countUntilSent(LargeAnswers.bytesOf(outcome));
+            unary.answer(() -> response.apply(outcome));
+        };
     }
 }

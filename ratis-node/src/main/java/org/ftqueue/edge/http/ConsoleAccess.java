@@ -93,7 +93,7 @@ public final class ConsoleAccess {
         keys.holder(text, connection.caller())
                 .whenComplete((holder, failure) -> connection.thread().execute(() -> {
                     if (failure == null) {
-                        ask(request, new Origin(holder, origin.address()), connection, answer);
+                        ask(request, origin.as(holder), connection, answer);
                     } else {
                         RejectedException why = (RejectedException) failure;
                         keys.refused(origin, why);

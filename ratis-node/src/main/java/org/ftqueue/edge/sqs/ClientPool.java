@@ -16,6 +16,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands.SqsDelete;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.client.Answer;
+import org.ftqueue.client.AnswerCleanup;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.binary.ItemAwaits;
 import org.ftqueue.edge.sqs.action.SqsBackend;
@@ -75,10 +76,21 @@ final class ClientPool {
 
     /** Returns the cluster with the rights of this caller. Its futures complete on the port's thread. */
     SqsBackend backend(Identity caller) {
+        return backend(caller, new CompletableFuture<>());
+    }
+
+    /** Returns the same for one request. Once that is abandoned, its send is dropped if it still waits behind others. */
+    SqsBackend backend(Identity caller, CompletableFuture<Void> abandoned) {
         return new SqsBackend() {
             @Override
             public CompletableFuture<Outcome> submit(QueueCommand command) {
-                return call(new Lane(caller, Kind.of(command)), client -> client.submit(command));
+                return call(new Lane(caller, Kind.of(command)), client -> {
+                    CompletableFuture<Answer> answer = client.submit(command);
+                    if (Kind.of(command) == Kind.ADDS) {
+                        var unused = abandoned.thenRun(() -> new AnswerCleanup(client).dropIfWaiting(answer));
+                    }
+                    return answer;
+                });
             }
 
             @Override

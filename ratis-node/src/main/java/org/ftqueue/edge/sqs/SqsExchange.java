@@ -124,7 +124,9 @@ final class SqsExchange {
     private void run(SqsRequest request, Identity caller, long leftMillis) {
         String action = request.action();
         if (port.answers().room() > 0 || !action.equals("ReceiveMessage")) {
-            after(port.actions().answer(request, port.clients().backend(caller)), result -> succeed(action, result));
+            after(
+                    port.actions().answer(request, port.clients().backend(caller, abandoned)),
+                    result -> succeed(action, result));
         } else if (leftMillis > 0 && !abandoned.isDone()) {
             connection
                     .thread()

@@ -17,6 +17,7 @@ import java.util.function.LongConsumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.ordering.Recipient;
 import org.ftqueue.wire.LogEntryCodec;
 
 /**
@@ -28,8 +29,7 @@ import org.ftqueue.wire.LogEntryCodec;
  * and it submits each entry before it fills the next.
  */
 public final class EntryBatcher {
-    private static final int MAX_WAITING = 1 << 16;
-    private static final long MAX_WAITING_BYTES = 64L << 20;
+
     private static final long GATHER_NANOS = 500_000;
 
     /** While one is written to disks, the next is on the network. */
@@ -64,7 +64,7 @@ public final class EntryBatcher {
         }
     }
 
-    record Waiting(Envelope envelope, Consumer<Outcome> answer) {}
+    record Waiting(Envelope envelope, Consumer<Outcome> answer, long sinceNanos) {}
 
     private record InFlight(Batch batch, long sentNanos, Runnable finished) {}
 
@@ -77,6 +77,7 @@ public final class EntryBatcher {
     private final BooleanSupplier accepting;
     private final Admission admission;
     private final ReadTurns reads;
+    private final LoadShedder shedder;
 
     private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     /** They go before all others: the leader's own commands, and requests that have waited for these. */
@@ -122,6 +123,7 @@ public final class EntryBatcher {
             BooleanSupplier accepting,
             Admission admission,
             ReadTurns reads,
+            LoadShedder shedder,
             ParkedRequests parked,
             Submission submission) {
         this.parked = parked;
@@ -133,18 +135,22 @@ public final class EntryBatcher {
         this.accepting = accepting;
         this.admission = admission;
         this.reads = reads;
+        this.shedder = shedder;
         this.submission = submission;
     }
 
     /** @param answer called once; on the caller's thread if the envelope is turned away at once */
     void add(Envelope envelope, Consumer<Outcome> answer) {
-        if (waitingCount.get() >= MAX_WAITING || waitingBytes.get() >= MAX_WAITING_BYTES) {
-            answer.accept(Outcome.rejected(
-                    Reason.BUSY, "the leader has " + waitingCount.get() + " requests waiting; send it again later"));
+        long nowNanos = shedder.nowNanos();
+        Waiting oldest = waiting.peek();
+        Outcome refusal = shedder.refusal(
+                envelope, waitingCount.get(), waitingBytes.get(), oldest == null ? 0 : nowNanos - oldest.sinceNanos());
+        if (refusal != null) {
+            answer.accept(refusal);
             return;
         }
         waitingBytes.addAndGet(envelope.command().length);
-        waiting.add(new Waiting(envelope, answer));
+        waiting.add(new Waiting(envelope, answer, nowNanos));
         if (waitingCount.incrementAndGet() >= expected) {
             LockSupport.unpark(gatherer);
         }
@@ -157,7 +163,7 @@ public final class EntryBatcher {
     /** As {@link #add}, but before all that wait there, and without a limit: the caller bounds what it adds. */
     void addUrgent(Envelope envelope, Consumer<Outcome> answer) {
         waitingBytes.addAndGet(envelope.command().length);
-        urgent.add(new Waiting(envelope, answer));
+        urgent.add(new Waiting(envelope, answer, shedder.nowNanos()));
         waitingCount.incrementAndGet();
         LockSupport.unpark(gatherer);
         sendSoon();
@@ -275,7 +281,9 @@ public final class EntryBatcher {
             } else if (first != null && !reads.admits(first)) {
                 continue;
             }
-            EntryAdmission.Decision decision = entry.decide(next.envelope());
+            EntryAdmission.Decision decision = Recipient.waits(next.answer())
+                    ? entry.decide(next.envelope())
+                    : new EntryAdmission.Refuse(Recipient.DROPPED);
             if (decision instanceof EntryAdmission.Admit admit) {
                 builder.add(admit.envelope());
                 answers.add(next.answer());

@@ -63,6 +63,7 @@ public final class LeaderServices {
                 engine::accepting,
                 new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
+                new LoadShedder(clock),
                 parked,
                 log::submit);
         this.pager = new Pager(

@@ -13,6 +13,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.Recipient;
 
 /**
  * Keeps requests whose items are being loaded, and the later requests of their sessions, so that they are submitted again without
@@ -27,7 +28,12 @@ final class ParkedRequests {
     private static final long MOST_BYTES = 4 << 20;
 
     /** Stands in for the client's callback from then on, so that the time of the first attempt is kept. */
-    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos) implements Consumer<Outcome> {
+    private record Parked(Envelope envelope, Consumer<Outcome> client, long sinceNanos) implements Recipient {
+        @Override
+        public boolean waits() {
+            return Recipient.waits(client);
+        }
+
         @Override
         public void accept(Outcome outcome) {
             client.accept(outcome);

@@ -10,6 +10,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
+import org.ftqueue.ordering.Recipient;
 
 /**
  * Lets no more reads into the entries in flight than there is memory for their answers, going by how long answers were of late. The others have
@@ -89,7 +90,9 @@ final class ReadTurns {
 
     /** Whether it may go into the entry; otherwise it has its turn later, from {@link #next}. */
     boolean admits(EntryBatcher.Waiting waiting) {
-        if (waiting.envelope().kind() != Envelope.Kind.READ || turns.isEmpty() && hasRoom()) {
+        if (waiting.envelope().kind() != Envelope.Kind.READ
+                || !Recipient.waits(waiting.answer())
+                || turns.isEmpty() && hasRoom()) {
             return true;
         }
         turns.add(new Turn(waiting, clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS)));
@@ -113,7 +116,9 @@ final class ReadTurns {
 
     /** The read whose turn it is; null if there is none. */
     EntryBatcher.Waiting next() {
-        return !turns.isEmpty() && hasRoom() ? turns.poll().read() : null;
+        return !turns.isEmpty() && (!Recipient.waits(turns.peek().read().answer()) || hasRoom())
+                ? turns.poll().read()
+                : null;
     }
 
     /** One that has waited too long and is to be told {@link #TOO_MUCH}; null if there is none. */

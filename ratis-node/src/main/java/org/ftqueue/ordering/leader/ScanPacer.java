@@ -10,6 +10,7 @@ import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.Recipient;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 
 /**
@@ -123,6 +124,8 @@ final class ScanPacer implements Executor {
         try {
             if (startNanos - next.sinceNanos() > LONGEST_WAIT_NANOS) {
                 next.task().answer().accept(TOO_MANY);
+            } else if (!Recipient.waits(next.task().answer())) {
+                next.task().answer().accept(Recipient.DROPPED);
             } else {
                 next.task().run();
                 restNanos = restAfter(startNanos);

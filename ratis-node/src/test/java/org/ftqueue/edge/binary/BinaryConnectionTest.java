@@ -5,12 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RequestId;
+import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.FakeConnection.Bytes;
 import org.ftqueue.edge.FakeNode;
 import org.ftqueue.edge.KeyCheck;
+import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.RequestRouter;
+import org.ftqueue.env.OutputBudget;
 import org.ftqueue.env.Sockets;
 import org.ftqueue.env.VirtualClock;
 import org.ftqueue.env.VirtualThread;
@@ -18,6 +28,7 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
 import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.Test;
 
 /** How long a connection waits for its hello, what it holds meanwhile, and what it says to those who do not belong here. */
@@ -27,10 +38,11 @@ class BinaryConnectionTest {
     private final VirtualClock clock = new VirtualClock();
     private final VirtualThread thread = new VirtualThread(clock);
     private final FakeConnection wire = new FakeConnection(thread);
+    private final FakeNode node = new FakeNode();
     private final BinaryConnection connection = connection();
 
     private BinaryConnection connection() {
-        FakeNode node = new FakeNode();
+
         RequestRouter router = node.router(clock, thread);
         return new BinaryConnection(
                 node,
@@ -101,5 +113,55 @@ class BinaryConnectionTest {
         connection.opened(wire);
         connection.closed();
         assertThat(thread.scheduled()).isZero();
+    }
+
+    @Test
+    void aClosedConnectionEndsReadsAtOnceCommandsSoonAndACloseNever() {
+        SessionId session = new SessionId(new Position(1, 0));
+        connection.opened(wire);
+        connection.received(hello());
+        submit(Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Limits())));
+        submit(Envelope.command(
+                Machine.QUEUE, new RequestId(session, 1), 0, QueueOps.encode(new QueueCommand.Purge(QueueRef.of(1)))));
+        submit(Envelope.close(session));
+        assertThat(node.submitted).extracting(each -> each.isAwaited()).containsExactly(true, true, true);
+
+        wire.close();
+        assertThat(node.submitted).extracting(each -> each.isAwaited()).containsExactly(false, true, true);
+        thread.pass(Duration.ofMillis(250));
+        assertThat(node.submitted).extracting(each -> each.isAwaited()).containsExactly(false, false, true);
+    }
+
+    @Test
+    void aReadIsNotExecutedWhileItsAnswerWouldBeThrownAway() {
+        connection.opened(wire);
+        connection.received(hello());
+        submit(Envelope.read(Machine.QUEUE, QueueOps.encode(new QueueCommand.Query.Limits())));
+
+        wire.unsentBytes = 33 << 20;
+        connection.congestion(true);
+        assertThat(node.last().isAwaited()).isFalse();
+        wire.unsentBytes = 0;
+        connection.congestion(false);
+        assertThat(node.last().isAwaited()).isTrue();
+    }
+
+    private void submit(Envelope envelope) {
+        connection.received(Bytes.of(new ClientFrame.Submit(1, envelope)));
+    }
+
+    @Test
+    void aLargeStaleReadIsBusyWhileUnsentAnswersUseAllMemory() {
+        connection.opened(wire);
+        connection.received(hello());
+        wire.takeSent();
+        node.stale = query -> new Outcome.Applied(Position.NONE, new byte[OutputBudget.LARGE_BYTES]);
+        OutputBudget.ofProcess().holds(Integer.MAX_VALUE);
+        try {
+            connection.received(Bytes.of(new ClientFrame.StaleRead(1, Machine.QUEUE, new byte[] {1})));
+        } finally {
+            OutputBudget.ofProcess().left(Integer.MAX_VALUE);
+        }
+        assertThat(wire.takeSent()).containsExactly(new NodeFrame.Answer(1, LargeAnswers.NO_MEMORY));
     }
 }

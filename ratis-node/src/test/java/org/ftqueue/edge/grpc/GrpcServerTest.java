@@ -17,10 +17,13 @@ import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.env.OutputBudget;
 import org.ftqueue.grpc.v1.PopRequest;
 import org.ftqueue.grpc.v1.PopResponse;
 import org.ftqueue.grpc.v1.PushRequest;
@@ -158,5 +161,35 @@ class GrpcServerTest {
                 .extracting(response -> response.getUnknown().getCause())
                 .containsExactly("node n1 is stopping");
         server.node.submitted.get(0).outcome().complete(Outcome.rejected(Reason.QUEUE_EMPTY, "too late to be told"));
+    }
+
+    @Test
+    void aCancelledCallIsNoLongerAwaited() {
+        var call = QueuesGrpc.newFutureStub(server.channel()).pop(pop());
+        GrpcTestServer.await().until(() -> !server.node.submitted.isEmpty());
+        assertThat(server.node.last().isAwaited()).isTrue();
+
+        call.cancel(true);
+
+        GrpcTestServer.await().until(() -> !server.node.last().isAwaited());
+    }
+
+    @Test
+    void aLargeAnswerCountsUntilItHasLeft() {
+        var call = QueuesGrpc.newFutureStub(server.channel()).pop(pop());
+        GrpcTestServer.await().until(() -> !server.node.submitted.isEmpty());
+        long room = OutputBudget.ofProcess().room();
+        CompletableFuture<Void> resumed = server.pauseThreads();
+
+        server.node
+                .last()
+                .outcome()
+                .complete(new Outcome.Applied(new Position(9, 0), QueueReplies.items(List.of(new byte[500_000]))));
+        long roomMeanwhile = OutputBudget.ofProcess().room();
+        resumed.complete(null);
+
+        assertThat(roomMeanwhile).isLessThan(room - 500_000);
+        GrpcTestServer.await()
+                .until(() -> call.isDone() && OutputBudget.ofProcess().room() >= room);
     }
 }

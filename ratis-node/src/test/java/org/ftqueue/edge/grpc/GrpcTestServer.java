@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -122,5 +123,15 @@ final class GrpcTestServer implements AutoCloseable {
         passwords.close();
         grpc.close();
         sockets.close();
+    }
+
+    /** Keeps the server from sending anything until the result is completed. */
+    CompletableFuture<Void> pauseThreads() {
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        sockets.eventLoops().forEach(loop -> {
+            loop.submit(() -> {}).syncUninterruptibly();
+            loop.execute(resumed::join);
+        });
+        return resumed;
     }
 }

@@ -25,6 +25,7 @@ import org.ftqueue.api.Rights;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.SqsReceive;
+import org.ftqueue.client.ClientOptions;
 import org.ftqueue.edge.FakeConnection;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.edge.KeyCheck;
@@ -252,5 +253,24 @@ class ClientPoolTest {
         CompletableFuture<Identity> caller = callers.identify(new FakeConnection(time), Optional.of(key));
 
         assertThatThrownBy(caller::join).hasMessageContaining("over TLS only").hasMessageNotContaining(key);
+    }
+
+    @Test
+    void aSendThatWaitsBehindOthersIsDroppedWhenItsCallerLeaves() {
+        soon(pool.backend(ADMIN).submit(PUSH));
+        node.beforeTheLog = envelope -> Optional.of(Outcome.rejected(Reason.BUSY, "overloaded"));
+        for (int i = 0; i < ClientOptions.MAX_OUTSTANDING; i++) {
+            var unused = pool.backend(ADMIN).submit(PUSH);
+        }
+        CompletableFuture<Void> abandoned = new CompletableFuture<>();
+        CompletableFuture<Outcome> last = pool.backend(ADMIN, abandoned).submit(PUSH);
+        assertThat(soon(last)).isNull();
+
+        abandoned.complete(null);
+
+        assertThat(soon(last)).hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+        node.beforeTheLog = envelope -> Optional.empty();
+        time.pass(Duration.ofSeconds(1));
+        assertThat(ordered).filteredOn(Envelope.Kind.COMMAND::equals).hasSize(1 + ClientOptions.MAX_OUTSTANDING);
     }
 }

@@ -45,6 +45,7 @@ abstract class BatcherRig {
                 () -> accepting,
                 admission,
                 new ReadTurns(output, () -> nanos, soon::add),
+                new LoadShedder(() -> nanos),
                 new ParkedRequests(() -> nanos),
                 batch -> {
                     mostInFlight.accumulateAndGet(inFlight.incrementAndGet(), Math::max);

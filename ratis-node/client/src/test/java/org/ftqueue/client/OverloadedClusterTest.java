@@ -1,0 +1,139 @@
+package org.ftqueue.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+import org.ftqueue.env.VirtualClock;
+import org.ftqueue.env.VirtualThread;
+import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.NodeFrame;
+import org.junit.jupiter.api.Test;
+
+/** A client must not make an overload worse, or make it last. */
+class OverloadedClusterTest extends ClientFixture {
+    private static final NodeAddress NODE = new NodeAddress("127.0.0.1", 1);
+    private static final Outcome APPLIED = new Outcome.Applied(FakeNode.SESSION, new byte[8]);
+    private static final Outcome BUSY = Outcome.rejected(Reason.BUSY, "later");
+
+    private final VirtualClock clock = new VirtualClock();
+    private final VirtualThread thread = new VirtualThread(clock);
+    private Outcome outcome = APPLIED;
+    private int answerMillis = 1;
+    private int attempts;
+
+    @Test
+    void thePauseGrowsWhileTheClusterIsBusyAndIsShortAgainAfterwards() {
+        Dispatcher dispatcher = dispatcher();
+        for (int overload = 0; overload < 2; overload++) {
+            outcome = BUSY;
+            attempts = 0;
+            CompletableFuture<Answer> pushed = dispatcher.submit(Machine.QUEUE, new byte[1]);
+            thread.pass(Duration.ofMillis(100));
+            assertThat(attempts).isEqualTo(4);
+            thread.pass(Duration.ofSeconds(10));
+            assertThat(attempts).isLessThan(30);
+
+            outcome = APPLIED;
+            thread.pass(Duration.ofMillis(600));
+            assertApplied(pushed);
+        }
+    }
+
+    @Test
+    void atFourTimesTheCapacityTheRateStaysAndNoOutcomeIsUnknown() {
+        Dispatcher dispatcher = dispatcher();
+        answerMillis = 1_000;
+        int capacity = ClientOptions.MAX_OUTSTANDING;
+        int seconds = 90;
+        List<Outcome> outcomes = new ArrayList<>();
+        for (int quarter = 0; quarter < 4 * seconds; quarter++) {
+            for (int i = 0; i < capacity; i++) {
+                var unused = dispatcher
+                        .submit(Machine.QUEUE, new byte[1])
+                        .thenAccept(answer -> outcomes.add(answer.outcome()));
+            }
+            thread.pass(Duration.ofMillis(250));
+        }
+
+        assertThat(outcomes.stream().filter(APPLIED::equals).count()).isGreaterThan((seconds - 3L) * capacity);
+        assertThat(outcomes.stream().filter(each -> !each.equals(APPLIED)).distinct())
+                .singleElement()
+                .hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+    }
+
+    @Test
+    void aClientReturnsToALeaderThatTurnedItAwayForAWhile() throws IOException {
+        FakeNode leader = opening(new FakeNode(Optional.empty(), (count, request) -> Optional.of(APPLIED)));
+        FakeNode follower =
+                opening(new FakeNode(Optional.of(leader.address()), (count, request) -> Optional.of(APPLIED)));
+        follower.beNode(new NodeId("n2"));
+        FtqClient client = connect(ClientOptions.of(List.of(leader.address(), follower.address()))
+                .withAttemptTimeout(Duration.ofSeconds(1)));
+        pushUntil(client, () -> !leader.received().isEmpty());
+
+        AtomicInteger hellos = new AtomicInteger();
+        leader.override(frame -> {
+            hellos.addAndGet(frame instanceof ClientFrame.Hello ? 1 : 0);
+            return Optional.of(new NodeFrame.Goodbye(Reason.BUSY, "later"));
+        });
+        pushUntil(client, () -> hellos.get() > 0);
+        int before = leader.received().size();
+        leader.override(frame -> Optional.empty());
+
+        pushUntil(client, () -> leader.received().size() > before);
+    }
+
+    private static void pushUntil(FtqClient client, BooleanSupplier done) {
+        Awaitility.await().atMost(Duration.ofSeconds(40)).until(() -> {
+            assertApplied(push(client, 1));
+            return done.getAsBoolean();
+        });
+    }
+
+    private Dispatcher dispatcher() {
+        return new Dispatcher(ClientOptions.of(List.of(NODE)), clock, thread, (options, on, events) -> new Route() {
+            @Override
+            public void send(ClientFrame frame) {
+                attempts++;
+                thread.schedule(answerMillis, () -> {
+                    events.answered(((ClientFrame.Submit) frame).correlation(), outcome);
+                    events.burstEnded();
+                });
+            }
+
+            @Override
+            public boolean isReady() {
+                return true;
+            }
+
+            @Override
+            public NodeAddress address() {
+                return NODE;
+            }
+
+            @Override
+            public void open() {}
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void leave(String why) {}
+
+            @Override
+            public void close() {}
+        });
+    }
+}

@@ -1,0 +1,20 @@
+package org.ftqueue.ordering;
+
+import java.util.function.Consumer;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+
+/** Takes the outcome of a request, and can stop waiting for it. Each queue of requests asks before it does any work for one. */
+public interface Recipient extends Consumer<Outcome> {
+    /** The outcome of a request that was dropped. It was not executed, and did not use its number. */
+    Outcome DROPPED = Outcome.rejected(
+            Reason.BUSY, "the connection has closed, or too many bytes of answers wait to be read on it; ask again");
+
+    /** Returns false if the caller has left, or cannot take the answer. Any thread; does not block. */
+    boolean waits();
+
+    /** Returns whether a callback waits for its outcome. A callback that is no {@code Recipient} always does. */
+    static boolean waits(Consumer<Outcome> answer) {
+        return !(answer instanceof Recipient recipient) || recipient.waits();
+    }
+}
