@@ -29,7 +29,10 @@ public final class ManyClients {
     private final TestCluster cluster;
     private final FtqClient first;
 
-    private ManyClients(TestCluster cluster) {
+    /** How many readers had the item, and when the last answer came. */
+    record Round(long served, long millis) {}
+
+    ManyClients(TestCluster cluster) {
         this.cluster = cluster;
         this.first = client();
     }
@@ -88,7 +91,8 @@ public final class ManyClients {
         CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new)).join();
     }
 
-    private void read(int readers) throws InterruptedException {
+    List<Round> read(int readers) throws InterruptedException {
+        List<Round> rounds = new ArrayList<>();
         QueueRef queue = QueueRef.of(first.create(Label.of("large")).join());
         first.push(queue, List.of(new byte[ITEM_BYTES])).join();
         List<FtqClient> clients = connect(readers);
@@ -103,15 +107,18 @@ public final class ManyClients {
                     }))
                     .toList();
             all(answers);
+            long served = answers.stream().filter(CompletableFuture::join).count();
+            rounds.add(new Round(served, millis.getMaxValue()));
             System.out.printf(
                     Locale.ROOT,
                     "%d | %,d readers of an item of 1 MiB | %,d have it | p50 %,d ms | last %,d ms%n",
                     round,
                     readers,
-                    answers.stream().filter(CompletableFuture::join).count(),
+                    served,
                     millis.getValueAtPercentile(50),
                     millis.getMaxValue());
         }
         clients.forEach(FtqClient::close);
+        return rounds;
     }
 }

@@ -1,10 +1,5 @@
 package org.ftqueue.it.bench;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +17,7 @@ final class SnapshotTimes implements AutoCloseable {
     private static final String COUNT = "ftqueue_snapshot_write_seconds_count";
     private static final String SUM = "ftqueue_snapshot_write_seconds_sum";
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final NodeMeter meter;
     private final TestCluster cluster;
     private final Map<NodeId, Double> seen = new TreeMap<>();
     private final List<Writing> writings = new CopyOnWriteArrayList<>();
@@ -42,6 +37,7 @@ final class SnapshotTimes implements AutoCloseable {
 
     SnapshotTimes(TestCluster cluster) {
         this.cluster = cluster;
+        this.meter = new NodeMeter(cluster);
         cluster.nodes().forEach(node -> seen.put(node, metric(node, COUNT)));
         watcher.setDaemon(true);
         watcher.start();
@@ -53,20 +49,7 @@ final class SnapshotTimes implements AutoCloseable {
 
     /** The value of a metric without labels, or the sum over all labels that begin so. */
     double metric(NodeId node, String name) {
-        URI uri = URI.create("http://" + cluster.httpAddress(node) + "/metrics");
-        try {
-            return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
-                    .body()
-                    .lines()
-                    .filter(line -> line.startsWith(name))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                    .sum();
-        } catch (IOException e) {
-            throw new IllegalStateException(node + " shows no metrics", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        return meter.metric(node, name);
     }
 
     private void watch() {

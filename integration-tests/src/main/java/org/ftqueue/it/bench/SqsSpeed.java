@@ -1,7 +1,6 @@
 package org.ftqueue.it.bench;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -139,7 +138,7 @@ public final class SqsSpeed {
             warmUp.receiveAndDelete(1);
         }
         long pid = cluster.pid(leader);
-        long heap = liveHeapBytes(pid);
+        long heap = NodeMeter.liveHeapBytes(pid);
         long resident = ServerProcesses.residentBytes(pid);
         List<SqsLoad> loads = new ArrayList<>();
         List<CompletableFuture<String>> polls = new ArrayList<>();
@@ -152,18 +151,10 @@ public final class SqsSpeed {
         System.out.printf(
                 Locale.ROOT,
                 "%.0f MB more live heap and %.0f MB more resident memory of the leader while %,d long polls wait%n",
-                (liveHeapBytes(pid) - heap) / 1e6,
+                (NodeMeter.liveHeapBytes(pid) - heap) / 1e6,
                 (ServerProcesses.residentBytes(pid) - resident) / 1e6,
                 polls.stream().filter(poll -> !poll.isDone()).count());
         polls.forEach(poll -> poll.orTimeout(1, TimeUnit.MINUTES).join());
         loads.forEach(SqsLoad::close);
-    }
-
-    /** Collects the garbage of a JVM. The last word of the histogram is the sum of the remaining objects. */
-    private static long liveHeapBytes(long pid) throws IOException {
-        String jcmd = Distribution.javaExecutable().resolveSibling("jcmd").toString();
-        Process process = new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram").start();
-        String histogram = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 }

@@ -283,12 +283,18 @@ public enum FaultKind {
         }
     },
     SMALL_HEAPS(
-            "heaps of 96 to 256 MiB are filled with keys, leases and abandoned answers; a follower replays a long log",
+            "heaps of 96 to 256 MiB are filled with keys, leases, delays and abandoned answers; a follower replays a long log",
             0,
             0) {
         @Override
         public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
             return new SecondCluster(cluster, new SmallHeaps(32 * random.nextInt(3, 9), random.split()));
+        }
+    },
+    WORKER_OUTAGE("every job of a queue that has filled the disks fails; workers and a small queue must go on", 0, 0) {
+        @Override
+        public Fault on(TestCluster cluster, Recorder recorder, SplittableRandom random) {
+            return new SecondCluster(cluster, new WorkerOutage(random.split()));
         }
     };
 
@@ -314,6 +320,7 @@ public enum FaultKind {
     public boolean needsDisks() {
         return this == CUT_POWER
                 || this == TORN_WRITE
+                || this == WORKER_OUTAGE
                 || this == FAIL_DISK
                 || this == HANG_DISK
                 || this == FULL_DISK
@@ -334,7 +341,7 @@ public enum FaultKind {
 
     /** Returns whether it starts a cluster of its own and leaves the cluster of the run alone. */
     public boolean usesSecondCluster() {
-        return this == QUIET_CLUSTER || this == SMALL_HEAPS;
+        return this == QUIET_CLUSTER || this == SMALL_HEAPS || this == WORKER_OUTAGE;
     }
 
     /** Whether no node runs while it is there. */

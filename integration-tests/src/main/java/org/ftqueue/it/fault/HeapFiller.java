@@ -48,6 +48,8 @@ final class HeapFiller implements AutoCloseable {
         KEYS,
         /** Leases of tiny items. */
         LEASES,
+        /** Tiny items with a delay and a time to live. Only the heap limits their number. */
+        DELAYS,
         /** Answers with a large item, kept for workers that crashed. */
         ANSWERS
     }
@@ -69,6 +71,7 @@ final class HeapFiller implements AutoCloseable {
         switch (content) {
             case KEYS -> fillWithKeys();
             case LEASES -> fillWithLeases();
+            case DELAYS -> fillWithDelays();
             case ANSWERS -> fillWithAnswers();
         }
     }
@@ -109,6 +112,17 @@ final class HeapFiller implements AutoCloseable {
         QueueCommand take = new QueueCommand.Take(List.of(queue), ITEMS_AT_ONCE, HOUR_MILLIS);
         while (items > 0 && isAccepted(client, take)) {
             items -= ITEMS_AT_ONCE;
+        }
+    }
+
+    private void fillWithDelays() {
+        QueueCommand push = new QueueCommand.Push(
+                queue,
+                Collections.nCopies(ITEMS_AT_ONCE, SMALL),
+                PushOptions.NONE.delayedBy(HOUR_MILLIS).expiringAfter(HOUR_MILLIS));
+        boolean accepted = true;
+        while (accepted) {
+            accepted = isAccepted(client, push);
         }
     }
 
