@@ -33,6 +33,7 @@ import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.grpc.v1.SizeResponse;
 import org.ftqueue.grpc.v1.StatusRequest;
 import org.ftqueue.grpc.v1.StatusResponse;
+import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -184,7 +185,7 @@ class GrpcServerTest {
         server.node
                 .last()
                 .outcome()
-                .complete(new Outcome.Applied(new Position(9, 0), QueueReplies.items(List.of(new byte[500_000]))));
+                .complete(new Outcome.Applied(new Position(9, 0), ItemReplies.items(List.of(new byte[500_000]))));
         long roomMeanwhile = OutputBudget.ofProcess().room();
         resumed.complete(null);
 
