@@ -22,7 +22,7 @@ public record TlsFiles(PemSource certificate, Optional<PemSource> key, Optional<
     private static final String KEY = "tls.key";
     private static final String AUTHORITY = "ca.crt";
 
-    /** Returns the files for one file that has everything, or for a directory of cert-manager. */
+    /** Takes certificate, key and authority from one PEM file, or from a directory of cert-manager. */
     public static TlsFiles of(Path certificate) {
         return of(PemSource.file(certificate));
     }

@@ -12,15 +12,10 @@ import org.ftqueue.it.process.Distribution;
 
 /** What each protocol takes: lines of code in this repository, and jars that gRPC alone brings; as Markdown. */
 final class CodeTable {
-    private static final String NODE = "ratis-node/src/main/java/org/ftqueue/";
-    private static final String CLIENT = "ratis-node/client/src/main/java/org/ftqueue/";
     private static final String BENCH = "integration-tests/src/main/java/org/ftqueue/it/bench/wire/";
 
     /** The clients that {@link ChatLoad} measures. */
     private static final Map<String, List<String>> CHAT_CLIENTS = new LinkedHashMap<>();
-
-    /** Queues and chat, on both sides; what the protocols share, such as the pushing of messages, is not here. */
-    private static final Map<String, List<String>> PARTS = new LinkedHashMap<>();
 
     /** Beginnings of the names of jars that only the gRPC server and the stubs use. */
     private static final List<String> GRPC_JARS = List.of(
@@ -30,51 +25,6 @@ final class CodeTable {
         CHAT_CLIENTS.put("binary (`BinaryChat`)", List.of(BENCH + "chat/BinaryChat.java"));
         CHAT_CLIENTS.put("gRPC (`GrpcChat`)", List.of(BENCH + "chat/GrpcChat.java"));
         CHAT_CLIENTS.put("line (`LineChat`)", List.of(BENCH + "chat/LineChat.java"));
-        PARTS.put(
-                "binary: the server (`edge.binary`, without the links between nodes)",
-                List.of(
-                        NODE + "edge/binary/BinaryConnection.java",
-                        NODE + "edge/binary/BinaryServer.java",
-                        NODE + "edge/binary/InboxPushes.java",
-                        NODE + "edge/binary/StateDownload.java"));
-        PARTS.put(
-                "binary: frames and fields (`wire`, without log entries and what commands look like)",
-                List.of(
-                        CLIENT + "wire/ChangeCodec.java",
-                        CLIENT + "wire/ClientFrame.java",
-                        CLIENT + "wire/EnvelopeCodec.java",
-                        CLIENT + "wire/FrameAssembler.java",
-                        CLIENT + "wire/FrameCodec.java",
-                        CLIENT + "wire/NodeFrame.java",
-                        CLIENT + "wire/StatusCodec.java",
-                        CLIENT + "wire/WireReader.java",
-                        CLIENT + "wire/WireWriter.java",
-                        CLIENT + "wire/WireException.java"));
-        PARTS.put(
-                "binary: commands as bytes (`wire.queue` and `ChatCodec`, which the log needs in any case)",
-                List.of(CLIENT + "wire/queue", CLIENT + "wire/QueueFields.java", CLIENT + "wire/ChatCodec.java"));
-        PARTS.put("gRPC: the server (`edge.grpc`)", List.of(NODE + "edge/grpc"));
-        PARTS.put(
-                "gRPC: `ftqueue.proto` and `chat.proto`",
-                List.of("ratis-node/src/main/protobuf/ftqueue.proto", "ratis-node/src/main/protobuf/chat.proto"));
-        PARTS.put(
-                "gRPC: generated from them (not in the repository)",
-                List.of("ratis-node/target/generated-sources/protobuf"));
-        PARTS.put(
-                "line: the server (`edge.line`, and the session and login that `edge.chat` keeps for a connection)",
-                List.of(
-                        NODE + "edge/line",
-                        NODE + "edge/chat/ChatConnection.java",
-                        NODE + "edge/chat/ChatConnections.java",
-                        NODE + "edge/chat/DeliveryCursor.java",
-                        NODE + "edge/chat/LoginSession.java",
-                        NODE + "edge/NodeSession.java",
-                        NODE + "edge/chat/LinearizableReads.java"));
-        PARTS.put(
-                "a client of queues, binary (`FrameClient`), on the frames and commands above",
-                List.of(BENCH + "FrameClient.java"));
-        PARTS.put("a client of queues, gRPC (`GrpcClient`)", List.of(BENCH + "GrpcClient.java"));
-        PARTS.put("the client that retries, binary (`client`)", List.of(CLIENT + "client"));
     }
 
     private CodeTable() {}
@@ -84,7 +34,7 @@ final class CodeTable {
     }
 
     static String lines(Path repository) {
-        return lines("a small chat client", repository, CHAT_CLIENTS) + "\n" + lines("code", repository, PARTS);
+        return lines("a small chat client", repository, CHAT_CLIENTS);
     }
 
     /** @param parts files and directories of each row, as {@link SourceLines#below} counts them */

@@ -149,7 +149,7 @@ final class CopyRounds {
         return list.names().subList(0, found < 0 ? -found - 1 : found);
     }
 
-    /** Sends the last names of this beginning of the list, the newest first. */
+    /** Asks the follower to fetch the last chunks of {@code rest}, as many as one message can name, the newest first. */
     private Messages.Pulled pull(Stage stage, List<ChunkName> rest) throws IOException {
         if (!wanted.getAsBoolean()) {
             throw new IOException("the copying was stopped");
