@@ -108,6 +108,11 @@ public final class Datagrams implements Executor, AutoCloseable {
         this.thread = DaemonThreads.unstarted(name, this::run);
     }
 
+    /** Returns how many datagrams the configured loss has discarded, in both directions. Only on the socket's thread. */
+    public long lost() {
+        return incoming.lost() + outgoing.lost();
+    }
+
     private static DatagramChannel bound(InetSocketAddress address, boolean shared) throws IOException {
         if (address.isUnresolved()) {
             throw new IOException("no address is known for the host " + address.getHostString());

@@ -19,6 +19,7 @@ final class FaultyPath {
     private final Sink sink;
     private final PriorityQueue<Held> held = new PriorityQueue<>();
     private long arrivals;
+    private long lost;
 
     /** Where datagrams come out. The bytes are valid during the call. */
     interface Sink {
@@ -49,6 +50,7 @@ final class FaultyPath {
             return;
         }
         if (happens(faults.loss())) {
+            lost++;
             return;
         }
         send(bytes, count, address, nowNanos);
@@ -77,6 +79,11 @@ final class FaultyPath {
 
     private boolean happens(double share) {
         return share > 0 && chance.below(CHANCE_STEPS) < share * CHANCE_STEPS;
+    }
+
+    /** Returns how many datagrams the configured loss has discarded. */
+    long lost() {
+        return lost;
     }
 
     /** Lets through what is due. */

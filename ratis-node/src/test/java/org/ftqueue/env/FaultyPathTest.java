@@ -53,6 +53,15 @@ class FaultyPathTest {
     }
 
     @Test
+    void countsWhatItLoses() {
+        FaultyPath path = path(faults(0.3, 0, 0, 0, 0));
+        for (int i = 0; i < MANY; i++) {
+            path.pass(datagram(1), 1, somewhere, 0);
+        }
+        assertThat(path.lost()).isPositive().isEqualTo(MANY - out.size());
+    }
+
+    @Test
     void letsLaterOnesOvertake() {
         List<Integer> passed = passMany(faults(0, 0, 0.1, 0, 0));
         assertThat(passed).hasSize(MANY);

@@ -155,6 +155,7 @@ public final class SequencerMember implements AutoCloseable {
     }
 
     private MemberReport reportAt(long nowNanos) {
+        traffic.lost = socket.lost();
         return running == null
                 ? reports.joining(formation == null ? List.of() : formation.unheard(), waitingFor(), traffic, nowNanos)
                 : reports.running(

@@ -11,6 +11,7 @@ final class Traffic {
     private final long[] dropped = new long[KINDS.length];
     long received;
     long sent;
+    long lost;
     long framesDelivered;
     long requestsDelivered;
 
@@ -25,6 +26,10 @@ final class Traffic {
             if (dropped[kind.ordinal()] > 0) {
                 seen.put(kind, dropped[kind.ordinal()]);
             }
+        }
+        if (lost > 0) {
+            // Released clients refuse a report with a kind that they do not know.
+            seen.merge(Drop.UNEXPECTED, lost, Long::sum);
         }
         return seen;
     }

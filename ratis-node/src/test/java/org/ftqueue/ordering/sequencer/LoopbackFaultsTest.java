@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.ftqueue.env.DatagramFaults;
 import org.ftqueue.env.DatagramFaults.Direction;
+import org.ftqueue.wire.datagram.Drop;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,10 @@ class LoopbackFaultsTest {
             assertThat(LoopbackSession.sizeAt(group.member(0))).isEqualTo((long) PUSHES * size);
             group.awaitAgreement();
             assertThat(group.member(0).delivered).isNotEmpty();
+            if (loss >= 0.3) {
+                assertThat(group.members())
+                        .anyMatch(member -> member.report().dropped().containsKey(Drop.UNEXPECTED));
+            }
         }
     }
 }

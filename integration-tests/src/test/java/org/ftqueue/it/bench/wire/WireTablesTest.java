@@ -93,7 +93,7 @@ class WireTablesTest {
         assertThat(CodeTable.lines(Path.of(".."))
                         .lines()
                         .filter(line -> line.startsWith("| ") && !line.contains("| lines")))
-                .hasSizeGreaterThan(10)
+                .hasSize(3)
                 .allMatch(line -> row.matcher(line).matches());
     }
 

@@ -23,7 +23,7 @@ public enum Drop implements Decoded {
     WRONG_SENDER(21),
     /** Numbers that cannot be, as far as the receiver knows. */
     IMPLAUSIBLE(22),
-    /** Not expected by this kind of receiver, or not at this moment. */
+    /** Not expected by this kind of receiver, or not at this moment; or discarded by the configured loss. */
     UNEXPECTED(23);
 
     private final int code;

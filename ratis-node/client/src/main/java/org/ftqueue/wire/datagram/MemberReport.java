@@ -73,7 +73,7 @@ public record MemberReport(
      *
      * @param pid                process id
      * @param uptimeMillis       since it started
-     * @param datagramsReceived  dropped ones included
+     * @param datagramsReceived  dropped ones included, except those of the configured loss
      * @param datagramsSent      each copy for each receiver
      * @param receiveBufferBytes what the system granted to the socket
      * @param framesDelivered    in their order

@@ -54,7 +54,7 @@ final class RunPicture {
         RunPicture picture = new RunPicture(run);
         // The turn for the first number came before the first push.
         long first = run.before().number() + 1;
-        picture.open.add(new Open((int) (first % LossExperiment.MEMBERS), Span.Kind.TURN, "turn for #" + first, 0));
+        picture.open.add(new Open((int) (first % LossExperiment.MEMBERS), Span.Kind.TURN, turnLabel(first), 0));
         run.entries().forEach(picture::add);
         return picture.finish();
     }
@@ -64,7 +64,7 @@ final class RunPicture {
         long first = run.before().number() + 1;
         return List.of(
                 "The client sends each of its requests A, B and C to all members.",
-                "The members take turns (blue bars). The member whose turn it is gives the next number to a request,"
+                "The members take turns (blue bars). Of n members, member k mod n gives the number k to a request,"
                         + " announces that in an ORDER datagram, and replies to the client.",
                 "The ORDER for #" + first + " is lost on its way to member 0 (red cross).",
                 "Member 0 hears of a later number and finds the gap. It delivers nothing for now (yellow bar).",
@@ -104,7 +104,7 @@ final class RunPicture {
             String label = sent.packet() instanceof Packet.Order order ? "repair: resends #" + order.number() : packet;
             inFlight.add(new InFlight(dot(member, Event.Kind.SEND, label, event), member, sent.to(), packet));
         } else if (event instanceof MemberEvent.Turn turn && turn.number() > before.number() + 1) {
-            open.add(new Open(member, Span.Kind.TURN, "turn for #" + turn.number(), nowNanos));
+            open.add(new Open(member, Span.Kind.TURN, turnLabel(turn.number()), nowNanos));
         } else if (event instanceof MemberEvent.Gap gap) {
             String label = gap.hasOrder() ? "awaits data of #" + gap.number() : "gap: #" + gap.number() + " missing";
             open.add(new Open(member, Span.Kind.STALL, label, nowNanos));
@@ -221,6 +221,10 @@ final class RunPicture {
         if (from != null) {
             messages.add(new Message.Delivered(from, to, ""));
         }
+    }
+
+    private static String turnLabel(long number) {
+        return "turn: " + number + " mod " + LossExperiment.MEMBERS + " = " + number % LossExperiment.MEMBERS;
     }
 
     private static String name(int member) {

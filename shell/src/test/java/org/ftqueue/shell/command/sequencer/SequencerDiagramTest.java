@@ -111,7 +111,7 @@ class SequencerDiagramTest {
         }
         assertThat(diagram.spans())
                 .extracting(span -> span.process() + ", " + span.label())
-                .contains("member 1, turn for #7", "member 2, turn for #8", "member 0, turn for #9");
+                .contains("member 1, turn: 7 mod 3 = 1", "member 2, turn: 8 mod 3 = 2", "member 0, turn: 9 mod 3 = 0");
         assertThat(diagram.spans())
                 .filteredOn(span -> span.kind() == Span.Kind.STALL)
                 .extracting(span -> span.process() + ", " + span.label())
