@@ -3,7 +3,7 @@ package org.ftqueue.ordering;
 import java.util.List;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.SessionId;
 
 /**
@@ -46,8 +46,14 @@ public interface StateMemory {
     /** Returns the bytes of remembered answers that this command acknowledges, and so frees. */
     long acknowledgedBytes(Envelope command);
 
-    /** Returns whether this take would now get only items that have a record already, such as those whose lease expired. */
-    boolean needsNoNewRecords(QueueCommand.Take take);
+    /** Returns how a command or a step of a schedule would take space if it were applied next. Asked only while space is short. */
+    List<Claim> claims(Envelope request);
+
+    /** Freezes the queues, and returns a computation that passes over all of them. It may run on any thread. */
+    Supplier<LargestQueues> largestQueues();
+
+    /** Returns whether the caller of a request has any right on a queue, so that a refusal may name it. */
+    boolean mayKnow(Envelope request, Label queue);
 
     /**
      * Freezes the sessions, and returns a computation that chooses at most {@code most} idle ones, after whose end sessions

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.LoginId;
@@ -24,7 +25,6 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
@@ -33,6 +33,8 @@ import org.ftqueue.api.SessionId;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.LargestQueues;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.StoredSchedule;
@@ -208,8 +210,18 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     }
 
     @Override
-    public synchronized boolean needsNoNewRecords(QueueCommand.Take take) {
-        return host.needsNoNewRecords(take);
+    public synchronized List<Claim> claims(Envelope request) {
+        return host.claims(request);
+    }
+
+    @Override
+    public synchronized Supplier<LargestQueues> largestQueues() {
+        return host.largestQueues();
+    }
+
+    @Override
+    public synchronized boolean mayKnow(Envelope request, Label queue) {
+        return host.mayKnow(request, queue);
     }
 
     @Override

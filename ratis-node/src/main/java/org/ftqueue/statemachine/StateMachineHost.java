@@ -15,16 +15,18 @@ import java.util.zip.CheckedInputStream;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.SetLimits;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.LargestQueues;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -447,8 +449,18 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     @Override
-    public boolean needsNoNewRecords(QueueCommand.Take take) {
-        return queues.needsNoNewRecords(take);
+    public List<Claim> claims(Envelope request) {
+        return queues.claims(request);
+    }
+
+    @Override
+    public Supplier<LargestQueues> largestQueues() {
+        return queues.largestQueues();
+    }
+
+    @Override
+    public boolean mayKnow(Envelope request, Label queue) {
+        return !access.permissions(request.caller()).on(queue).isEmpty();
     }
 
     @Override

@@ -15,13 +15,13 @@ enum Check {
     /** Once faults stop, every request ends, schedules run, every queue can be emptied, and pushes are accepted again. */
     PROGRESS(true),
     /** The same while heap or disk are full. */
-    PROGRESS_WHEN_FULL(false),
+    PROGRESS_WHEN_FULL(true),
     /** Consumers go on in their own way while heap or disk are full, also those that push smaller results. */
-    CONSUMERS_WHEN_FULL(false),
+    CONSUMERS_WHEN_FULL(true),
     /** A small queue accepts a few items, whatever the other queues hold. */
-    SMALL_QUEUE_ACCEPTS(false),
+    SMALL_QUEUE_ACCEPTS(true),
     /** A small queue delivers its items, whatever the other queues hold. */
-    SMALL_QUEUE_DELIVERS(false),
+    SMALL_QUEUE_DELIVERS(true),
     /** The state fits the heap, and the files fit the disk. Both are free again when all queues are gone. */
     BOUNDS(true),
     /** Without requests, the state does not grow past the heap limit that admitted its items. */

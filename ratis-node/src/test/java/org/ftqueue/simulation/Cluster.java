@@ -175,7 +175,8 @@ final class Cluster {
                                 ? Optional.of("no majority of the nodes has free disk space")
                                 : Optional.empty(),
                         Long.MAX_VALUE,
-                        best.spareBytes()))
+                        best.spareBytes(),
+                        best.pushableBytes()))
                 .orElse(MajoritySpace.UNKNOWN);
     }
 

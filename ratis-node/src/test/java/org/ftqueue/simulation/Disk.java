@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -50,7 +49,8 @@ final class Disk implements Snapshots {
                 (long) world.conditions.raft().keepFreeMebibytes() << 20,
                 () -> world.conditions.diskBytes() - usedBytes(),
                 () -> 0,
-                () -> chunks.isEmpty() ? OptionalLong.empty() : OptionalLong.of(heldBytes.getAsLong()));
+                heldBytes,
+                () -> !chunks.isEmpty());
     }
 
     long usedBytes() {
@@ -175,7 +175,7 @@ final class Disk implements Snapshots {
 
     @Override
     public long oldestIndex() {
-        return snapshots.isEmpty() || (snapshots.size() == 1 && space.level() == DiskSpace.Level.ENOUGH)
+        return snapshots.isEmpty() || (snapshots.size() == 1 && space.pushableBytes() >= latestBytes())
                 ? -1
                 : snapshots.getLast().index();
     }

@@ -65,7 +65,7 @@ final class Node implements OrderingEngine, Clock {
         Executor pager = thread();
         this.replica = new Replica(background, world::nanos, new StoredChunks());
         replica.limitGroupReferences(1024L * world.conditions.groupReferenceKibibytes());
-        this.admission = new AdmissionControl(id, disk.space, world.conditions.heap(), replica, new EventLog(id));
+        this.admission = new AdmissionControl(id, disk.space, world.conditions.heap(), replica, this, new EventLog(id));
         LeaderRuntime runtime = new LeaderRuntime(
                 this,
                 thread(),
@@ -131,7 +131,7 @@ final class Node implements OrderingEngine, Clock {
         snapshotWriter.look(admission.shortage().isPresent());
         snapshotWriter.releaseSpace(disk.space.isNearLimit());
         fullLeader
-                .successor(!admission.forTime(), accepting() ? cluster.others(id) : List.of())
+                .successor(admission.isDiskFull(), accepting() ? cluster.others(id) : List.of())
                 .ifPresent(cluster::handOver);
     }
 

@@ -1,5 +1,6 @@
 package org.ftqueue.ordering.leader;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -9,26 +10,29 @@ import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
-import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionInfo;
+import org.ftqueue.env.Clock;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.ordering.space.MajoritySpace;
+import org.ftqueue.ordering.space.Reserve;
+import org.ftqueue.ordering.space.Shortage;
 import org.ftqueue.wire.SessionCodec;
 import org.ftqueue.wire.demand.Demand;
 import org.ftqueue.wire.demand.FailureReasons;
 import org.ftqueue.wire.demand.TokenLimit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses what a leader or a majority has no room for, before it is in the log. One follower that is full must not keep the
  * others from working; it protects itself with {@code FollowerSpace}. Thread-safe.
  *
- * <p>With little disk it refuses what adds to the state, near the end everything. The heap has two limits: at the first it
- * refuses what adds, at the second what takes memory in order to free it. Above the second limit only requests pass that make
- * the state grow by a bounded amount, and they suffice to drain it.
+ * <p>While there is a {@link Shortage}, the state works out the {@link Claim}s of each request, and every {@link Reserve} in use must
+ * allow them. Remembered answers belong to no queue, and have limits of their own.
  *
  * <p>A request is refused only for what the state holds. What requests in flight may add is an upper bound and often far too
  * high, so it only defers a request until they are applied.
@@ -50,6 +54,14 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     private static final EntryAdmission.Decision AWAIT_REPORTS = new EntryAdmission.Refuse(Outcome.rejected(
             Reason.BUSY, "the disks of the followers are nearly full, and are being checked; send this request again"));
 
+    private static final EntryAdmission.Decision AWAIT_SNAPSHOT = new EntryAdmission.Refuse(Outcome.rejected(
+            Reason.BUSY, "the disk is nearly full, and a snapshot is being written; send this request again"));
+
+    private static final String ONLY_PURGES = "; it rejects all requests except purge and destroy";
+
+    /** Pushes in flight may pass the heap's first limit by this part of its reserve. */
+    private static final int OVERSHOOT_SHARE = 16;
+
     /** About what a short command takes of the log beside its own bytes. */
     private static final int ENVELOPE_BYTES = 64;
 
@@ -58,13 +70,16 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     private final HeapBudget heap;
     private final StateMemory state;
     private final EventLog events;
+    private final LeaseWindows windows;
+    private final Refusals refusals;
 
     /** The sum of {@link Demand#mostBytes} over the requests in flight. */
     private final AtomicLong inFlightBytes = new AtomicLong();
 
     private final AtomicLong addedBytes = new AtomicLong();
 
-    private volatile Optional<Shortage> shortage = Optional.empty();
+    private volatile Shortage shortage = Shortage.NONE;
+    private volatile Optional<String> reported = Optional.empty();
     private volatile Supplier<MajoritySpace> followers = () -> MajoritySpace.UNKNOWN;
 
     /** The entries in flight that have admitted a request. */
@@ -73,10 +88,10 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** Whether items are on their way to disk, so that a full heap is no reason for a definite refusal. */
     private volatile BooleanSupplier makingRoom = () -> false;
 
-    /** @param everything whether nothing at all can be ordered, or only nothing that adds */
-    private record Shortage(String what, boolean everything) {}
-
-    public AdmissionControl(NodeId self, DiskSpace disk, HeapBudget heap, StateMemory state, EventLog events) {
+    public AdmissionControl(
+            NodeId self, DiskSpace disk, HeapBudget heap, StateMemory state, Clock clock, EventLog events) {
+        this.windows = new LeaseWindows(clock);
+        this.refusals = new Refusals(state, clock);
         this.self = self;
         this.disk = disk;
         this.heap = heap;
@@ -98,23 +113,30 @@ public final class AdmissionControl implements EntryBatcher.Admission {
         look(state.usage());
     }
 
-    private Optional<Shortage> look(StateMemory.Usage usage) {
-        Optional<Shortage> now = switch (disk.level()) {
-            case ENOUGH ->
-                usage.heldBytes() < heap.firstLimitBytes() || makingRoom.getAsBoolean()
-                        ? followers.get().shortage().map(what -> new Shortage(what, false))
-                        : Optional.of(nothingThatAdds(heap.describe(usage.heldBytes())));
-            case LITTLE -> Optional.of(nothingThatAdds(disk.describe()));
-            case NONE ->
-                Optional.of(
-                        new Shortage("node " + self + " has " + disk.describe() + "; it rejects all requests", true));
-        };
-        boolean before = shortage.isPresent();
+    private Shortage look(StateMemory.Usage usage) {
+        Shortage now = Shortage.of(self, disk, heap, usage, followers.get());
+        Optional<String> line = now.exists() ? describe(now) : Optional.empty();
+        boolean before = reported.isPresent();
         shortage = now;
-        if (before != now.isPresent()) {
-            events.room(now.map(Shortage::what));
+        reported = line;
+        if (before != line.isPresent()) {
+            events.room(line);
         }
         return now;
+    }
+
+    private Optional<String> describe(Shortage now) {
+        return now.reserves().stream()
+                .filter(reserve -> !isSpilling(reserve))
+                .findFirst()
+                .map(reserve -> reserve.description()
+                        + (now.loggableBytes() < 0
+                                ? ONLY_PURGES
+                                : "; it rejects requests that add data to large queues"));
+    }
+
+    private boolean isSpilling(Reserve reserve) {
+        return reserve.resource() == Reserve.Resource.HEAP && makingRoom.getAsBoolean();
     }
 
     /** Admits what adds only as far as the disks of the followers allow it too. The supplier must not block. */
@@ -127,18 +149,25 @@ public final class AdmissionControl implements EntryBatcher.Admission {
         return addedBytes.get();
     }
 
-    private Shortage nothingThatAdds(String why) {
-        return new Shortage("node " + self + " has " + why + "; it rejects requests that add data", false);
+    /** Returns whether the log has begun to use the last of this node's disk, so that another node should lead. */
+    public boolean isDiskFull() {
+        Shortage now = shortage;
+        return now.level() == DiskSpace.Level.NONE && !now.awaitsSnapshot();
+    }
+
+    /** Returns whether items may go through the log although no request waits for them. */
+    boolean allowsRewrites() {
+        return shortage.reserves().stream().allMatch(Reserve::allowsRewrites);
     }
 
     /** Whether the log has room for an entry that only lets time go on. */
     public boolean forTime() {
-        return shortage.filter(Shortage::everything).isEmpty();
+        return shortage.loggableBytes() >= 0;
     }
 
     /** What there is too little of, in one line; empty if there is enough of everything. */
     public Optional<String> shortage() {
-        return shortage.map(Shortage::what);
+        return reported;
     }
 
     @Override
@@ -150,14 +179,22 @@ public final class AdmissionControl implements EntryBatcher.Admission {
             longestBefore = Math.max(longestBefore, earlier.longestCommandBytes);
         }
         StateMemory.Usage usage = state.usage();
-        return new Entry(before, Math.max(usage.largestItemBytes(), longestBefore), usage, look(usage));
+        Shortage now = look(usage);
+        if (!now.exists() || now.reserves().stream().noneMatch(Reserve::pacesLeases)) {
+            windows.clear();
+        }
+        return new Entry(before, Math.max(usage.largestItemBytes(), longestBefore), usage, now);
     }
 
     private final class Entry implements EntryAdmission {
         private final long beforeBytes;
         private final StateMemory.Usage usage;
-        private final Optional<Shortage> lack;
+        private final Shortage lack;
         private long ownBytes;
+        private long loggedBytes;
+
+        /** How many items the paced requests of this entry ask for. */
+        private long pacedLeases;
 
         /** Of the state and of earlier entries in flight. */
         private final int largestItemBytes;
@@ -165,7 +202,7 @@ public final class AdmissionControl implements EntryBatcher.Admission {
         /** The state does not have the items of this entry yet; -1 while it has no request. Submitting thread. */
         private int longestCommandBytes = -1;
 
-        Entry(long beforeBytes, int largestItemBytes, StateMemory.Usage usage, Optional<Shortage> lack) {
+        Entry(long beforeBytes, int largestItemBytes, StateMemory.Usage usage, Shortage lack) {
             this.largestItemBytes = largestItemBytes;
             this.beforeBytes = beforeBytes;
             this.usage = usage;
@@ -182,15 +219,27 @@ public final class AdmissionControl implements EntryBatcher.Admission {
 
         private Decision decideNow(Envelope request) {
             Envelope envelope = TokenLimit.within(heap.firstLimitBytes(), request);
-            if (lack.isPresent() && lack.get().everything()) {
-                return new Refuse(Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
+            if (lack.awaitsSnapshot()) {
+                return AWAIT_SNAPSHOT;
             }
             Demand demand = Demand.of(envelope, Math.max(largestItemBytes, longestCommandBytes));
-            if (mustWait(demand)) {
+            if (!fitsLog(envelope, demand)) {
+                // Only a smaller heap lets the next snapshot fit.
+                return loggedBytes > 0
+                        ? DEFER
+                        : refusals.of(
+                                envelope,
+                                Reserve.Resource.HEAP,
+                                "node " + self + " has " + disk.describe() + ONLY_PURGES);
+            } else if (mustWait(demand)) {
                 return DEFER;
             }
             Decision decision = judge(envelope, demand);
             if (decision instanceof Admit) {
+                loggedBytes += logBytes(envelope);
+                if (demand.kind() == Demand.Kind.ADDITION) {
+                    addedBytes.addAndGet(logBytes(envelope));
+                }
                 ownBytes += demand.mostBytes();
                 inFlightBytes.addAndGet(demand.mostBytes());
                 if (longestCommandBytes < 0) {
@@ -204,13 +253,31 @@ public final class AdmissionControl implements EntryBatcher.Admission {
             return retry ? new Admit(envelope) : decision;
         }
 
+        private static long logBytes(Envelope envelope) {
+            return (long) ENVELOPE_BYTES + envelope.command().length;
+        }
+
+        /** The end of the disk is kept for purges, and for the sessions that they need. */
+        private boolean fitsLog(Envelope envelope, Demand demand) {
+            long bytes = loggedBytes + logBytes(envelope);
+            if (bytes <= lack.loggableBytes()) {
+                return true;
+            }
+            boolean wayOut = demand.kind() == Demand.Kind.CLEARING
+                    || demand.kind() == Demand.Kind.SESSION
+                    || envelope.kind() == Envelope.Kind.CLOSE;
+            return wayOut && disk.unclaimedBytes() - bytes >= disk.floorBytes();
+        }
+
         private long pendingBytes() {
             return beforeBytes + ownBytes;
         }
 
         private boolean mustWait(Demand demand) {
             long free = heap.secondLimitBytes() - usage.heldBytes();
-            if (demand.kind() != Demand.Kind.LEASES) {
+            if (demand.kind() == Demand.Kind.ADDITION) {
+                free = Math.max(0, heap.firstLimitBytes() - usage.heldBytes()) + heap.reserveBytes() / OVERSHOOT_SHARE;
+            } else if (demand.kind() != Demand.Kind.LEASES) {
                 free = Math.max(free, Math.max(LEAST_IN_FLIGHT_BYTES, heap.smallAnswerBytes() - usage.sessionBytes()));
             }
             return demand.kind() != Demand.Kind.NOTHING && pendingBytes() > 0 && pendingBytes() >= free;
@@ -220,33 +287,69 @@ public final class AdmissionControl implements EntryBatcher.Admission {
             if (envelope.kind() == Envelope.Kind.COMMAND && !acknowledgesAll(envelope) && exceedsShare(envelope)) {
                 return ACKNOWLEDGE_FIRST;
             }
-            boolean free = usage.heldBytes() < heap.secondLimitBytes();
-            return switch (demand.kind()) {
-                case NOTHING -> new Admit(envelope);
-                case SESSION -> open(envelope);
-                case SMALL_ANSWER -> free ? new Admit(envelope) : withSmallAnswer(FailureReasons.without(envelope));
-                case LARGE_ANSWER -> free ? new Admit(envelope) : withLargeAnswer(FailureReasons.without(envelope));
-                case LEASES -> free ? new Admit(envelope) : withLeases(envelope, demand);
-                case ADDITION -> addition(envelope);
-            };
-        }
-
-        private Decision addition(Envelope command) {
-            if (lack.isPresent()) {
-                // A refusal would tell an SDK that its message was not stored.
-                return state.isRetryByToken(command)
-                        ? withSmallAnswer(command)
-                        : new Refuse(
-                                Outcome.rejected(Reason.NO_SPACE, lack.get().what()));
-            }
-            if (usage.heldBytes() >= heap.firstLimitBytes()) {
-                return SPILLING;
-            }
-            if (addedBytes.get() > followers.get().mostAddedBytes()) {
+            if (demand.kind() == Demand.Kind.NOTHING) {
+                return new Admit(envelope);
+            } else if (demand.kind() == Demand.Kind.SESSION) {
+                return open(envelope);
+            } else if (demand.kind() == Demand.Kind.ADDITION && awaitsReports()) {
                 return AWAIT_REPORTS;
             }
-            addedBytes.addAndGet((long) ENVELOPE_BYTES + command.command().length);
-            return new Admit(command);
+            return lack.exists() ? withClaims(envelope, demand, state.claims(envelope)) : new Admit(envelope);
+        }
+
+        /** Followers that are short already get a part of their reserve between two reports. */
+        private boolean awaitsReports() {
+            MajoritySpace majority = followers.get();
+            long beyond = addedBytes.get() - majority.mostAddedBytes();
+            return beyond
+                    > (majority.shortage().isEmpty() ? 0 : (disk.reserveBytes() / 4 - majority.pushableBytes()) / 2);
+        }
+
+        private Decision withClaims(Envelope command, Demand demand, List<Claim> claims) {
+            boolean keepsTexts = true;
+            long leases = 0;
+            for (Reserve reserve : lack.reserves()) {
+                for (Claim claim : claims) {
+                    if (claim.purpose() == Claim.Purpose.TEXT) {
+                        keepsTexts &= reserve.allows(claim);
+                        continue;
+                    }
+                    Decision objection = objection(command, reserve, claim);
+                    // A refusal would tell an SDK that its first attempt had no effect.
+                    if (objection != null && !state.isRetryByToken(command)) {
+                        return objection;
+                    }
+                    leases += reserve.paces(claim) ? claim.items() : 0;
+                }
+            }
+            Decision decision = withAnswer(keepsTexts ? command : FailureReasons.without(command), demand, claims);
+            pacedLeases += decision instanceof Admit ? leases : 0;
+            return decision;
+        }
+
+        /** Returns null if the reserve serves the claim now. */
+        private @Nullable Decision objection(Envelope command, Reserve reserve, Claim claim) {
+            long freeLeases = reserve.paces(claim) ? windows.freeLeases(claim, reserve) : Long.MAX_VALUE;
+            if (!reserve.allows(claim) || freeLeases <= 0) {
+                return isSpilling(reserve) ? SPILLING : refusals.of(command, reserve, claim);
+            }
+            boolean uncertain =
+                    freeLeases <= pacedLeases || (claim.purpose() == Claim.Purpose.LOST_LEASE && pendingBytes() > 0);
+            return uncertain ? DEFER : null;
+        }
+
+        private Decision withAnswer(Envelope command, Demand demand, List<Claim> claims) {
+            if (usage.heldBytes() < heap.secondLimitBytes() || command.kind() != Envelope.Kind.COMMAND) {
+                return new Admit(command);
+            }
+            Reserve reserve = lack.reserveOf(Reserve.Resource.HEAP).orElseThrow();
+            List<Claim> answers = claims.stream()
+                    .filter(claim -> claim.purpose() == Claim.Purpose.ANSWER)
+                    .toList();
+            boolean large = answers.isEmpty()
+                    ? demand.kind() == Demand.Kind.LARGE_ANSWER
+                    : !answers.stream().allMatch(reserve::fitsWholeQueue);
+            return large ? withLargeAnswer(command) : withSmallAnswer(command);
         }
 
         private static boolean acknowledgesAll(Envelope command) {
@@ -312,16 +415,6 @@ public final class AdmissionControl implements EntryBatcher.Admission {
                             + (usage.sessionsEvictable()
                                     ? "'ftq session list' shows them"
                                     : "after 'ftq cluster upgrade' it closes idle ones"));
-        }
-
-        /** Nothing else is in flight, so the items that the take would get now are those that it will get. */
-        private Decision withLeases(Envelope command, Demand demand) {
-            QueueCommand.Take take = demand.onlyTake();
-            return take != null && (state.needsNoNewRecords(take) || state.isRetryByToken(command))
-                    ? withLargeAnswer(FailureReasons.without(command))
-                    : refuse(
-                            Reason.NO_SPACE,
-                            "it leases no more items until some are acknowledged, popped or purged, and neither moves, retries nor deletes any");
         }
 
         private Decision refuse(Reason reason, String consequence) {

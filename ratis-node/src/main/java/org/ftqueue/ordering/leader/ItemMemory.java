@@ -33,7 +33,7 @@ record ItemMemory(long configuredBytes, HeapBudget heap) {
     /** Returns the limit now: it is lower while other parts of the state fill the heap. */
     long limitBytes(long heldBytes, long movableBytes) {
         long free = heap.firstLimitBytes() - (heldBytes - movableBytes);
-        return Math.min(mostBytes(), Math.max(LEAST_LIMIT_BYTES, free / 2));
+        return Math.min(mostBytes(), Math.max(Math.min(LEAST_LIMIT_BYTES, heap.firstLimitBytes() / 8), free / 2));
     }
 
     /** Returns whether the parts of the state that cannot go to disk leave little of the heap. */

@@ -70,6 +70,7 @@ public final class LeaderServices {
                 state,
                 new ItemMemory(1024L * config.itemMemoryKibibytes(), admission.heap()),
                 log::spareDiskBytes,
+                admission::allowsRewrites,
                 parked,
                 () -> engine.accepting() && state.takesTimeOfDay(),
                 batcher::addUrgent,

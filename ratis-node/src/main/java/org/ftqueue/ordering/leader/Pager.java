@@ -68,6 +68,7 @@ final class Pager {
     private final ReplicatedStateMachine state;
     private final ItemMemory budget;
     private final Supplier<OptionalLong> spareDiskBytes;
+    private final BooleanSupplier mayRewrite;
     private final ParkedRequests parked;
     private final BooleanSupplier leading;
     private final BiConsumer<Envelope, Consumer<Outcome>> submission;
@@ -106,6 +107,7 @@ final class Pager {
 
     /**
      * @param spareDiskBytes how much further chunks may take of the disks; empty while a new leader waits for its followers' reports
+     * @param mayRewrite whether there is space to load items that no request waits for
      * @param leading    whether this node orders requests, in a cluster at level 3 or above
      * @param submission orders an envelope before those of clients
      * @param thread     runs one task after the other
@@ -115,6 +117,7 @@ final class Pager {
             ReplicatedStateMachine state,
             ItemMemory budget,
             Supplier<OptionalLong> spareDiskBytes,
+            BooleanSupplier mayRewrite,
             ParkedRequests parked,
             BooleanSupplier leading,
             BiConsumer<Envelope, Consumer<Outcome>> submission,
@@ -124,6 +127,7 @@ final class Pager {
         this.state = state;
         this.budget = budget;
         this.spareDiskBytes = spareDiskBytes;
+        this.mayRewrite = mayRewrite;
         this.parked = parked;
         this.leading = leading;
         this.submission = submission;
@@ -305,14 +309,15 @@ final class Pager {
         }
         // A heap that is too full gets no more in a while than can go back to disk meanwhile.
         boolean crowded = isCrowded(movable, limit);
-        long ahead = movable > limit ? 0 : budget.aheadBytes(limit, uses.size());
+        boolean onlyForRequests = movable > limit || !mayRewrite.getAsBoolean();
+        long ahead = onlyForRequests ? 0 : budget.aheadBytes(limit, uses.size());
         Backlog.View view = state.backlog().view();
         for (Backlog.Want want : List.copyOf(wants.values())) {
             if (loadingBytes(nowNanos) >= MOST_LOADING_BYTES || (crowded && windowBytes >= MOST_LOADING_BYTES)) {
                 return;
             }
             wants.remove(want.queueId());
-            if (want.count() == Backlog.Want.OF_TASK && movable > limit) {
+            if (want.count() == Backlog.Want.OF_TASK && onlyForRequests) {
                 continue;
             }
             Use use = uses.computeIfAbsent(want.queueId(), id -> new Use(nowNanos));
@@ -358,7 +363,10 @@ final class Pager {
             // A spill is about to make the space that this round lacks.
             tidyAtNanos = nowNanos + (spilling && movable > limit ? NEEDED_NANOS : TIDY_NANOS);
             long mostBytes = movable <= limit ? Math.min(MOST_LOADING_BYTES, limit / 4) : 0;
-            boolean roomy = spareDiskBytes.get().orElse(0) > ROOMY_DISK_IN_LIMITS * limit;
+            long spare = spareDiskBytes.get().orElse(0);
+            // Tidying frees chunks only with the next snapshot, and writes its items twice before.
+            mostBytes = Math.min(mostBytes, Math.max(0, spare - state.heldBytes()) / 2);
+            boolean roomy = spare > ROOMY_DISK_IN_LIMITS * limit;
             chores.addAll(state.backlog()
                     .view()
                     .tidy(

@@ -86,6 +86,9 @@ final class FollowerSpace implements LogSpace {
             bytes += entry.getSerializedSize();
             spillBytes = entry.hasStateMachineLogEntry() ? Backlog.UNBOUNDED_BYTES : spillBytes;
         }
+        if (disk.awaitsSnapshot()) {
+            return refuse();
+        }
         long left = disk.unclaimedBytes() - LOG_BYTES_FOR_A_BYTE * bytes;
         long mostSpilledBytes = movableBytes + unappliedBytes + bytes;
         if (left - mostSpilledBytes < disk.lastBytes()) {

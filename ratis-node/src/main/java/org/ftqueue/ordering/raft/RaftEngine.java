@@ -365,7 +365,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
                         .filter(id -> !id.equals(self))
                         .toList()
                 : List.of();
-        fullLeader.successor(!disk.room().forTime(), others).ifPresent(successor -> {
+        fullLeader.successor(disk.room().isDiskFull(), others).ifPresent(successor -> {
             events.notice("node " + self + " asks " + successor + " to lead, since its own disk is full");
             Future<?> unused = changes.handOver(
                     new ClusterChange.HandOver(Optional.of(successor)),

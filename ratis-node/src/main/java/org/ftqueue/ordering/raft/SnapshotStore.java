@@ -103,7 +103,16 @@ final class SnapshotStore implements Snapshots {
                 throw new LogStillNeededException(lacking.get(0));
             }
         }
-        chunks.force();
+        room.snapshotGrew(0);
+        try {
+            chunks.force();
+            writeAndDropOlder(at, state);
+        } finally {
+            room.snapshotEnded();
+        }
+    }
+
+    private void writeAndDropOlder(TermIndex at, ReplicatedStateMachine.Frozen state) throws IOException {
         try {
             writeBesideOthers(at, state);
         } catch (OutOfSpaceException e) {
@@ -113,7 +122,8 @@ final class SnapshotStore implements Snapshots {
             keep(1);
             writeBesideOthers(at, state);
         }
-        keep(room.level() == DiskSpace.Level.ENOUGH ? KEPT : 1);
+        // The older one stays only if the next one fits beside both.
+        keep(room.pushableBytes() >= latestBytes() ? KEPT : 1);
     }
 
     private void writeBesideOthers(TermIndex at, ReplicatedStateMachine.Frozen state) throws IOException {
@@ -274,7 +284,7 @@ final class SnapshotStore implements Snapshots {
         }
         List<SnapshotFile> kept = SnapshotFile.in(latest.getFile().getPath().getParent());
         boolean onlyOne = kept.size() < KEPT;
-        return onlyOne && room.level() == DiskSpace.Level.ENOUGH
+        return onlyOne && room.pushableBytes() >= latestBytes()
                 ? -1
                 : kept.get(kept.size() - 1).index();
     }
@@ -282,6 +292,7 @@ final class SnapshotStore implements Snapshots {
     /** Stops before it takes what a snapshot has to leave. */
     private final class Bounded extends FilterOutputStream {
         private final long left = room.leftBySnapshot();
+        private long written;
 
         Bounded(OutputStream out) {
             super(out);
@@ -293,6 +304,8 @@ final class SnapshotStore implements Snapshots {
                 throw new OutOfSpaceException(room.describe());
             }
             out.write(bytes, offset, length);
+            written += length;
+            room.snapshotGrew(written);
         }
     }
 }

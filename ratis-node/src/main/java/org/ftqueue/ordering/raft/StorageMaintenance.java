@@ -3,7 +3,6 @@ package org.ftqueue.ordering.raft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -74,8 +73,9 @@ final class StorageMaintenance implements AutoCloseable {
                 directory.getParent(),
                 config.keepFreeMebibytes(),
                 chunks::unwrittenBytes,
-                () -> chunks.isEmpty() ? OptionalLong.empty() : OptionalLong.of(state.heldBytes()));
-        this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, events);
+                state::heldBytes,
+                () -> !chunks.isEmpty());
+        this.admission = new AdmissionControl(self, disk, HeapBudget.ofProcess(), state, clock, events);
         this.followerSpace = new FollowerSpace(self, disk, this::mostSpilledBytes, clock, events);
         chunks.limitTo(disk.forChunks(followerSpace::promisedBytes));
         this.snapshots = new SnapshotStore(disk, chunks, installed -> {

@@ -2,15 +2,16 @@ package org.ftqueue.ordering.space;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How much room the disk of a node's log has. A part of it is kept free, so that a node that has to refuse something can
  * still write its log: a log that cannot be written ends the node. Thread-safe; looks at the disk each time.
  *
- * <p>A node with chunks keeps more free: what its heap may still spill, and room for draining. Items return from their chunks through
+ * <p>Pushes also leave as much free as the state takes of the heap, for the next snapshot or for spills: a byte goes to only one of them.
+ * A node with chunks keeps more free for draining. Items return from their chunks through
  * the log, and a chunk is deleted only after the next snapshot, so draining takes room before it gives any.
  */
 public final class DiskSpace {
@@ -28,7 +29,14 @@ public final class DiskSpace {
     private final long keptBytes;
     private final LongSupplier freeBytes;
     private final LongSupplier unwrittenBytes;
-    private final Supplier<OptionalLong> spillableBytes;
+    private final LongSupplier heldBytes;
+    private final BooleanSupplier hasChunks;
+
+    /** The snapshot that is being written, or null. */
+    private volatile @Nullable Writing writing;
+
+    /** A snapshot has so many bytes on disk, of at most {@code mostBytes}. */
+    private record Writing(long bytes, long mostBytes) {}
 
     /** What the free space is enough for. */
     public enum Level {
@@ -36,29 +44,31 @@ public final class DiskSpace {
         ENOUGH,
         /** What takes away from the state, and a snapshot if it is small. */
         LITTLE,
-        /** What Raft itself has to write. */
+        /** The same, with the space of the log itself. Another node should lead. */
         NONE
     }
 
-    /** Of a node without chunks. */
+    /** Of a node without chunks, whose state is empty. */
     public DiskSpace(long sizeBytes, long keepFreeBytes, LongSupplier freeBytes) {
-        this(sizeBytes, keepFreeBytes, freeBytes, () -> 0, OptionalLong::empty);
+        this(sizeBytes, keepFreeBytes, freeBytes, () -> 0, () -> 0, () -> false);
     }
 
     /**
      * @param keepFreeBytes how much is to stay free, where that is less than an eighth of the disk
-     * @param freeBytes     asked each time, as the next two
+     * @param freeBytes     asked each time, as the next three
      * @param unwrittenBytes of chunks that wait for the disk
-     * @param spillableBytes the most that spills may add to them; empty while the node has no chunks
+     * @param heldBytes      the heap that the state takes
      */
     public DiskSpace(
             long sizeBytes,
             long keepFreeBytes,
             LongSupplier freeBytes,
             LongSupplier unwrittenBytes,
-            Supplier<OptionalLong> spillableBytes) {
+            LongSupplier heldBytes,
+            BooleanSupplier hasChunks) {
         this.unwrittenBytes = unwrittenBytes;
-        this.spillableBytes = spillableBytes;
+        this.heldBytes = heldBytes;
+        this.hasChunks = hasChunks;
         this.sizeBytes = sizeBytes;
         this.keptBytes = Math.min(keepFreeBytes, sizeBytes / SMALLEST_KEPT_SHARE);
         this.freeBytes = freeBytes;
@@ -66,18 +76,23 @@ public final class DiskSpace {
 
     /** @param directory must exist */
     public static DiskSpace of(Path directory, int keepFreeMebibytes) {
-        return of(directory, keepFreeMebibytes, () -> 0, OptionalLong::empty);
+        return of(directory, keepFreeMebibytes, () -> 0, () -> 0, () -> false);
     }
 
     public static DiskSpace of(
-            Path directory, int keepFreeMebibytes, LongSupplier unwrittenBytes, Supplier<OptionalLong> spillableBytes) {
+            Path directory,
+            int keepFreeMebibytes,
+            LongSupplier unwrittenBytes,
+            LongSupplier heldBytes,
+            BooleanSupplier hasChunks) {
         File file = directory.toFile();
         return new DiskSpace(
                 file.getTotalSpace(),
                 keepFreeMebibytes * MEBIBYTE,
                 file::getUsableSpace,
                 unwrittenBytes,
-                spillableBytes);
+                heldBytes,
+                hasChunks);
     }
 
     public Level level() {
@@ -87,7 +102,11 @@ public final class DiskSpace {
 
     /** Returns how much may be written until pushes are refused; negative while they are. */
     public long pushableBytes() {
-        return freeBytes() - keptFromPushes();
+        return pushableBytes(heldBytes.getAsLong());
+    }
+
+    long pushableBytes(long stateBytes) {
+        return freeBytes() - keptFromPushes(stateBytes);
     }
 
     /** Returns whether pushes are refused, or soon will be. */
@@ -95,12 +114,47 @@ public final class DiskSpace {
         return pushableBytes() < keptBytes;
     }
 
-    private long keptFromPushes() {
+    /** Returns the free space below which large queues accept no pushes. */
+    public long keptFromPushes() {
+        return keptFromPushes(heldBytes.getAsLong());
+    }
+
+    private long keptFromPushes(long stateBytes) {
+        Writing snapshot = writing;
+        long forSnapshot = Math.max(0, stateBytes - (snapshot == null ? 0 : snapshot.bytes()));
+        return lastBytes() + reserveBytes() + unwrittenBytes.getAsLong() + forSnapshot;
+    }
+
+    /** Returns the size of the {@link Reserve}. When it is used up, the next snapshot and {@link #lastBytes} are still free. */
+    public long reserveBytes() {
         long forDraining = Math.min(MOST_FOR_DRAINING_BYTES, sizeBytes / SMALLEST_KEPT_SHARE);
-        OptionalLong spillable = spillableBytes.get();
-        return spillable.isEmpty()
-                ? keptBytes
-                : keptBytes + forDraining + unwrittenBytes.getAsLong() + spillable.getAsLong();
+        return keptBytes - lastBytes() + (hasChunks.getAsBoolean() ? forDraining : 0);
+    }
+
+    /** Returns how much the log may take before the rest is left to purges; may be negative. */
+    long loggableBytes() {
+        return unclaimedBytes() - lastBytes() / 2;
+    }
+
+    /** Notes that a snapshot has so many bytes on disk, first with 0. For the thread that writes it. */
+    public void snapshotGrew(long bytes) {
+        Writing before = writing;
+        writing = new Writing(bytes, before == null ? heldBytes.getAsLong() : before.mostBytes());
+    }
+
+    /** Notes that the snapshot is finished or given up, and that the files which it replaces are deleted. */
+    public void snapshotEnded() {
+        writing = null;
+    }
+
+    /** Returns whether further entries could take the space of the snapshot that is being written. Takes no lock of the state. */
+    public boolean awaitsSnapshot() {
+        return writing != null && unclaimedBytes() - restOfSnapshot() < lastBytes();
+    }
+
+    private long restOfSnapshot() {
+        Writing snapshot = writing;
+        return snapshot == null ? 0 : Math.max(0, snapshot.mostBytes() - snapshot.bytes());
     }
 
     /** Returns how much further chunks may take: all but what the log needs until the next snapshot. May be negative. */
@@ -126,7 +180,7 @@ public final class DiskSpace {
         return new ChunkRoom(
                 fileBytes,
                 () -> level() != Level.ENOUGH,
-                this::spareBytes,
+                () -> spareBytes() - restOfSnapshot(),
                 () -> aboveFloor(promisedBytes.getAsLong()));
     }
 
@@ -135,17 +189,11 @@ public final class DiskSpace {
     }
 
     /**
-     * How much a snapshot that begins now has to leave free: what is kept, or else what belongs to the log. Where that is
-     * touched already it may take half of what there is, since without a snapshot the log can only grow. It may never take
-     * less than on a fuller disk: just above a reserve not even a small one would fit, and the disk would stay that full.
+     * Returns how much a snapshot that begins now has to leave free: half of what belongs to the log. Where that is touched already it
+     * may take half of what there is, since without a snapshot the log can only grow.
      */
     public long leftBySnapshot() {
-        long free = freeBytes();
-        return switch (level()) {
-            case ENOUGH -> Math.min(keptBytes, free - (keptBytes - lastBytes()));
-            case LITTLE -> Math.min(lastBytes(), free - lastBytes() / 2);
-            case NONE -> free / 2;
-        };
+        return Math.min(lastBytes(), freeBytes()) / 2;
     }
 
     public long freeBytes() {

@@ -1,5 +1,7 @@
 package org.ftqueue.ordering.space;
 
+import org.ftqueue.ordering.StateMemory;
+
 /**
  * How much of its heap a node gives to the state. A node whose heap is full ends, and with it every other one, since
  * all have the same state. What the state holds is counted and compared with a share of the heap: the collector knows what is
@@ -20,7 +22,7 @@ public record HeapBudget(long maxHeapBytes) {
         return new HeapBudget(Runtime.getRuntime().maxMemory());
     }
 
-    /** Returns the size of the state from which nothing is added to it. */
+    /** Returns the size of the state from which large queues accept no pushes. */
     public long firstLimitBytes() {
         double most = Math.min(LARGEST_SHARE * maxHeapBytes, maxHeapBytes - LEAST_BESIDE_BYTES);
         return (long) Math.max(SMALLEST_SHARE * maxHeapBytes, most);
@@ -28,7 +30,17 @@ public record HeapBudget(long maxHeapBytes) {
 
     /** Returns the size of the state from which no further item is leased, and sessions are held to the limits below. */
     public long secondLimitBytes() {
-        return firstLimitBytes() + maxHeapBytes / 16;
+        return firstLimitBytes() + reserveBytes();
+    }
+
+    /** Returns the size of the {@link Reserve}, which lies between the two limits. */
+    public long reserveBytes() {
+        return maxHeapBytes / 16;
+    }
+
+    /** Returns how much of the reserve is used. Sessions count only beyond their own allowance, {@link #smallAnswerBytes}. */
+    public long usedReserveBytes(StateMemory.Usage usage) {
+        return Math.max(0, usage.heldBytes() - Math.min(usage.sessionBytes(), smallAnswerBytes()) - firstLimitBytes());
     }
 
     /** Returns the size of all sessions from which, above the second limit, each may leave only one answer unacknowledged. */

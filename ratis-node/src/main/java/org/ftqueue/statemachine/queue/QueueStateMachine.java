@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -17,7 +18,6 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
@@ -27,6 +27,8 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.LargestQueues;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
@@ -65,11 +67,13 @@ import org.ftqueue.statemachine.queue.state.Spills;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.view.Claims;
 import org.ftqueue.statemachine.queue.view.ColdReader;
 import org.ftqueue.statemachine.queue.view.Queries;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.QueueListing;
 import org.ftqueue.statemachine.queue.view.QueueRanking;
+import org.ftqueue.statemachine.queue.view.SpaceRanking;
 import org.ftqueue.statemachine.queue.view.StaleTops;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.WireException;
@@ -348,15 +352,15 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
-    /** Returns whether a take would now get only items that have a record already. Changes nothing. */
-    public boolean needsNoNewRecords(Take take) {
-        for (QueueRef ref : take.queues()) {
-            QueueView queue = queues.read(ref);
-            if (queue != null && queue.delivers(nowNanos)) {
-                return queue.firstAreTracked(take.count());
-            }
-        }
-        return true;
+    /** Returns how a request would take space if it were applied next. Changes nothing. */
+    public List<Claim> claims(Envelope request) {
+        return Claims.of(request, queues, scheduled, nowNanos);
+    }
+
+    /** Returns a computation for any thread, which ranks the queues as they are now. */
+    public Supplier<LargestQueues> largestQueues() {
+        Collection<QueueView> frozen = queues.freeze().values();
+        return () -> SpaceRanking.of(frozen);
     }
 
     @Override

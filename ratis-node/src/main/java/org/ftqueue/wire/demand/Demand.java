@@ -2,25 +2,20 @@ package org.ftqueue.wire.demand;
 
 import java.util.List;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.ScheduleDefinition;
-import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.Growth;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Says what a request may ask of the heap, judged by its bytes alone.
  *
  * @param mostBytes upper bound of the bytes by which the state grows
- * @param onlyTake  the take, if all other operations of the request are acknowledgements; otherwise null. Any other operation
- *                  can change which items the take gets
  */
-public record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take onlyTake) {
+public record Demand(Kind kind, long mostBytes) {
     /** Upper bound for a remembered answer that carries no items, such as a rejection that quotes a label. */
     public static final int SMALL_ANSWER_BYTES = 1 << 10;
 
@@ -33,9 +28,9 @@ public record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take only
     /** The answer to a longer transaction is not small: it has four bytes for each operation. */
     private static final int FEW_OPERATIONS = 128;
 
-    private static final Demand NOTHING = new Demand(Kind.NOTHING, 0, null);
-    private static final Demand SESSION = new Demand(Kind.SESSION, RECORD_BYTES, null);
-    private static final Demand SMALL = new Demand(Kind.SMALL_ANSWER, SMALL_ANSWER_BYTES, null);
+    private static final Demand NOTHING = new Demand(Kind.NOTHING, 0);
+    private static final Demand SESSION = new Demand(Kind.SESSION, RECORD_BYTES);
+    private static final Demand SMALL = new Demand(Kind.SMALL_ANSWER, SMALL_ANSWER_BYTES);
 
     /** A request is of the last kind that applies to it. */
     public enum Kind {
@@ -43,6 +38,8 @@ public record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take only
         NOTHING,
         /** Opens a session. */
         SESSION,
+        /** Empties a queue, and leaves a small answer. */
+        CLEARING,
         /** Leaves a small answer, and frees memory or keeps it as it is. */
         SMALL_ANSWER,
         /** Leaves an answer that may be large: as a rule, with items that it removed. */
@@ -87,7 +84,7 @@ public record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take only
         long items = 0;
         int acknowledgements = 0;
         boolean adds = false;
-        QueueCommand leasing = null;
+        boolean clears = true;
         for (QueueCommand operation : operations) {
             Growth growth = QueueOps.growth(operation);
             items += growth.answerItems();
@@ -95,33 +92,25 @@ public record Demand(Kind kind, long mostBytes, QueueCommand.@Nullable Take only
             otherBytes += growth.otherBytes();
             adds |= growth.kind() == Growth.Kind.ADDS;
             acknowledgements += growth.kind() == Growth.Kind.FREES ? 1 : 0;
-            leasing = growth.itemRecords() + growth.records() > 0 ? operation : leasing;
+            clears &= growth.kind() == Growth.Kind.CLEARS;
         }
         long itemBytes = Math.min(items * largestItemBytes, Envelope.MAX_COMMAND_BYTES)
                 + items * QueueReplies.BESIDE_LEASED_ITEM;
         long most = recordBytes + otherBytes + itemBytes + (long) Integer.BYTES * operations.size();
         if (adds) {
             return addition(most + bytes.length);
-        } else if (leasing != null) {
-            boolean alone = operations.size() == acknowledgements + 1;
-            return new Demand(Kind.LEASES, most + SMALL_ANSWER_BYTES, alone ? takeOf(leasing) : null);
+        } else if (recordBytes > 0) {
+            return new Demand(Kind.LEASES, most + SMALL_ANSWER_BYTES);
+        } else if (clears && operations.size() == 1) {
+            return new Demand(Kind.CLEARING, SMALL_ANSWER_BYTES);
         }
         // An acknowledgement frees more than its part of the answer takes.
         return items > 0 || operations.size() - acknowledgements > FEW_OPERATIONS
-                ? new Demand(Kind.LARGE_ANSWER, most + SMALL_ANSWER_BYTES, null)
-                : otherBytes == 0 ? SMALL : new Demand(Kind.SMALL_ANSWER, otherBytes + SMALL_ANSWER_BYTES, null);
-    }
-
-    private static QueueCommand.@Nullable Take takeOf(QueueCommand operation) {
-        if (operation instanceof QueueCommand.TakeItems items) {
-            return items.take();
-        } else if (operation instanceof SqsCommands.SqsReceive receive) {
-            return receive.asTake(Lease.DEFAULT_MILLIS);
-        }
-        return operation instanceof QueueCommand.Take take ? take : null;
+                ? new Demand(Kind.LARGE_ANSWER, most + SMALL_ANSWER_BYTES)
+                : otherBytes == 0 ? SMALL : new Demand(Kind.SMALL_ANSWER, otherBytes + SMALL_ANSWER_BYTES);
     }
 
     private static Demand addition(long bytes) {
-        return new Demand(Kind.ADDITION, bytes + SMALL_ANSWER_BYTES, null);
+        return new Demand(Kind.ADDITION, bytes + SMALL_ANSWER_BYTES);
     }
 }

@@ -22,6 +22,9 @@ import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.LargestQueues;
+import org.ftqueue.ordering.QueueSpace;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
@@ -64,6 +67,7 @@ class AdmissionControlTest {
             new DiskSpace(100_000 * MEBIBYTE, 64 * MEBIBYTE, () -> freeMebibytes * MEBIBYTE),
             new HeapBudget(1_000 * MEBIBYTE),
             new ItemsOnly(),
+            () -> 0,
             new EventLog(N1));
 
     /** A state of nothing but items; {@link HeapAdmissionTest} has real ones. */
@@ -89,7 +93,18 @@ class AdmissionControlTest {
         }
 
         @Override
-        public boolean needsNoNewRecords(QueueCommand.Take take) {
+        public List<Claim> claims(Envelope request) {
+            return ADDING.contains(request) ? List.of(Claim.withoutQueue(Claim.Purpose.DATA)) : List.of();
+        }
+
+        @Override
+        public Supplier<LargestQueues> largestQueues() {
+            List<QueueSpace> queues = List.of(new QueueSpace(Label.of("secret"), 1, 1));
+            return () -> new LargestQueues(queues, queues);
+        }
+
+        @Override
+        public boolean mayKnow(Envelope request, Label queue) {
             return false;
         }
 
@@ -109,18 +124,19 @@ class AdmissionControlTest {
 
     @Test
     void whileTheFollowersHaveNoSpaceOnlyWhatAddsIsRefused() {
-        admission.alsoRequire(() -> new MajoritySpace(Optional.of("the followers are full"), -1, 0));
+        admission.alsoRequire(() -> new MajoritySpace(Optional.of("the followers are full"), -1, 0, -2));
 
         assertThat(ADDING)
                 .allSatisfy(request -> assertThat(refusal(request))
-                        .contains(Outcome.rejected(Reason.NO_SPACE, "the followers are full")));
+                        .contains(Outcome.rejected(
+                                Reason.NO_SPACE, "the followers are full; it rejects requests that add data")));
         assertThat(TAKING).allSatisfy(request -> assertThat(refusal(request)).isEmpty());
     }
 
     @Test
     void pushesWaitWhenTheyHaveTakenWhatTheLastReportsAllow() {
         Envelope push = queue(new QueueCommand.Push(QUEUE, List.of(new byte[1_000])));
-        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), 1_500, 0));
+        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), 1_500, 0, 0));
 
         assertThat(refusal(push)).isEmpty();
         assertThat(refusal(push)).isEmpty();
@@ -132,7 +148,7 @@ class AdmissionControlTest {
         assertThat(TAKING).allSatisfy(request -> assertThat(refusal(request)).isEmpty());
 
         long added = admission.addedBytes();
-        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), added, 0));
+        admission.alsoRequire(() -> new MajoritySpace(Optional.empty(), added, 0, 0));
         assertThat(refusal(push)).isEmpty();
     }
 
@@ -163,8 +179,20 @@ class AdmissionControlTest {
     }
 
     @Test
-    void withAlmostNoneEverythingIs() {
+    void theEndOfTheDiskIsForConsumersAndThenForPurges() {
         freeMebibytes = 31;
+        assertThat(TAKING).allSatisfy(envelope -> assertThat(refusal(envelope)).isEmpty());
+        assertThat(admission.isDiskFull()).isTrue();
+
+        freeMebibytes = 15;
+        assertThat(TAKING.stream().filter(envelope -> refusal(envelope).isEmpty()))
+                .containsExactly(
+                        Envelope.open(),
+                        Envelope.close(SESSION),
+                        queue(new QueueCommand.Purge(QUEUE)),
+                        queue(new QueueCommand.Destroy(QUEUE, false)));
+
+        freeMebibytes = 7;
         admission.look();
 
         assertThat(TAKING).allSatisfy(envelope -> assertThat(refusal(envelope)).isPresent());

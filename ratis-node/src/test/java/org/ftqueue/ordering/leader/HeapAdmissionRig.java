@@ -56,6 +56,7 @@ abstract class HeapAdmissionRig extends BatcherRig {
                     new DiskSpace(100_000 * MEBIBYTE, MEBIBYTE, () -> 50_000 * MEBIBYTE),
                     HEAP,
                     replica,
+                    () -> stampNanos,
                     new EventLog(N1)));
     long mostHeld;
     int entries;

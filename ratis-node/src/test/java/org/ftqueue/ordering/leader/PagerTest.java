@@ -89,6 +89,7 @@ class PagerTest {
                 replica,
                 new ItemMemory(memoryBytes, new HeapBudget(heapBytes)),
                 () -> reported ? OptionalLong.of(spareDiskBytes) : OptionalLong.empty(),
+                () -> true,
                 parked,
                 () -> true,
                 (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),

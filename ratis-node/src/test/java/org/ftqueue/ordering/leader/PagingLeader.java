@@ -52,6 +52,7 @@ public final class PagingLeader {
                 replica,
                 new ItemMemory(memoryBytes, new HeapBudget(1L << 30)),
                 () -> OptionalLong.of(Long.MAX_VALUE),
+                () -> true,
                 parked,
                 () -> replica.level()
                         .filter(level -> level.isAtLeast(Level.THIRD))

@@ -6,7 +6,6 @@ import static org.ftqueue.ordering.space.DiskSpace.MEBIBYTE;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -32,7 +31,8 @@ class FollowerSpaceTest {
             64 * MEBIBYTE,
             () -> freeMebibytes * MEBIBYTE,
             () -> unwrittenMebibytes * MEBIBYTE,
-            OptionalLong::empty);
+            () -> 0,
+            () -> false);
     private final NodeId self = new NodeId("n3");
     private final FollowerSpace space = new FollowerSpace(self, disk, this::spills, clock, new EventLog(self));
 

@@ -3,7 +3,6 @@ package org.ftqueue.ordering.space;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.ordering.space.DiskSpace.MEBIBYTE;
 
-import java.util.OptionalLong;
 import org.ftqueue.ordering.space.DiskSpace.Level;
 import org.junit.jupiter.api.Test;
 
@@ -33,18 +32,14 @@ class DiskSpaceTest {
     @Test
     void withChunksPushesLeaveRoomForWhatIsUnwrittenForTheHeapAndForDraining() {
         DiskSpace disk = new DiskSpace(
-                100_000 * MEBIBYTE,
-                64 * MEBIBYTE,
-                () -> free,
-                () -> 10 * MEBIBYTE,
-                () -> OptionalLong.of(30 * MEBIBYTE));
+                100_000 * MEBIBYTE, 64 * MEBIBYTE, () -> free, () -> 10 * MEBIBYTE, () -> 30 * MEBIBYTE, () -> true);
 
         assertThat(level(disk, 552)).isEqualTo(Level.ENOUGH);
         assertThat(disk.forChunks(() -> 0).isShort().getAsBoolean()).isFalse();
         assertThat(level(disk, 551)).isEqualTo(Level.LITTLE);
         assertThat(disk.forChunks(() -> 0).isShort().getAsBoolean()).isTrue();
         assertThat(disk.describe()).isEqualTo("551 MiB of free disk space and needs a reserve of 552 MiB");
-        assertThat(disk.leftBySnapshot()).isEqualTo(32 * MEBIBYTE);
+        assertThat(disk.leftBySnapshot()).isEqualTo(16 * MEBIBYTE);
         assertThat(disk.spareBytes()).isEqualTo((551 - 10 - 32 - 16) * MEBIBYTE);
         assertThat(disk.forChunks(() -> 3 * MEBIBYTE).bytesInEmergency().getAsLong())
                 .isEqualTo((551 - 10 - 3 - 8) * MEBIBYTE);
@@ -62,9 +57,27 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aSnapshotLeavesWhatIsKeptOrTheLogsPartOrHalf() {
-        assertThat(leftBySnapshot(100)).isEqualTo(64);
-        assertThat(leftBySnapshot(63)).isEqualTo(32);
+    void theLogPausesOnlyWhileItCouldTakeTheSpaceOfASnapshot() {
+        DiskSpace disk = new DiskSpace(
+                100_000 * MEBIBYTE, 64 * MEBIBYTE, () -> free, () -> 0, () -> 100 * MEBIBYTE, () -> false);
+        assertThat(level(disk, 163)).isEqualTo(Level.LITTLE);
+
+        disk.snapshotGrew(0);
+        disk.snapshotGrew(60 * MEBIBYTE);
+        assertThat(level(disk, 104)).isEqualTo(Level.ENOUGH);
+        free = 72 * MEBIBYTE;
+        assertThat(disk.awaitsSnapshot()).isFalse();
+        assertThat(disk.forChunks(() -> 0).fits(1)).isFalse();
+        free--;
+        assertThat(disk.awaitsSnapshot()).isTrue();
+
+        disk.snapshotEnded();
+        assertThat(disk.awaitsSnapshot()).isFalse();
+    }
+
+    @Test
+    void aSnapshotLeavesHalfOfTheLogsPartOrOfWhatIsFree() {
+        assertThat(leftBySnapshot(100)).isEqualTo(16);
         assertThat(leftBySnapshot(30)).isEqualTo(15);
     }
 

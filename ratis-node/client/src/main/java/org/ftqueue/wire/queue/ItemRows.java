@@ -52,7 +52,7 @@ final class ItemRows {
     static Growth growth(TakeItems items) {
         Take take = items.take();
         int headBytes = Math.min(take.count() * ItemCodec.MAX_HEAD_BYTES, Envelope.MAX_COMMAND_BYTES);
-        return new Growth(Growth.Kind.KEEPS, take.count(), take.leaseMillis() > 0 ? take.count() : 0, 0, headBytes);
+        return Growth.delivers(take, headBytes);
     }
 
     static void write(WireWriter out, GiveBack back) {
@@ -82,7 +82,7 @@ final class ItemRows {
     }
 
     static Growth growth(GiveBack back) {
-        return new Growth(Growth.Kind.KEEPS, 0, 0, 0, back.reason().getBytes(StandardCharsets.UTF_8).length);
+        return Growth.settles(Growth.Kind.KEEPS, back.lease(), back.reason().getBytes(StandardCharsets.UTF_8).length);
     }
 
     static String text(GiveBack back, boolean payload) {
@@ -99,11 +99,6 @@ final class ItemRows {
 
     static List<ItemId> readIds(WireReader in) {
         return in.list(in.u16("id count"), ItemCodec::id);
-    }
-
-    /** Taking an item from the middle of a list leaves a record there, and a retry adds one to another list. */
-    static Growth growth(List<ItemId> ids) {
-        return new Growth(Growth.Kind.KEEPS, 0, 2 * ids.size(), 0);
     }
 
     static String text(QueueRef queue, List<ItemId> ids) {

@@ -91,12 +91,13 @@ public final class PushTable {
         boolean tracked = options.delayMillis() > 0 || options.dueAt().isPresent() || options.ttlMillis() > 0;
         int records = (options.key().isPresent() ? 1 : 0)
                 + (options.attributes().isEmpty() && options.group().isEmpty() ? 0 : 1);
-        return new Growth(
-                Growth.Kind.ADDS,
-                0,
-                tracked ? count : 0,
-                records,
-                count * options.attributes().storedBytes());
+        int attributeBytes = count * options.attributes().storedBytes();
+        long bytes = attributeBytes;
+        for (int i = 0; i < count; i++) {
+            bytes += Math.max(1, push.items().get(i).length);
+        }
+        int itemRecords = (tracked ? count : 0) + (options.key().isPresent() ? 1 : 0);
+        return Growth.adds(push.queue(), bytes, itemRecords, records, attributeBytes);
     }
 
     static String text(Push push, boolean payload) {

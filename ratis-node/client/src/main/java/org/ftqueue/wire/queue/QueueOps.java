@@ -57,6 +57,7 @@ import org.ftqueue.api.QueueCommand.Transaction;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.TakenItem;
@@ -85,7 +86,7 @@ public final class QueueOps {
             (out, create) -> out.bytes8(create.label().utf8()),
             in -> new Create(label(in)),
             NUMBER,
-            always(ADDS, 1),
+            create -> Growth.adds(QueueRef.of(create.label()), 0, 0, 1, 0),
             (create, payload) -> "'" + create.label() + "'");
 
     public static final Op<Destroy, Long> DESTROY = command(
@@ -94,7 +95,7 @@ public final class QueueOps {
             (out, destroy) -> ref(out, destroy.queue()).flag(destroy.onlyIfEmpty()),
             in -> new Destroy(ref(in), in.flag("only-if-empty")),
             NUMBER,
-            always(KEEPS, 0),
+            always(Growth.Kind.CLEARS, 0),
             (destroy, payload) -> destroy.queue().toString());
 
     /** A push without options. {@link #of(QueueCommand)} chooses this, {@link #PUSH_WITH} or {@link #PUSH_TAGGED}. */
@@ -104,7 +105,7 @@ public final class QueueOps {
             (out, push) -> items(ref(out, push.queue()), push.items()),
             in -> new Push(ref(in), items(in)),
             NUMBER,
-            always(ADDS, 0),
+            PushTable::growth,
             LongRows::text);
 
     public static final Op<Pop, List<byte[]>> POP = command(
@@ -113,7 +114,7 @@ public final class QueueOps {
             (out, pop) -> ref(out, pop.queue()).u16(pop.count()).flag(pop.intOnly()),
             in -> new Pop(ref(in), in.u16("count"), in.flag("int-only")),
             QueueReplies::decodeItems,
-            pop -> new Growth(KEEPS, pop.count(), 0, 0),
+            pop -> Growth.delivers(List.of(pop.queue()), pop.count(), false, 0),
             (pop, payload) -> pop.queue() + ": " + pop.count());
 
     public static final Op<Purge, Long> PURGE = command(
@@ -122,7 +123,7 @@ public final class QueueOps {
             (out, purge) -> ref(out, purge.queue()),
             in -> new Purge(ref(in)),
             NUMBER,
-            always(KEEPS, 0),
+            always(Growth.Kind.CLEARS, 0),
             (purge, payload) -> purge.queue().toString());
 
     public static final Op<SetLimits, Void> SET_LIMITS = command(
@@ -140,7 +141,7 @@ public final class QueueOps {
             (out, move) -> ref(ref(out, move.from()), move.to()).u16(move.count()),
             in -> new Move(ref(in), ref(in), in.u16("count")),
             NUMBER,
-            move -> new Growth(KEEPS, 0, move.count(), 0),
+            move -> Growth.moves(List.of(move.from(), move.to()), move.count(), 0),
             (move, payload) -> move.from() + " to " + move.to() + ": " + move.count());
 
     public static final Op<Push, Long> PUSH_WITH = command(
@@ -158,7 +159,7 @@ public final class QueueOps {
             LongRows::write,
             LongRows::readTake,
             QueueReplies::decodeLeasedItems,
-            take -> new Growth(KEEPS, take.count(), take.leaseMillis() > 0 ? take.count() : 0, 0),
+            take -> Growth.delivers(take, 0),
             (take, payload) -> LongRows.text(take));
 
     public static final Op<Acknowledge, Void> ACK = command(
@@ -167,7 +168,7 @@ public final class QueueOps {
             (out, ack) -> lease(out, ack.lease()),
             in -> new Acknowledge(lease(in)),
             NOTHING,
-            always(FREES, 0),
+            ack -> Growth.settles(FREES, ack.lease(), 0),
             (ack, payload) -> ack.lease().toString());
 
     public static final Op<Release, Void> RELEASE = command(
@@ -258,7 +259,7 @@ public final class QueueOps {
             (out, delete) -> ItemRows.write(out, delete.queue(), delete.ids()),
             in -> new DeleteItems(ref(in), ItemRows.readIds(in)),
             ItemCodec::decodeStates,
-            delete -> ItemRows.growth(delete.ids()),
+            delete -> Growth.picks(Growth.Kind.DELETES, delete.queue(), delete.ids()),
             (delete, payload) -> ItemRows.text(delete.queue(), delete.ids()));
 
     public static final Op<RetryItems, List<Optional<ItemState>>> RETRY = command(
@@ -267,7 +268,7 @@ public final class QueueOps {
             (out, retry) -> ItemRows.write(out, retry.queue(), retry.ids()),
             in -> new RetryItems(ref(in), ItemRows.readIds(in)),
             ItemCodec::decodeStates,
-            retry -> ItemRows.growth(retry.ids()),
+            retry -> Growth.picks(Growth.Kind.MOVES, retry.queue(), retry.ids()),
             (retry, payload) -> ItemRows.text(retry.queue(), retry.ids()));
 
     public static final Op<Pause, Long> PAUSE = command(

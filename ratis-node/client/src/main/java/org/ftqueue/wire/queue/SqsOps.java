@@ -52,7 +52,7 @@ public final class SqsOps {
             (out, clear) -> head(out, clear, clear.token()).flag(clear.destroy()),
             in -> new SqsClear(label(in), in.text8("token"), in.flag("destroy")),
             QueueReplies::decodeNumber,
-            Growth.always(Growth.Kind.KEEPS, 0),
+            Growth.always(Growth.Kind.CLEARS, 0),
             (clear, payload) -> text(clear) + (clear.destroy() ? ": destroy" : ": purge"));
 
     public static final Op<SqsSend, Stored> SEND = send(id(0x2a, "sqs-send"), false);
@@ -76,11 +76,10 @@ public final class SqsOps {
                     in.text8("worker"),
                     in.u8("halvings")),
             SqsCodec::decodeReceived,
-            receive -> new Growth(
-                    Growth.Kind.KEEPS,
+            receive -> Growth.delivers(
+                    List.of(QueueRef.of(receive.queue())),
                     receive.count(),
-                    receive.count(),
-                    0,
+                    true,
                     receive.count() * (ItemCodec.MAX_HEAD_BYTES + TOKEN_BYTES)),
             (receive, payload) -> text(receive) + ": " + receive.count());
 
@@ -113,7 +112,7 @@ public final class SqsOps {
                     .u16(start.perSecond()),
             in -> new SqsStartMove(label(in), in.text8("token"), optionalLabel(in), in.u16("rate")),
             QueueReplies::decodeNumber,
-            Growth.always(Growth.Kind.KEEPS, 1),
+            start -> Growth.moves(List.of(QueueRef.of(start.queue())), 0, 1),
             (start, payload) -> text(start)
                     + start.destination().map(to -> " to '" + to + "'").orElse(""));
 
@@ -181,7 +180,7 @@ public final class SqsOps {
                 (out, send) -> writeSend(out, send, withLarge),
                 in -> readSend(in, withLarge),
                 SqsCodec::decodeStored,
-                send -> new Growth(Growth.Kind.ADDS, 0, send.messages().size(), 1),
+                SqsOps::growth,
                 (send, payload) -> LongRows.text(
                         new QueueCommand.Push(
                                 QueueRef.of(send.queue()),
@@ -233,8 +232,21 @@ public final class SqsOps {
                         + set.targetArn().length();
         boolean adds = set.create() || !set.tags().isEmpty() || characters > SHORT_SETTINGS;
         return adds
-                ? new Growth(Growth.Kind.ADDS, 0, 0, 2 + set.tags().size(), characters)
-                : new Growth(Growth.Kind.KEEPS, 0, 0, 0);
+                ? Growth.adds(
+                        QueueRef.of(set.queue()),
+                        (long) characters + set.tags().size(),
+                        0,
+                        2 + set.tags().size(),
+                        characters)
+                : Growth.NONE;
+    }
+
+    private static Growth growth(SqsSend send) {
+        long bytes = 0;
+        for (Message message : send.messages()) {
+            bytes += Math.max(1, message.size());
+        }
+        return Growth.adds(QueueRef.of(send.queue()), bytes, send.messages().size(), 1, 0);
     }
 
     private static void writeSetQueue(WireWriter out, SqsSetQueue set) {

@@ -274,10 +274,7 @@ final class Sweeper {
         long used = files.stream().mapToLong(FileUse::usedBytes).sum();
         List<FileUse> candidates = new ArrayList<>(files);
         candidates.removeIf(file -> !file.closed() || file.damaged() || file.unusedBytes() == 0);
-        if (now.isShort().getAsBoolean()) {
-            // Whatever the other files are like, but only what frees a fifth of itself.
-            candidates.removeIf(file -> file.unusedBytes() * USED_FOR_EACH_UNUSED_BYTE <= file.usedBytes());
-        }
+
         candidates.sort(Comparator.comparingDouble(file -> (double) file.usedBytes() / file.bytes()));
         long unused = candidates.stream().mapToLong(FileUse::unusedBytes).sum();
         long copied = 0;

@@ -47,7 +47,7 @@ final class FollowerReports {
     private record Mark(long appliedIndex, long addedBytes) {}
 
     /** The figures are those of {@link MajoritySpace}, for one follower. */
-    private record Standing(Space space, long mostAddedBytes, long spareBytes) {
+    private record Standing(Space space, long mostAddedBytes, long spareBytes, long pushableBytes) {
         boolean hasFigures() {
             return space == Space.ENOUGH || space == Space.LOW;
         }
@@ -120,7 +120,7 @@ final class FollowerReports {
 
     private synchronized void note(RaftPeerId follower, Optional<SpaceReport> report) {
         if (!marks.isEmpty()) {
-            standings.put(follower, report.map(this::standing).orElse(new Standing(Space.SILENT, 0, 0)));
+            standings.put(follower, report.map(this::standing).orElse(new Standing(Space.SILENT, 0, 0, 0)));
             judge();
         }
     }
@@ -134,7 +134,8 @@ final class FollowerReports {
         return new Standing(
                 report.isLow() ? Space.LOW : behind ? Space.BEHIND : Space.ENOUGH,
                 reached.addedBytes() + Math.floorDiv(report.pushableBytes(), WRITES_OF_AN_ITEM),
-                report.spareBytes());
+                report.spareBytes(),
+                report.pushableBytes());
     }
 
     private void judge() {
@@ -143,7 +144,8 @@ final class FollowerReports {
         majority = new MajoritySpace(
                 shortage(followers),
                 ofMajority(followers, Standing::mostAddedBytes),
-                ofMajority(followers, Standing::spareBytes));
+                ofMajority(followers, Standing::spareBytes),
+                ofMajority(followers, Standing::pushableBytes));
         List<Standing> known =
                 followers.stream().map(standings::get).filter(Objects::nonNull).toList();
         complete = known.size() == followers.size()
@@ -161,8 +163,7 @@ final class FollowerReports {
                 ? Optional.empty()
                 : Optional.of("no majority of the nodes has free disk space: it is low on " + String.join(", ", low)
                         + (behind.isEmpty() ? "" : ", and " + String.join(", ", behind) + " must catch up first")
-                        + (silent.isEmpty() ? "" : ", and there is no answer from " + String.join(", ", silent))
-                        + "; pushes are refused until items are consumed or space is freed");
+                        + (silent.isEmpty() ? "" : ", and there is no answer from " + String.join(", ", silent)));
     }
 
     /** Returns the least figure of the best followers that make a majority with this node; of all known ones if they are too few. */

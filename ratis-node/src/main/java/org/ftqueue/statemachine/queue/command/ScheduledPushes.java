@@ -209,6 +209,11 @@ public final class ScheduledPushes {
         return byName.values();
     }
 
+    /** Returns the definition of the schedule with this name, if there is one. */
+    public Optional<ScheduleDefinition> definitionOf(String name) {
+        return Optional.ofNullable(byName.get(name)).map(StoredSchedule::definition);
+    }
+
     public void clear() {
         byName = TreePMap.empty();
         heldBytes = 0;

@@ -75,6 +75,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     private long popped;
 
+    private long unacknowledged;
+
     /** Creates an empty queue. */
     public Queue(int id, Label label, QueueOptions options, QueueContext context) {
         this(id, label, options, context, new Content(emptyList(context, 0), new TrackedItems(), new PushKeys()), 0, 0);
@@ -130,6 +132,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         queue.settings = settings;
         queue.ids = ids;
         queue.pace = pace;
+        queue.unacknowledged = unacknowledged;
         queue.sqs = sqs;
         queue.setAsideBytes = setAsideBytes;
         queue.mostHeldBack = mostHeldBack;
@@ -413,6 +416,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Delivers a ready item under a lease, which counts towards the queue's rate. */
     public void lease(StoredItem item, StoredItem leased, long stampNanos) {
+        unacknowledged++;
         holdUntilDue(item, leased);
         GroupLeases.endAfter(this, item, context.level);
         pace = pace.delivered(settings.rate(), stampNanos);
@@ -476,6 +480,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Every item that leaves the queue passes here exactly once, in whichever form it was stored. */
     private void depart(Departure cause, long count) {
         popped += cause.countsAsPopped() ? count : 0;
+        unacknowledged -= cause == Departure.ACKNOWLEDGED ? count : 0;
         context.totals.depart(cause, count);
     }
 
@@ -509,7 +514,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     /** Bytes of heap that it takes with all that it holds, and that time alone can add. */
-    long heldBytes() {
+    @Override
+    public long heldBytes() {
         Label named = options.deadLetters().orElse(null);
         return EMPTY_BYTES
                 + HeapSize.bytes(label.utf8().length)
@@ -545,6 +551,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     @Override
     public long popped() {
         return popped;
+    }
+
+    @Override
+    public long unacknowledged() {
+        return unacknowledged;
     }
 
     @Override

@@ -135,6 +135,20 @@ public interface QueueView {
     /** Items ever popped, acknowledged or moved away; those purged or deleted are not among them. */
     long popped();
 
+    /** Returns its leases minus its acknowledgements since this node loaded it. No part of the state. */
+    long unacknowledged();
+
+    /** Returns the bytes of heap that it takes. */
+    long heldBytes();
+
+    /** Returns the bytes of disk that it needs: its items in chunks, and at most its heap in a snapshot. */
+    default long diskBytes() {
+        return heldBytes()
+                + fresh().coldBytes()
+                + groups().partBytes()
+                + tracked().coldBytes();
+    }
+
     int id();
 
     Label label();

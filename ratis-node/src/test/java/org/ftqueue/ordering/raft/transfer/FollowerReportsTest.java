@@ -55,14 +55,14 @@ class FollowerReportsTest {
     void theBetterFollowerCountsWithHalfOfItsSpaceFromTheEntryThatItHasApplied() {
         group.node("n2").report = new SpaceReport(10, 1_000, 1_500);
         group.node("n3").report = new SpaceReport(10, 4_000, 4_500);
-        assertThat(refreshed(10, 100)).isEqualTo(new MajoritySpace(Optional.empty(), 2_100, 4_500));
+        assertThat(refreshed(10, 100)).isEqualTo(new MajoritySpace(Optional.empty(), 2_100, 4_500, 4_000));
         assertThat(refreshed(20, 900).mostAddedBytes()).isEqualTo(2_100);
 
         group.node("n3").report = new SpaceReport(20, 3_000, 3_500);
         assertThat(refreshed(20, 900).mostAddedBytes()).isEqualTo(2_400);
 
         group.stop("n3");
-        assertThat(refreshed(20, 900)).isEqualTo(new MajoritySpace(Optional.empty(), 600, 1_500));
+        assertThat(refreshed(20, 900)).isEqualTo(new MajoritySpace(Optional.empty(), 600, 1_500, 1_000));
 
         group.stop("n2");
         assertThat(refreshed(20, 900)).isEqualTo(MajoritySpace.UNKNOWN);
@@ -75,7 +75,7 @@ class FollowerReportsTest {
         for (int i = 0; i < FollowerReports.MOST_MARKS; i++) {
             refreshed(10, 0);
         }
-        assertThat(reports.majority()).isEqualTo(new MajoritySpace(Optional.empty(), 500, 1_500));
+        assertThat(reports.majority()).isEqualTo(new MajoritySpace(Optional.empty(), 500, 1_500, 1_000));
 
         group.node("n2").report = LOW;
         assertThat(refreshed(10, 0).shortage()).get().asString().contains("low on n2, and n3 must catch up first;");

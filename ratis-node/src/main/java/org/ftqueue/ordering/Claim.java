@@ -1,0 +1,41 @@
+package org.ftqueue.ordering;
+
+/**
+ * One way in which a request would take space, and the queue that is charged for it.
+ *
+ * @param queueId        0 if no existing queue is charged
+ * @param heapBytes      the heap that the queue and its dead letters would hold with the request
+ * @param diskBytes      the same for the disk
+ * @param unacknowledged the queue's leases minus its acknowledgements, those of the request included; only differences matter
+ * @param items          how many items the request asks for
+ */
+public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes, long unacknowledged, int items) {
+    /** What the space is for. */
+    public enum Purpose {
+        /** New items, messages, accounts or schedules. */
+        DATA,
+        /** The reason of a failure, or the name of a worker. The request also works without it. */
+        TEXT,
+        /** A queue that does not exist yet. */
+        NEW_QUEUE,
+        /** Items that are written again, or results that are longer than the items that the request acknowledges. */
+        REWRITE,
+        /** The keys and times of results that are no longer than these items. */
+        RESULT_RECORDS,
+        /** The gaps that deleted items leave. */
+        GAPS,
+        /** Leases of items that have no record yet. */
+        FIRST_LEASES,
+        /** Leases of items that have a record. */
+        FURTHER_LEASES,
+        /** Copies of items in a remembered answer. */
+        ANSWER,
+        /** Nothing, since the request settles a lost lease and is rejected. A request in flight could still make that lease. */
+        LOST_LEASE
+    }
+
+    /** Returns a claim that no queue is charged for, so that it never counts as small. */
+    public static Claim withoutQueue(Purpose purpose) {
+        return new Claim(purpose, 0, Long.MAX_VALUE, Long.MAX_VALUE, 0, 0);
+    }
+}

@@ -1,0 +1,72 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.LargestQueues;
+import org.ftqueue.ordering.QueueSpace;
+import org.ftqueue.ordering.StateMemory;
+import org.ftqueue.ordering.space.Reserve;
+import org.jspecify.annotations.Nullable;
+
+/** Words the refusals for lack of space, each with the queue that holds most. Confined to the thread that fills entries. */
+final class Refusals {
+    private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Ranking the queues takes at most this part of the time. */
+    private static final int SHARE = 50;
+
+    private final StateMemory state;
+    private final Clock clock;
+    private @Nullable LargestQueues largest;
+    private long renewNanos;
+
+    Refusals(StateMemory state, Clock clock) {
+        this.state = state;
+        this.clock = clock;
+    }
+
+    /** Refuses a request because the reserve does not serve one of its claims. */
+    EntryAdmission.Refuse of(Envelope request, Reserve reserve, Claim claim) {
+        String consequence = switch (claim.purpose()) {
+            case DATA, TEXT, NEW_QUEUE, ANSWER, LOST_LEASE -> "it rejects requests that add data";
+            case REWRITE -> "it rejects moves, retries, and results that are longer than their jobs";
+            case RESULT_RECORDS -> "it rejects results with a key, a delay or a time to live";
+            case GAPS -> "it deletes no more items from the middle of a queue";
+            case FIRST_LEASES, FURTHER_LEASES ->
+                "it leases no more items of this queue until some are acknowledged, popped or purged";
+        };
+        return of(request, reserve.resource(), reserve.description() + "; " + consequence);
+    }
+
+    /** Refuses a request for this cause, and names the queue that holds most of a resource if the caller may know it. */
+    EntryAdmission.Refuse of(Envelope request, Reserve.Resource resource, String cause) {
+        boolean heap = resource == Reserve.Resource.HEAP;
+        List<QueueSpace> queues = heap ? largest().byHeap() : largest().byDisk();
+        String holder = queues.stream()
+                .limit(1)
+                .filter(queue -> state.mayKnow(request, queue.label()))
+                .map(queue -> "; queue '" + queue.label() + "' holds most, "
+                        + size(heap ? queue.heapBytes() : queue.diskBytes()) + (heap ? " of heap" : " of disk"))
+                .findFirst()
+                .orElse("");
+        return new EntryAdmission.Refuse(Outcome.rejected(Reason.NO_SPACE, cause + holder));
+    }
+
+    private static String size(long bytes) {
+        return bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
+    }
+
+    private LargestQueues largest() {
+        long nowNanos = clock.monotonicNanos();
+        if (largest == null || nowNanos - renewNanos >= 0) {
+            largest = state.largestQueues().get();
+            renewNanos = nowNanos + Math.max(SHORTEST_NANOS, SHARE * (clock.monotonicNanos() - nowNanos));
+        }
+        return largest;
+    }
+}

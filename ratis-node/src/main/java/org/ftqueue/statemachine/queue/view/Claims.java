@@ -1,0 +1,201 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.ordering.Claim;
+import org.ftqueue.ordering.Claim.Purpose;
+import org.ftqueue.schedule.Step;
+import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.ChatCodec;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Sets the {@link Growth} that the operations of one request declare against the queues as they are. Changes nothing. */
+public final class Claims {
+    /** About the heap of the record of an item or a key. */
+    private static final int RECORD_BYTES = 300;
+
+    private final QueueTable queues;
+    private final long nowNanos;
+    private final List<Growth> operations;
+    private final List<Claim> claims = new ArrayList<>();
+
+    /** How many items the request acknowledges, by queue id. */
+    private final Map<Integer, Integer> acknowledged = new TreeMap<>();
+
+    private long requestBytes;
+    private long addedBytes;
+    private long freedBytes;
+    private boolean leases;
+    private boolean settlesLostLease;
+
+    /** The operations other than acknowledgements. Each can change which items a later one gets. */
+    private int changes;
+
+    private Claims(QueueTable queues, long nowNanos, List<QueueCommand> steps, int commandBytes) {
+        this.queues = queues;
+        this.nowNanos = nowNanos;
+        this.operations = steps.stream().map(QueueOps::growth).toList();
+        this.requestBytes = commandBytes;
+    }
+
+    /** Returns the claims of a command or a step of a schedule; none for any other request. For the thread that may read the queues. */
+    public static List<Claim> of(Envelope request, QueueTable queues, ScheduledPushes schedules, long nowNanos) {
+        byte[] bytes = request.command();
+        try {
+            if (request.kind() == Envelope.Kind.SCHEDULE) {
+                return schedules
+                        .definitionOf(Step.decode(bytes).name())
+                        .map(schedule -> {
+                            QueueCommand push =
+                                    new QueueCommand.Push(QueueRef.of(schedule.queue()), List.of(schedule.item()));
+                            return new Claims(queues, nowNanos, List.of(push), schedule.item().length).all();
+                        })
+                        .orElse(List.of());
+            } else if (request.kind() != Envelope.Kind.COMMAND) {
+                return List.of();
+            } else if (request.machine() == Machine.QUEUE) {
+                return new Claims(queues, nowNanos, QueueOps.steps(QueueOps.decodeCommand(bytes)), bytes.length).all();
+            }
+            return request.machine() == Machine.CHAT && ChatCodec.adds(bytes)
+                    ? List.of(Claim.withoutQueue(Purpose.DATA))
+                    : List.of();
+        } catch (WireException malformed) {
+            return List.of();
+        }
+    }
+
+    private List<Claim> all() {
+        operations.forEach(this::count);
+        if (settlesLostLease && !leases) {
+            return List.of(Claim.withoutQueue(Purpose.LOST_LEASE));
+        }
+        operations.forEach(this::claim);
+        return claims;
+    }
+
+    private void count(Growth growth) {
+        addedBytes += growth.addedBytes();
+        leases |= growth.kind() == Growth.Kind.LEASES;
+        if (growth.kind() == Growth.Kind.ADDS) {
+            requestBytes += growth.otherBytes() + (long) growth.itemRecords() * RECORD_BYTES;
+        }
+        if (growth.kind() != Growth.Kind.FREES) {
+            changes++;
+            return;
+        }
+        Lease lease = Objects.requireNonNull(growth.lease());
+        QueueView queue = queues.read(lease.queueId());
+        StoredItem item = queue == null ? null : queue.tracked().get(lease.item());
+        if (item == null || !item.leaseHolds() || item.deliveries() != lease.delivery()) {
+            settlesLostLease = true;
+        } else {
+            freedBytes += Math.max(1, item.body().length());
+            acknowledged.merge(lease.queueId(), 1, Integer::sum);
+        }
+    }
+
+    private void claim(Growth growth) {
+        switch (growth.kind()) {
+            case CLEARS, FREES -> {}
+            case ADDS -> claimAddition(growth);
+            case MOVES -> existing(growth).forEach(queue -> charge(Purpose.REWRITE, queue, 0));
+            case DELETES ->
+                existing(growth).stream()
+                        .filter(queue -> !growth.ids().stream()
+                                .allMatch(id -> isTracked(queue, id) || isTracked(deadLettersOf(queue), id)))
+                        .forEach(queue -> charge(Purpose.GAPS, queue, 0));
+            case LEASES -> claimLeases(growth);
+            case KEEPS -> {
+                Lease lease = growth.lease();
+                QueueView queue = lease == null ? null : queues.read(lease.queueId());
+                if (queue != null) {
+                    charge(Purpose.TEXT, queue, 0);
+                }
+            }
+        }
+        if (growth.answerItems() > 0) {
+            existing(growth).forEach(queue -> charge(Purpose.ANSWER, queue, 0));
+        }
+    }
+
+    private void claimAddition(Growth growth) {
+        if (growth.queues().isEmpty()) {
+            claims.add(Claim.withoutQueue(Purpose.DATA));
+            return;
+        }
+        QueueView queue = queues.read(growth.queues().get(0));
+        if (queue == null) {
+            claims.add(Claim.withoutQueue(Purpose.NEW_QUEUE));
+        } else if (growth.addedBytes() > 0 && addedBytes > freedBytes) {
+            charge(freedBytes > 0 ? Purpose.REWRITE : Purpose.DATA, queue, 0);
+        } else if (growth.itemRecords() > 0) {
+            charge(Purpose.RESULT_RECORDS, queue, 0);
+        }
+    }
+
+    private void claimLeases(Growth growth) {
+        boolean alone = changes == 1;
+        for (QueueView queue : existing(growth)) {
+            boolean delivers = queue.delivers(nowNanos);
+            // An acknowledgement can unblock a queue.
+            if (delivers || operations.size() > 1) {
+                int items = (int) Math.min(growth.answerItems(), queue.itemCount());
+                charge(
+                        alone && queue.firstAreTracked(growth.answerItems())
+                                ? Purpose.FURTHER_LEASES
+                                : Purpose.FIRST_LEASES,
+                        queue,
+                        items);
+                charge(Purpose.TEXT, queue, 0);
+            }
+            if (delivers && alone) {
+                return;
+            }
+        }
+    }
+
+    private List<QueueView> existing(Growth growth) {
+        return growth.queues().stream()
+                .map(queues::read)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static boolean isTracked(@Nullable QueueView queue, ItemId id) {
+        StoredItem item = queue == null ? null : queue.find(id);
+        return queue != null && item != null && queue.tracked().get(item.number()) != null;
+    }
+
+    private @Nullable QueueView deadLettersOf(QueueView queue) {
+        return DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
+    }
+
+    /** Dead letters count, or a queue whose jobs all fail would stay small while it fills the cluster. */
+    private void charge(Purpose purpose, QueueView queue, int items) {
+        QueueView dead = deadLettersOf(queue);
+        long bytes = requestBytes + (long) items * RECORD_BYTES;
+        claims.add(new Claim(
+                purpose,
+                queue.id(),
+                bytes + queue.heldBytes() + (dead == null ? 0 : dead.heldBytes()),
+                bytes + queue.diskBytes() + (dead == null ? 0 : dead.diskBytes()),
+                queue.unacknowledged() - acknowledged.getOrDefault(queue.id(), 0),
+                items));
+    }
+}
