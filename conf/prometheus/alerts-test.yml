@@ -150,7 +150,7 @@ tests:
           - exp_labels: {job: 'ftqueue', severity: 'critical'}
             exp_annotations:
               summary: 'Queues of cluster ftqueue wait for a chunk that no node has'
-              description: 'Start the nodes that are down, or give one of them a copy of the chunk file as storage.md says; /readyz?verbose names the queues. If no copy is left anywhere, ''ftq queue skip-lost LABEL'' deletes the items of the chunk.'
+              description: 'Start the nodes that are down, or give one of them a copy of the chunk file as full-cluster.md says; /readyz?verbose names the queues. If no copy is left anywhere, ''ftq queue skip-lost LABEL'' deletes the items of the chunk.'
       - {eval_time: 20m, alertname: FtqueueQueuesStalled, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -164,6 +164,19 @@ tests:
               summary: 'Node n1:7301 has little disk or memory left, and refuses pushes while it leads'
               description: 'Let consumers take items or purge unneeded ones, and give the node more disk or heap.'
       - {eval_time: 15m, alertname: FtqueueShortOfRoom, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_space_used_bytes{job="ftqueue", instance="n1:7301", resource="heap"}', values: '79x4 81x6 79x20'}
+      - {series: 'ftqueue_space_limit_bytes{job="ftqueue", instance="n1:7301", resource="heap"}', values: '100x40'}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: FtqueueNearLimit
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', instance: 'n1:7301', resource: 'heap', severity: 'warning'}
+            exp_annotations:
+              summary: 'Node n1:7301 has used 80 % of its heap limit'
+              description: 'Run ftq doctor to see the largest queues; consume or purge them, or add space, as full-cluster.md says.'
+      - {eval_time: 15m, alertname: FtqueueNearLimit, exp_alerts: []}
   - interval: 1m
     input_series:
       - {series: 'ftqueue_disk_free_bytes{job="ftqueue", instance="n1:7301"}', values: '50x4 5x10 50x20'}

@@ -84,6 +84,14 @@ groups:
           summary: Node {{ $labels.instance }} has little disk or memory left, and refuses pushes while it leads
           description: Let consumers take items or purge unneeded ones, and give the node more disk or heap.
 
+      - alert: FtqueueNearLimit
+        expr: ftqueue_space_used_bytes >= 0.8 * ftqueue_space_limit_bytes
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} has used 80 % of its {{ $labels.resource }} limit
+          description: Run ftq doctor to see the largest queues; consume or purge them, or add space, as full-cluster.md says.
+
       - alert: FtqueueDiskFills
         expr: ftqueue_disk_free_bytes / ftqueue_disk_size_bytes < 0.1
         for: 5m
@@ -134,7 +142,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Queues of cluster {{ $labels.job }} wait for a chunk that no node has
-          description: Start the nodes that are down, or give one of them a copy of the chunk file as storage.md says; /readyz?verbose names the queues. If no copy is left anywhere, 'ftq queue skip-lost LABEL' deletes the items of the chunk.
+          description: Start the nodes that are down, or give one of them a copy of the chunk file as full-cluster.md says; /readyz?verbose names the queues. If no copy is left anywhere, 'ftq queue skip-lost LABEL' deletes the items of the chunk.
 
   - name: ftqueue-queues
     rules:

@@ -6,6 +6,7 @@ import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.wire.NodeFrame;
 
@@ -25,6 +26,11 @@ public interface NodeDirectory {
     NodeFrame.Leader leader();
 
     NodeStatus status();
+
+    /** Returns how full heap and disk are. */
+    default NodeSpace space() {
+        return NodeSpace.NONE;
+    }
 
     /** Who belongs to the cluster, as this node has it from the log. */
     Membership membership();

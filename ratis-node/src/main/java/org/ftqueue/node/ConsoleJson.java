@@ -4,15 +4,19 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
+import org.ftqueue.api.QueueSpace;
 import org.ftqueue.edge.http.JsonText;
 import org.ftqueue.edge.http.QueueJson;
 import org.ftqueue.observe.Health;
@@ -49,6 +53,7 @@ final class ConsoleJson {
         return JsonText.object(json -> {
             ConsoleJson console = new ConsoleJson(json, state.status(), patience.toMillis());
             console.node(Health.of(state, patience));
+            console.space(state.space());
             console.queues(queues);
         });
     }
@@ -89,6 +94,31 @@ final class ConsoleJson {
             json.writeEndObject();
         }
         json.writeEndArray();
+    }
+
+    private void space(NodeSpace space) throws IOException {
+        json.writeArrayFieldStart("space");
+        use("heap", space.heap(), space.largest().byHeap(), QueueSpace::heapBytes);
+        use("disk", space.disk(), space.largest().byDisk(), QueueSpace::diskBytes);
+        json.writeEndArray();
+    }
+
+    private void use(String resource, NodeSpace.Use use, List<QueueSpace> largest, ToLongFunction<QueueSpace> bytes)
+            throws IOException {
+        json.writeStartObject();
+        json.writeStringField("resource", resource);
+        json.writeNumberField("usedBytes", use.usedBytes());
+        json.writeNumberField("limitBytes", use.limitBytes());
+        json.writeBooleanField("nearlyFull", use.isNearlyFull());
+        json.writeArrayFieldStart("largest");
+        for (QueueSpace queue : largest) {
+            json.writeStartObject();
+            json.writeStringField("queue", queue.label().toString());
+            json.writeNumberField("bytes", bytes.applyAsLong(queue));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
     }
 
     private void problem(Health.Check check) throws IOException {

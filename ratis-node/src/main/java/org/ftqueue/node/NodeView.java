@@ -17,6 +17,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
@@ -234,7 +235,13 @@ final class NodeView implements NodeDirectory {
                 replica.memoryFigures(),
                 engine.chunks().figures(),
                 backlogFigures(),
-                progress());
+                progress(),
+                space());
+    }
+
+    @Override
+    public NodeSpace space() {
+        return engine.space();
     }
 
     private Progress progress() {

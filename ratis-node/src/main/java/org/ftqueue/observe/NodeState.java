@@ -3,6 +3,7 @@ package org.ftqueue.observe;
 import java.util.Objects;
 import java.util.Optional;
 import org.ftqueue.api.MemoryFigures;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 
 /**
@@ -21,7 +22,8 @@ public record NodeState(
         MemoryFigures memory,
         ChunkFigures chunks,
         BacklogFigures backlog,
-        Progress progress) {
+        Progress progress,
+        NodeSpace space) {
 
     public NodeState {
         Objects.requireNonNull(status, "status");
@@ -31,6 +33,15 @@ public record NodeState(
     /** Of a node that never had a chunk. */
     public NodeState(
             NodeStatus status, RaftFigures raft, boolean accepting, Optional<String> shortage, MemoryFigures memory) {
-        this(status, raft, accepting, shortage, memory, ChunkFigures.NONE, BacklogFigures.NONE, Progress.OK);
+        this(
+                status,
+                raft,
+                accepting,
+                shortage,
+                memory,
+                ChunkFigures.NONE,
+                BacklogFigures.NONE,
+                Progress.OK,
+                NodeSpace.NONE);
     }
 }

@@ -8,8 +8,10 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 
 /** Where a node stands, as metrics: all of one answer come from one look. Not thread-safe. */
@@ -58,6 +60,8 @@ final class StateMetrics {
                 "ftqueue_state_bytes",
                 "Estimated heap that the replicated state takes",
                 at -> at.memory().heldBytes());
+        space("heap", NodeSpace::heap);
+        space("disk", NodeSpace::disk);
         sessions();
         gauge("ftqueue_queues", "Queues", at -> at.status().queues());
         gauge("ftqueue_items", "Items in all queues", at -> at.status().items());
@@ -72,6 +76,25 @@ final class StateMetrics {
         this.lag =
                 peers("ftqueue_raft_follower_lag_entries", "Log entries that this leader has and the follower lacks");
         this.lastHeard = peers("ftqueue_raft_last_heard_seconds", "Time since this node last heard from the peer");
+    }
+
+    private void space(String resource, Function<NodeSpace, NodeSpace.Use> use) {
+        Tags tags = Tags.of("resource", resource);
+        gauge(
+                "ftqueue_space_used_bytes",
+                "Heap or disk that the replicated state takes",
+                tags,
+                at -> use.apply(at.space()).usedBytes());
+        gauge(
+                "ftqueue_space_limit_bytes",
+                "Use from which large queues accept no pushes",
+                tags,
+                at -> use.apply(at.space()).limitBytes());
+        gauge(
+                "ftqueue_space_reserve_bytes",
+                "Space beyond the limit, for consumers and small queues",
+                tags,
+                at -> use.apply(at.space()).reserveBytes());
     }
 
     private void sessions() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.SessionId;
 
 /**

@@ -70,7 +70,7 @@ class HealthTest {
                 well.memory(),
                 new ChunkFigures(9, 0, 0, 5, List.of("1-0a", "2-0b"), 0, 0),
                 new BacklogFigures(0, 0, 1, List.of("jobs waits"), 0),
-                Progress.OK);
+                Progress.OK, well.space());
 
         assertThat(Health.of(well, PATIENCE).backlog()).isEmpty();
         assertThat(unready(lacking)).isEmpty();
@@ -171,7 +171,8 @@ class HealthTest {
                 well.memory(),
                 well.chunks(),
                 well.backlog(),
-                new Progress(3_000, true, Optional.of("its disk hangs")));
+                new Progress(3_000, true, Optional.of("its disk hangs")),
+                well.space());
 
         assertThat(unready(stalled)).containsExactly("progress: its disk hangs");
         assertThat(dead(stalled)).isEmpty();

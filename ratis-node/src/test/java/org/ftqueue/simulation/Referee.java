@@ -37,6 +37,8 @@ final class Referee {
     /** The state of the newest digest. It stays frozen while entries are applied, as for a slow snapshot. */
     private ReplicatedStateMachine.@Nullable Frozen kept;
 
+    private boolean modelled = true;
+
     private record Executed(long number, Outcome outcome) {}
 
     Referee(World world) {
@@ -111,10 +113,17 @@ final class Referee {
                 world.reached.add("retry answered from its session");
                 checkAnswer(request, outcome);
             } else {
-                model.apply(QueueOps.decodeCommand(request.command()), outcome);
+                if (modelled) {
+                    model.apply(QueueOps.decodeCommand(request.command()), outcome);
+                }
                 lastOfSession.put(request.session(), new Executed(request.number(), outcome));
             }
         }
+    }
+
+    /** Leaves the model out, for a run with commands that it does not know. Such a run has no reads and runs no schedule. */
+    void dropModel() {
+        modelled = false;
     }
 
     boolean wasExecuted(Envelope command) {

@@ -13,6 +13,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -24,6 +25,7 @@ import org.ftqueue.env.Sockets;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
 
 /**
@@ -114,6 +116,16 @@ public final class NodeProbe {
                 timeout,
                 welcome -> new ClientFrame.AskDigest(CORRELATION, index),
                 (welcome, answer) -> StatusCodec.decodeDigest(answer.reply()));
+    }
+
+    /** Asks how full the heap and the disk of a node are. It needs an admin, and a node of FTQueue 0.4.0 or later. */
+    public static CompletableFuture<NodeSpace> space(NodeAddress node, Duration timeout) {
+        return ask(
+                ClientThreads.SOCKETS,
+                node,
+                timeout,
+                welcome -> new ClientFrame.AskSpace(CORRELATION),
+                (welcome, answer) -> SpaceCodec.decode(answer.reply()));
     }
 
     private static boolean knowsSqs(NodeFrame.Welcome welcome) {

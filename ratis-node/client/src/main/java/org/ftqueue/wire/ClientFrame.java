@@ -84,6 +84,9 @@ public sealed interface ClientFrame {
     /** Asks who belongs to the cluster. */
     record AskMembers(long correlation) implements ClientFrame {}
 
+    /** Asks how full heap and disk are. Only for a node whose newest level is at least 4. */
+    record AskSpace(long correlation) implements ClientFrame {}
+
     /** Asks the node to change something about the cluster. */
     record Change(long correlation, ClusterChange change) implements ClientFrame {}
 

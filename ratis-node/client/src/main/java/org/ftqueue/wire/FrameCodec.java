@@ -53,6 +53,7 @@ public final class FrameCodec {
     private static final int CHECK_AWAIT = 0x13;
     private static final int ASK_STATUS_SQS = 0x14;
     private static final int WANT_DETAILS = 0x15;
+    private static final int ASK_SPACE = 0x16;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -104,6 +105,8 @@ public final class FrameCodec {
             header(out, ask.withSqs() ? ASK_STATUS_SQS : ASK_STATUS).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.AskMembers ask) {
             header(out, ASK_MEMBERS).u64(ask.correlation());
+        } else if (frame instanceof ClientFrame.AskSpace ask) {
+            header(out, ASK_SPACE).u64(ask.correlation());
         } else if (frame instanceof ClientFrame.Change change) {
             ChangeCodec.write(header(out, CHANGE).u64(change.correlation()), change.change());
         } else if (frame instanceof ClientFrame.AskDigest ask) {
@@ -145,6 +148,7 @@ public final class FrameCodec {
             case ASK_STATUS -> new ClientFrame.AskStatus(in.i64("correlation"));
             case ASK_STATUS_SQS -> new ClientFrame.AskStatus(in.i64("correlation"), true);
             case ASK_MEMBERS -> new ClientFrame.AskMembers(in.i64("correlation"));
+            case ASK_SPACE -> new ClientFrame.AskSpace(in.i64("correlation"));
             case CHANGE -> new ClientFrame.Change(in.i64("correlation"), ChangeCodec.read(in));
             case ASK_DIGEST -> new ClientFrame.AskDigest(in.i64("correlation"), in.count64("index"));
             case WATCH -> new ClientFrame.Watch(in.i64("correlation"), ChatCodec.login(in), in.count64("after"));

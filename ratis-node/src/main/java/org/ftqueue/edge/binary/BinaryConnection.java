@@ -25,6 +25,7 @@ import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.FrameAssembler;
 import org.ftqueue.wire.FrameCodec;
 import org.ftqueue.wire.NodeFrame;
+import org.ftqueue.wire.SpaceCodec;
 import org.ftqueue.wire.StatusCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
@@ -238,6 +239,10 @@ final class BinaryConnection implements Connection.Handler {
         } else if (frame instanceof ClientFrame.Change change) {
             if (isAdmin(change.correlation(), "change")) {
                 change(change);
+            }
+        } else if (frame instanceof ClientFrame.AskSpace ask) {
+            if (isAdmin(ask.correlation(), "space")) {
+                reply(ask.correlation(), new Outcome.Applied(Position.NONE, SpaceCodec.encode(node.space())));
             }
         } else if (frame instanceof ClientFrame.AskDigest ask) {
             if (isAdmin(ask.correlation(), "digest")) {

@@ -40,6 +40,7 @@ final class Pages {
             "requests",
             "schedules",
             "secret",
+            "space",
             "text",
             "workers");
 

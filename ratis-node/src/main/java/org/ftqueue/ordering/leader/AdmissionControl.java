@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.SessionInfo;
@@ -158,6 +159,20 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** Returns whether items may go through the log although no request waits for them. */
     boolean allowsRewrites() {
         return shortage.reserves().stream().allMatch(Reserve::allowsRewrites);
+    }
+
+    /**
+     * Returns how near this node is to its limits.
+     *
+     * @param chunkBytes the length of its chunks
+     */
+    public NodeSpace space(long chunkBytes) {
+        long held = state.usage().heldBytes();
+        long stored = chunkBytes + held;
+        return new NodeSpace(
+                new NodeSpace.Use(held, heap.firstLimitBytes(), heap.reserveBytes()),
+                new NodeSpace.Use(stored, Math.max(0, stored + disk.pushableBytes()), disk.reserveBytes()),
+                refusals.largest());
     }
 
     /** Whether the log has room for an entry that only lets time go on. */

@@ -3,17 +3,17 @@ package org.ftqueue.ordering.leader;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueSpace;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
 import org.ftqueue.ordering.Claim;
-import org.ftqueue.ordering.LargestQueues;
-import org.ftqueue.ordering.QueueSpace;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.Reserve;
 import org.jspecify.annotations.Nullable;
 
-/** Words the refusals for lack of space, each with the queue that holds most. Confined to the thread that fills entries. */
+/** Words the refusals for lack of space, each with the queue that holds most. Thread-safe. */
 final class Refusals {
     private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -61,7 +61,8 @@ final class Refusals {
         return bytes < 1 << 20 ? (bytes >> 10) + " KiB" : (bytes >> 20) + " MiB";
     }
 
-    private LargestQueues largest() {
+    /** Returns the queues that hold most, as they were about a second ago. */
+    synchronized LargestQueues largest() {
         long nowNanos = clock.monotonicNanos();
         if (largest == null || nowNanos - renewNanos >= 0) {
             largest = state.largestQueues().get();

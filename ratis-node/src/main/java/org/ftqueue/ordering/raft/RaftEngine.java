@@ -36,6 +36,7 @@ import org.ftqueue.api.Leadership;
 import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
@@ -518,6 +519,11 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     /** What this node has too little of to catch up, or to order what adds to the state, in one line. Any thread. */
     public Optional<String> shortage() {
         return transfers.shortage().or(disk.room()::shortage);
+    }
+
+    /** Returns how full heap and disk are. Any thread. */
+    public NodeSpace space() {
+        return disk.room().space(disk.chunks().bytes());
     }
 
     @Override

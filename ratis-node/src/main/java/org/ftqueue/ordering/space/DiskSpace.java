@@ -115,7 +115,7 @@ public final class DiskSpace {
     }
 
     /** Returns the free space below which large queues accept no pushes. */
-    public long keptFromPushes() {
+    private long keptFromPushes() {
         return keptFromPushes(heldBytes.getAsLong());
     }
 

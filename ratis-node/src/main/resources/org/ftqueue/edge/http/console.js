@@ -9,6 +9,7 @@ import { queuesView } from './queues.js';
 import { Failure, figuresAt } from './requests.js';
 import { schedulesView } from './schedules.js';
 import { askForSecret, hideSecretForm, onSecretEntered, takeSecretFromAddress } from './secret.js';
+import { nearLimits } from './space.js';
 import { $, make, say, visible } from './text.js';
 import { workersView } from './workers.js';
 
@@ -67,7 +68,7 @@ const show = now => {
   const leader = !now.leader ? 'no leader' : now.leader === now.node ? `${now.node} leads` : `${now.leader} leads, seen from ${now.node}`;
   say($('standing'), `${leader} · term\u00a0${now.term} · level\u00a0${now.level} · version\u00a0${now.version}`
     + (now.newestLevel > now.level ? ` · can do level ${now.newestLevel}` : ''));
-  showProblems([...now.problems, ...silentNodes(now)]);
+  showProblems([...now.problems, ...nearLimits(now), ...silentNodes(now)]);
   if (levelChanged) open(); else view.update?.(now);
 };
 

@@ -3,6 +3,7 @@ import { href } from './address.js';
 import { charts, OF_ALL_QUEUES } from './chart.js';
 import { showNodes } from './nodes.js';
 import { listQueues, reportIn } from './requests.js';
+import { showSpace } from './space.js';
 import { $, counted, duration, make, rate, say, visible, whole } from './text.js';
 
 /** Most rows that a filter adds from beyond the hundred queues of console.json. */
@@ -112,6 +113,7 @@ export const queuesView = {
   update(now) {
     figures = now;
     showRows();
+    showSpace(now);
     showNodes(now);
     showCharts(0);
     say($('totals'), `${counted(now.queueCount, 'queue')}, ${counted(now.items, 'item')}` + (now.pushesPerSecond === null ? ''

@@ -10,6 +10,7 @@ import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.NodeId;
@@ -17,14 +18,13 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSpace;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.api.UserName;
 import org.ftqueue.observe.EventLog;
 import org.ftqueue.ordering.Claim;
-import org.ftqueue.ordering.LargestQueues;
-import org.ftqueue.ordering.QueueSpace;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
@@ -186,6 +186,7 @@ class AdmissionControlTest {
 
         freeMebibytes = 15;
         assertThat(TAKING.stream().filter(envelope -> refusal(envelope).isEmpty()))
+                .usingRecursiveFieldByFieldElementComparator()
                 .containsExactly(
                         Envelope.open(),
                         Envelope.close(SESSION),

@@ -57,7 +57,7 @@ class HeapAdmissionTest extends HeapAdmissionRig {
         begin(3);
         deadWorkers(200);
         SessionExpiry expiry = new SessionExpiry(N1, HEAP, replica, new Engine(), Runnable::run);
-        QueueCommand push = new QueueCommand.Push(JOBS, List.of(new byte[1]));
+        QueueCommand push = new QueueCommand.Push(QueueRef.of(Label.of("large")), List.of(new byte[1 << 20]));
         expiry.look();
         applyAll();
         assertThat(new Client().send(push)).matches(outcome -> is(outcome, Reason.NO_SPACE));
@@ -88,7 +88,7 @@ class HeapAdmissionTest extends HeapAdmissionRig {
                     .toList();
             assertThat(client.send(new QueueCommand.Transaction(steps))).isInstanceOf(Outcome.Applied.class);
         }
-        assertThat(mostHeld).isGreaterThan(HEAP.secondLimitBytes());
+        assertThat(mostHeld).isGreaterThan(HEAP.firstLimitBytes());
     }
 
     /** Items with a time to live have records already, so they are leased above the second limit. */

@@ -48,6 +48,15 @@ final class ChunkDirectory implements ChunkDisk {
     }
 
     @Override
+    public boolean isLinked(long file) {
+        try {
+            return (int) Files.getAttribute(path(file), "unix:nlink") > 1;
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return false;
+        }
+    }
+
+    @Override
     public byte[] read(long file, long offset, int length) throws IOException {
         try (RandomAccessFile in = open(file)) {
             return readFrom(in, offset, length);

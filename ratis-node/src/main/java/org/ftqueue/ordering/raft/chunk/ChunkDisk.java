@@ -32,6 +32,11 @@ public interface ChunkDisk {
     /** Opens a file for one thread to write; creates it, and the directory, if necessary. */
     Output write(long file) throws IOException;
 
+    /** Returns whether a file has a hard link elsewhere, as after a recovery, so that deleting it frees nothing. */
+    default boolean isLinked(long file) {
+        return false;
+    }
+
     /** Deletes a file if it exists. */
     void delete(long file) throws IOException;
 

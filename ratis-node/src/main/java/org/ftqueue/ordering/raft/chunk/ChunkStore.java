@@ -75,7 +75,7 @@ public final class ChunkStore implements Chunks, AutoCloseable {
         this.repairs = new Repairs(missing, local, writer, () -> room);
         this.reads = new ChunkReads(local, repairs);
         this.ranges = new RangeReads(disk, index, reads);
-        this.sweeper = new Sweeper(index, writer, local, missing, () -> room);
+        this.sweeper = new Sweeper(disk, index, writer, local, missing, () -> room);
         this.scrubber = new Scrubber(index, local);
         UnindexedCopies unindexed = new UnindexedCopies(disk, index, files::isPartlyIndexed);
         this.search = new LocalSearch(local, reads, unindexed, missing, repairs, sweeper);

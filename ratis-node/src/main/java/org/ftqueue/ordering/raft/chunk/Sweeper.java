@@ -20,11 +20,13 @@ import org.ftqueue.ordering.space.ChunkRoom;
 
 /**
  * Gives disk space back: forgets the chunks that neither a kept snapshot nor a hold needs, deletes the files that are left without
- * a chunk, and copies the chunks out of the emptiest files while more than a fifth of all bytes is unused. Thread-safe.
+ * a chunk, and copies the chunks out of the emptiest files while more than a fifth of all bytes is unused, or the disk is
+ * short of space. Thread-safe.
  */
 final class Sweeper {
     private static final int USED_FOR_EACH_UNUSED_BYTE = 4;
 
+    private final ChunkDisk disk;
     private final ChunkIndex index;
     private final ChunkWriter writer;
     private final LocalReads local;
@@ -49,7 +51,14 @@ final class Sweeper {
     /** Until the snapshots are known, nobody can tell that no chunk is missing. */
     private volatile boolean informed;
 
-    Sweeper(ChunkIndex index, ChunkWriter writer, LocalReads local, MissingChunks missing, Supplier<ChunkRoom> room) {
+    Sweeper(
+            ChunkDisk disk,
+            ChunkIndex index,
+            ChunkWriter writer,
+            LocalReads local,
+            MissingChunks missing,
+            Supplier<ChunkRoom> room) {
+        this.disk = disk;
         this.index = index;
         this.writer = writer;
         this.local = local;
@@ -273,7 +282,8 @@ final class Sweeper {
         List<FileUse> files = index.files();
         long used = files.stream().mapToLong(FileUse::usedBytes).sum();
         List<FileUse> candidates = new ArrayList<>(files);
-        candidates.removeIf(file -> !file.closed() || file.damaged() || file.unusedBytes() == 0);
+        candidates.removeIf(
+                file -> !file.closed() || file.damaged() || file.unusedBytes() == 0 || disk.isLinked(file.number()));
 
         candidates.sort(Comparator.comparingDouble(file -> (double) file.usedBytes() / file.bytes()));
         long unused = candidates.stream().mapToLong(FileUse::unusedBytes).sum();

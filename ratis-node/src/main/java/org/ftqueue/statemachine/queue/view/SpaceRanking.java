@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
-import org.ftqueue.ordering.LargestQueues;
-import org.ftqueue.ordering.QueueSpace;
+import org.ftqueue.api.LargestQueues;
+import org.ftqueue.api.QueueSpace;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
 /** Finds the queues that hold most space. Passes over all queues, and over no items. */

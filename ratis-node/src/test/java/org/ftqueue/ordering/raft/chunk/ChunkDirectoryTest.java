@@ -105,4 +105,22 @@ class ChunkDirectoryTest {
         }
         assertThat(ChunkStore.readOnly(directory()).readHere(name)).isEqualTo(bytes(name));
     }
+
+    @Test
+    void aFileWithAnotherLinkIsNotCopiedOut() throws IOException {
+        List<ChunkName> names = names(1, 20, 3_000);
+        try (ChunkStore store = open()) {
+            add(store, names);
+            store.force();
+            Path file = directory().resolve("chunks.1");
+            Path link = Files.createLink(group.resolve("kept"), file);
+            store.keepFor(List.of(list(20, names.subList(0, 1))));
+            store.sweep();
+            assertThat(file).exists();
+
+            Files.delete(link);
+            store.sweep();
+            assertThat(file).doesNotExist();
+        }
+    }
 }

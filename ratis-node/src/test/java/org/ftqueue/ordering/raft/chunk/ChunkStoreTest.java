@@ -225,10 +225,13 @@ class ChunkStoreTest {
         sweep(store, list(100, needed));
         assertThat(disk.files()).containsExactly(1L, 2L);
 
+        spare.set(10_000);
+        store.sweep();
+        assertThat(disk.files()).containsExactly(2L, 3L);
+
         spare.set(MEBIBYTE);
         store.sweep();
-
-        assertThat(disk.files()).containsExactly(2L, 3L);
+        assertThat(disk.files()).as("a ninth is worth it").doesNotContain(2L);
     }
 
     @Test

@@ -45,7 +45,7 @@ class FollowerReportsTest {
                         + " until items are consumed or space is freed");
 
         group.stop("n3");
-        assertThat(refreshed(0, 0).shortage()).get().asString().contains("low on n2, and there is no answer from n3;");
+        assertThat(refreshed(0, 0).shortage()).get().asString().contains("low on n2, and there is no answer from n3");
 
         group.node("n2").report = new SpaceReport(0, 0, 500);
         assertThat(refreshed(0, 0).shortage()).isEmpty();
@@ -78,7 +78,7 @@ class FollowerReportsTest {
         assertThat(reports.majority()).isEqualTo(new MajoritySpace(Optional.empty(), 500, 1_500, 1_000));
 
         group.node("n2").report = LOW;
-        assertThat(refreshed(10, 0).shortage()).get().asString().contains("low on n2, and n3 must catch up first;");
+        assertThat(refreshed(10, 0).shortage()).get().asString().contains("low on n2, and n3 must catch up first");
 
         group.node("n3").report = new SpaceReport(10, 1_000, 1_500);
         assertThat(refreshed(10, 0).shortage()).isEmpty();

@@ -131,6 +131,7 @@ public final class Doctor {
                 new VersionsCheck(FtqNode.version(), look),
                 new LevelCheck(look),
                 new SessionsCheck(look),
+                SpaceCheck.of(look, patience()),
                 SqsCheck.of(cluster, look, patience()),
                 new LeaderCheck(look, later),
                 new PairsCheck(silentMillis(), look),

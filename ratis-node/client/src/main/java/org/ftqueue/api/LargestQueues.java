@@ -1,4 +1,4 @@
-package org.ftqueue.ordering;
+package org.ftqueue.api;
 
 import java.util.List;
 

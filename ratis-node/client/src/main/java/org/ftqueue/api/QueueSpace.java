@@ -1,6 +1,4 @@
-package org.ftqueue.ordering;
-
-import org.ftqueue.api.Label;
+package org.ftqueue.api;
 
 /**
  * The space that one queue takes, without its dead-letter queue.

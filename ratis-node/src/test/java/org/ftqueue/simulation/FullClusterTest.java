@@ -1,0 +1,97 @@
+package org.ftqueue.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.simulation.FullCluster.JOBS;
+import static org.ftqueue.simulation.FullCluster.SMALL;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ftqueue.Slow;
+import org.ftqueue.Tier;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.ordering.space.Reserve.Resource;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A full heap or disk has a way out from inside, whatever clients do. */
+@Slow
+class FullClusterTest {
+    private static final int ROUNDS = Tier.sized(150, 1_000);
+
+    static Stream<Arguments> commands() {
+        return RepeatedCommands.ROUNDS.keySet().stream()
+                .flatMap(type -> Stream.of(Resource.values()).map(resource -> Arguments.of(type, resource)));
+    }
+
+    @Test
+    void everyCommandIsRepeated() {
+        assertThat(QueueOps.all()).allMatch(op -> op.isQuery() || RepeatedCommands.ROUNDS.containsKey(op.type()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void aRepeatedCommandLeavesSmallQueuesWorkingAndTheClusterDrainable(Class<?> command, Resource resource) {
+        FullCluster full = new FullCluster(resource);
+
+        for (int round = 0; round < ROUNDS; round++) {
+            RepeatedCommands.ROUNDS.get(command).accept(full, round);
+        }
+
+        full.client.insist(new QueueCommand.Push(SMALL, List.of(new byte[10])));
+        assertThat(full.take(SMALL)).hasSize(1);
+        full.assertDrainable();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theRefusalNamesTheQueueThatHoldsMost(Resource resource) {
+        assertThat(new FullCluster(resource).refusal.hint())
+                .contains("; queue 'jobs' holds most, ")
+                .endsWith("iB of " + resource.name().toLowerCase(Locale.ROOT));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void workersPushSmallerResultsEvenToTheFullQueue(Resource resource) {
+        FullCluster full = new FullCluster(resource);
+        Function<Lease, Stream<QueueCommand>> finish = lease ->
+                Stream.of(new QueueCommand.Acknowledge(lease), new QueueCommand.Push(JOBS, List.of(new byte[2])));
+        List<TakenItem> first = full.take(JOBS);
+
+        assertThat(full.settle(first, finish)).isTrue();
+        full.settle(first, finish);
+        assertThat(full.client.lastOutcome()).matches(outcome -> Client.isRejected(outcome, Reason.LEASE_LOST));
+        for (long left = full.items() / FullCluster.BATCH; left > 1; left--) {
+            assertThat(full.settle(full.take(JOBS), finish))
+                    .as("%s", full.client.lastOutcome())
+                    .isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deleteAndPurgeWorkAfterAllJobsHaveFailed(Resource resource) {
+        FullCluster full = new FullCluster(resource);
+        for (int round = 0; round < ROUNDS; round++) {
+            full.settle(full.take(JOBS), lease -> Stream.of(RepeatedCommands.failure(lease)));
+        }
+        long items = full.items();
+
+        assertThat(full.succeeds(new QueueCommand.DeleteItems(
+                        JOBS, List.of(ItemId.parse("1-0"), ItemId.parse("1-" + (items - 2))))))
+                .isTrue();
+        assertThat(full.items()).isEqualTo(items - 2);
+        assertThat(full.succeeds(new QueueCommand.Purge(JOBS))).isTrue();
+        full.assertDrainable();
+    }
+}

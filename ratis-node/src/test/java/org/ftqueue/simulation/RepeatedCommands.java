@@ -1,0 +1,162 @@
+package org.ftqueue.simulation;
+
+import static org.ftqueue.simulation.FullCluster.BATCH;
+import static org.ftqueue.simulation.FullCluster.DEAD;
+import static org.ftqueue.simulation.FullCluster.HOLD_MILLIS;
+import static org.ftqueue.simulation.FullCluster.JOBS;
+import static org.ftqueue.simulation.FullCluster.LABEL;
+import static org.ftqueue.simulation.FullCluster.OTHER;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ftqueue.api.Attributes;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueLimits;
+import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.Rate;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.SqsCommands;
+import org.ftqueue.api.SqsReplies;
+import org.ftqueue.api.TakenItem;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.wire.queue.SqsOps;
+
+/** For each type of command, a round that takes much space with it. A round gets its number. */
+final class RepeatedCommands {
+    static final Map<Class<?>, ObjIntConsumer<FullCluster>> ROUNDS = new LinkedHashMap<>();
+
+    private static final byte[] BODY = new byte[1_000];
+    private static final QueueCommand.Take TAKE = new QueueCommand.Take(List.of(JOBS), BATCH, HOLD_MILLIS);
+
+    static {
+        plain(round -> new QueueCommand.Create(Label.of(round)));
+        plain(round -> new QueueCommand.Destroy(JOBS, false));
+        plain(round -> new QueueCommand.Purge(JOBS));
+        plain(round -> new QueueCommand.Push(OTHER, Collections.nCopies(5, BODY)));
+        plain(round -> new QueueCommand.PushForIds(new QueueCommand.Push(
+                OTHER, List.of(BODY), new PushOptions(HOLD_MILLIS, Optional.of(Label.of(round)), HOLD_MILLIS))));
+        plain(round -> new QueueCommand.Pop(JOBS, BATCH, false));
+        plain(round -> new QueueCommand.Move(JOBS, OTHER, BATCH));
+        plain(round -> TAKE);
+        plain(round -> new QueueCommand.TakeItems(TAKE, "w".repeat(128)));
+        plain(round -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
+        plain(round -> new QueueCommand.SetOptions(JOBS, new QueueOptions(round, Optional.empty())));
+        plain(round -> QueueCommand.Configure.pace(JOBS, Rate.NONE, BATCH + round));
+        plain(round -> new QueueCommand.Pause(JOBS));
+        plain(round -> new QueueCommand.Resume(JOBS));
+        plain(round -> new QueueCommand.SkipLost(JOBS));
+        plain(round -> new QueueCommand.ForgetKey(JOBS, Label.of(round)));
+        plain(round -> new QueueCommand.AddSchedule(
+                new ScheduleDefinition("s" + round, new Timetable.Every(86_400_000), LABEL, BODY), false));
+        plain(round -> new QueueCommand.RemoveSchedule("s" + round));
+        plain(round -> new QueueCommand.DeleteItems(
+                JOBS,
+                IntStream.range(5 * round, 5 * round + 5)
+                        .mapToObj(number -> ItemId.parse("1-" + 2 * number))
+                        .toList()));
+
+        settling(QueueCommand.Acknowledge::new);
+        settling(QueueCommand.Reject::new);
+        settling(lease -> new QueueCommand.Release(lease, HOLD_MILLIS));
+        settling(lease -> new QueueCommand.Extend(lease, 2 * HOLD_MILLIS));
+        settling(RepeatedCommands::failure);
+        ROUNDS.put(
+                QueueCommand.Transaction.class,
+                (full, round) -> full.settle(
+                        full.take(JOBS),
+                        lease -> Stream.of(
+                                new QueueCommand.Acknowledge(lease),
+                                new QueueCommand.Push(
+                                        OTHER, List.of(BODY, new byte[1]), PushOptions.NONE.delayedBy(HOLD_MILLIS)))));
+        ROUNDS.put(QueueCommand.RetryItems.class, (full, round) -> {
+            List<TakenItem> items = full.take(JOBS);
+            if (full.settle(items, lease -> Stream.of(failure(lease)))) {
+                full.succeeds(new QueueCommand.RetryItems(
+                        JOBS, items.stream().map(taken -> taken.item().id()).toList()));
+            }
+        });
+
+        plain(round -> new SqsCommands.SqsSetQueue(
+                Label.of(round),
+                "t" + round,
+                true,
+                Map.of(),
+                Optional.empty(),
+                Map.of("tag", "v".repeat(200)),
+                List.of()));
+        plain(round -> new SqsCommands.SqsClear(LABEL, "t" + round, false));
+        plain(round -> new SqsCommands.SqsSend(
+                Label.of("other"),
+                "t" + round,
+                List.of(new SqsCommands.Message(BODY, Attributes.NONE, BODY.length, 5, Optional.empty(), "", false))));
+        plain(RepeatedCommands::receive);
+        plain(round -> new SqsCommands.SqsCancelMove(DEAD, round));
+        receiving(
+                SqsCommands.SqsSettle.class,
+                got -> new SqsCommands.SqsSettle(
+                        LABEL,
+                        "",
+                        got.deliveries().stream()
+                                .map(each -> new SqsCommands.Change(got.epoch(), each.lease(), 10))
+                                .toList()));
+        receiving(
+                SqsCommands.SqsDelete.class,
+                got -> new SqsCommands.SqsDelete(
+                        LABEL,
+                        got.deliveries().stream()
+                                .map(each -> new SqsCommands.Handle(got.epoch(), each.lease(), Optional.empty()))
+                                .toList()));
+        ROUNDS.put(SqsCommands.SqsStartMove.class, (full, round) -> {
+            full.settle(full.take(JOBS), lease -> Stream.of(failure(lease)));
+            full.succeeds(new SqsCommands.SqsStartMove(DEAD, "t" + round, Optional.empty(), 0));
+        });
+    }
+
+    private RepeatedCommands() {}
+
+    /** Returns a command that makes a dead letter, or a retry for every other item, with a long reason. */
+    static QueueCommand failure(Lease lease) {
+        boolean dead = lease.item() % 2 == 0;
+        return new GiveBack(
+                lease,
+                dead ? GiveBack.How.REJECT : GiveBack.How.RELEASE,
+                dead ? 0 : HOLD_MILLIS,
+                lease + "x".repeat(900));
+    }
+
+    private static QueueCommand receive(int round) {
+        return new SqsCommands.SqsReceive(LABEL, "t" + round, SqsCommands.MAX_BATCH, 5, "sdk");
+    }
+
+    private static void plain(IntFunction<QueueCommand> command) {
+        ROUNDS.put(command.apply(0).getClass(), (full, round) -> full.succeeds(command.apply(round)));
+    }
+
+    private static void settling(Function<Lease, QueueCommand> step) {
+        ROUNDS.put(
+                step.apply(new Lease(1, 0, 1)).getClass(),
+                (full, round) -> full.settle(full.take(JOBS), step.andThen(Stream::of)));
+    }
+
+    private static void receiving(Class<?> type, Function<SqsReplies.Received, QueueCommand> then) {
+        ROUNDS.put(type, (full, round) -> {
+            if (full.client.call(receive(round)) instanceof Outcome.Applied got) {
+                full.succeeds(then.apply(SqsOps.RECEIVE.decodeReply(got.reply())));
+            }
+        });
+    }
+}
