@@ -39,7 +39,8 @@ class FullDiskUpgradeIT {
         ClusterSpec spec = new ClusterSpec(1, ClusterSpec.ofThree().raft(), Set.of(), 0, 0)
                 .withSmallDisks(64)
                 .withItemMemory(1_024);
-        try (TestCluster cluster = TestCluster.start(Release.V0_3_0.distribution(System.out::println), spec)) {
+        Distribution release = Release.V0_3_0.distribution(System.out::println);
+        try (TestCluster cluster = TestCluster.start(release, spec)) {
             NodeId node = cluster.awaitLeader();
             ClientOptions options = ClientOptions.of(cluster.addresses()).withDeadline(TIMEOUT);
             try (FtqClient client = FtqClient.connect(options)) {

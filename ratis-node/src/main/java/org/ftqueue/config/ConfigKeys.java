@@ -138,8 +138,8 @@ final class ConfigKeys {
             "keepFreeMebibytes",
             ValueType.whole(1, 1 << 20, "MiB"),
             RAFT.keepFreeMebibytes(),
-            "A leader with less free disk than this refuses what adds to the state (NO_SPACE), and with less than half"
-                    + " of it everything. An eighth of the disk is enough where that is less.");
+            "Free disk space that pushes to large queues must leave, beside the space for a snapshot and for draining."
+                    + " An eighth of the disk is enough where that is less.");
     static final ConfigKey<Integer> ITEM_MEMORY = otherwise(
             Section.RAFT,
             "itemMemoryKibibytes",

@@ -45,6 +45,7 @@ public final class FreshList implements FreshListView {
 
     private long loadedHeapBytes;
     private long coldHeapBytes;
+    private long packedBytes;
 
     public FreshList(FreshItems tail) {
         this.tail = tail;
@@ -60,6 +61,7 @@ public final class FreshList implements FreshListView {
         copy.partBytes = partBytes;
         copy.loadedHeapBytes = loadedHeapBytes;
         copy.coldHeapBytes = coldHeapBytes;
+        copy.packedBytes = packedBytes;
         return copy;
     }
 
@@ -96,6 +98,11 @@ public final class FreshList implements FreshListView {
     @Override
     public long coldBytes() {
         return partBytes - loaded.values().stream().mapToLong(FreshItems::bytes).sum();
+    }
+
+    @Override
+    public long packedBytes() {
+        return packedBytes;
     }
 
     public long heldBytes() {
@@ -269,6 +276,7 @@ public final class FreshList implements FreshListView {
         partItems += (long) sign * part.size();
         partBytes += (long) sign * part.bytes();
         coldHeapBytes += sign * part.heldBytes();
+        packedBytes += (long) sign * part.packedBytes();
     }
 
     // ---- snapshots

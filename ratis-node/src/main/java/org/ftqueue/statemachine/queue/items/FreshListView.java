@@ -29,6 +29,9 @@ public interface FreshListView {
     /** Returns the sum of their lengths. */
     long coldBytes();
 
+    /** Returns the bytes that its items take in chunks, with their records. */
+    long packedBytes();
+
     /** Returns the bytes of heap that the items take which are not on disk. */
     long movableBytes();
 

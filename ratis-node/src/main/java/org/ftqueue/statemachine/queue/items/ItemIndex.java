@@ -43,6 +43,7 @@ public final class ItemIndex implements ItemSet {
     private long lateFailureBytes;
     private long bytes;
     private long recordBytes;
+    private long storedBytes;
 
     /** Each delivery asks for it several times. Any thread may set it. */
     private @Nullable StoredItem firstDeliverable;
@@ -72,6 +73,7 @@ public final class ItemIndex implements ItemSet {
                         : sign * item.extras().heldBytes());
         next.bytes = bytes + (long) sign * item.body().length();
         next.recordBytes = recordBytes + sign * TrackedItems.recordBytes(item);
+        next.storedBytes = storedBytes + (long) sign * ((ColdBody) item.body()).storedBytes();
         next.moved = moved;
         next.movedBytes = movedBytes;
         ItemId id = item.extras().id();
@@ -210,6 +212,11 @@ public final class ItemIndex implements ItemSet {
     /** Returns the bytes of heap that the items would take with a record each. */
     long recordBytes() {
         return recordBytes;
+    }
+
+    /** Returns the bytes that the items take in chunks, with their records. */
+    public long storedBytes() {
+        return storedBytes;
     }
 
     /** Returns the chunks that the items need, by their numbers. */

@@ -144,9 +144,9 @@ public interface QueueView {
     /** Returns the bytes of disk that it needs: its items in chunks, and at most its heap in a snapshot. */
     default long diskBytes() {
         return heldBytes()
-                + fresh().coldBytes()
+                + fresh().packedBytes()
                 + groups().partBytes()
-                + tracked().coldBytes();
+                + tracked().onDisk().storedBytes();
     }
 
     int id();

@@ -41,8 +41,7 @@ class FollowerReportsTest {
 
         group.node("n3").report = LOW;
         assertThat(refreshed(0, 0).shortage())
-                .contains("no majority of the nodes has free disk space: it is low on n2, n3; pushes are refused"
-                        + " until items are consumed or space is freed");
+                .contains("no majority of the nodes has free disk space: it is low on n2, n3");
 
         group.stop("n3");
         assertThat(refreshed(0, 0).shortage()).get().asString().contains("low on n2, and there is no answer from n3");
