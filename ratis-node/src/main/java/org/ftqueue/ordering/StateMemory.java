@@ -18,11 +18,18 @@ public interface StateMemory {
      *
      * @param heldBytes         bytes that the whole state takes
      * @param sessionBytes      the part of it that sessions and their remembered answers take
+     * @param tokenBytes        the part of it by which retries of SQS requests are recognised
      * @param sessions          number of open sessions
      * @param largestItemBytes  no item in any queue is longer
      * @param sessionsEvictable whether the level of the cluster lets a leader end sessions early
      */
-    record Usage(long heldBytes, long sessionBytes, int sessions, int largestItemBytes, boolean sessionsEvictable) {}
+    record Usage(
+            long heldBytes,
+            long sessionBytes,
+            long tokenBytes,
+            int sessions,
+            int largestItemBytes,
+            boolean sessionsEvictable) {}
 
     Usage usage();
 

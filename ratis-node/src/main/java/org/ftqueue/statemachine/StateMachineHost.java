@@ -423,7 +423,12 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     @Override
     public Usage usage() {
         return new Usage(
-                heldBytes(), sessions.heldBytes(), sessions.size(), queues.longestItemBytes(), evictsSessions());
+                heldBytes(),
+                sessions.heldBytes(),
+                queues.tokenBytes(),
+                sessions.size(),
+                queues.longestItemBytes(),
+                evictsSessions());
     }
 
     @Override

@@ -70,7 +70,8 @@ class HealthTest {
                 well.memory(),
                 new ChunkFigures(9, 0, 0, 5, List.of("1-0a", "2-0b"), 0, 0),
                 new BacklogFigures(0, 0, 1, List.of("jobs waits"), 0),
-                Progress.OK, well.space());
+                Progress.OK,
+                well.space());
 
         assertThat(Health.of(well, PATIENCE).backlog()).isEmpty();
         assertThat(unready(lacking)).isEmpty();

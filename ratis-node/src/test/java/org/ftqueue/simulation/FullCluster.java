@@ -57,13 +57,18 @@ final class FullCluster {
                 heap ? PushOptions.NONE.expiringAfter(3_600_000) : PushOptions.NONE);
         // The nodes free their logs and older snapshots in each pause.
         while (succeeds(push)) {
-            while (succeeds(push)) {
-                world.pass(1);
-            }
+            fill();
             world.pass(5_000);
         }
         refusal = (Outcome.Rejected) client.lastOutcome();
         assertThat(refusal.reason()).isEqualTo(Reason.NO_SPACE);
+    }
+
+    /** Pushes jobs until they are refused. */
+    void fill() {
+        while (succeeds(push)) {
+            world.pass(1);
+        }
     }
 
     boolean succeeds(QueueCommand command) {

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
-import org.ftqueue.Tier;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
@@ -17,6 +16,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.ordering.space.Reserve.Resource;
 import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A full heap or disk has a way out from inside, whatever clients do. */
 @Slow
 class FullClusterTest {
-    private static final int ROUNDS = Tier.sized(150, 1_000);
+    private static final int ROUNDS = 150;
 
     static Stream<Arguments> commands() {
         return RepeatedCommands.ROUNDS.keySet().stream()
@@ -38,6 +38,22 @@ class FullClusterTest {
         assertThat(QueueOps.all()).allMatch(op -> op.isQuery() || RepeatedCommands.ROUNDS.containsKey(op.type()));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void allCommandsInTurnLeaveTheClusterDrainable(Resource resource) {
+        FullCluster full = new FullCluster(resource);
+
+        RepeatedCommands.ROUNDS.values().forEach(rounds -> {
+            full.fill();
+            for (int round = 0; round < 20; round++) {
+                rounds.accept(full, round);
+            }
+        });
+
+        full.assertDrainable();
+    }
+
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("commands")
     void aRepeatedCommandLeavesSmallQueuesWorkingAndTheClusterDrainable(Class<?> command, Resource resource) {

@@ -27,6 +27,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Rate;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SqsCommands;
@@ -44,8 +45,8 @@ final class RepeatedCommands {
 
     static {
         plain(round -> new QueueCommand.Create(Label.of(round)));
-        plain(round -> new QueueCommand.Destroy(JOBS, false));
-        plain(round -> new QueueCommand.Purge(JOBS));
+        plain(round -> new QueueCommand.Destroy(QueueRef.of(Label.of(round)), false));
+        plain(round -> new QueueCommand.Purge(OTHER));
         plain(round -> new QueueCommand.Push(OTHER, Collections.nCopies(5, BODY)));
         plain(round -> new QueueCommand.PushForIds(new QueueCommand.Push(
                 OTHER, List.of(BODY), new PushOptions(HOLD_MILLIS, Optional.of(Label.of(round)), HOLD_MILLIS))));
@@ -55,7 +56,7 @@ final class RepeatedCommands {
         plain(round -> new QueueCommand.TakeItems(TAKE, "w".repeat(128)));
         plain(round -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
         plain(round -> new QueueCommand.SetOptions(JOBS, new QueueOptions(round, Optional.empty())));
-        plain(round -> QueueCommand.Configure.pace(JOBS, Rate.NONE, BATCH + round));
+        plain(round -> QueueCommand.Configure.pace(JOBS, Rate.NONE, 10_000 + round));
         plain(round -> new QueueCommand.Pause(JOBS));
         plain(round -> new QueueCommand.Resume(JOBS));
         plain(round -> new QueueCommand.SkipLost(JOBS));
@@ -98,7 +99,7 @@ final class RepeatedCommands {
                 Optional.empty(),
                 Map.of("tag", "v".repeat(200)),
                 List.of()));
-        plain(round -> new SqsCommands.SqsClear(LABEL, "t" + round, false));
+        plain(round -> new SqsCommands.SqsClear(Label.of("other"), "t" + round, false));
         plain(round -> new SqsCommands.SqsSend(
                 Label.of("other"),
                 "t" + round,

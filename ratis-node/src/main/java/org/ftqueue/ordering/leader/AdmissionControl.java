@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -78,6 +79,7 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     private final AtomicLong inFlightBytes = new AtomicLong();
 
     private final AtomicLong addedBytes = new AtomicLong();
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     private volatile Shortage shortage = Shortage.NONE;
     private volatile Optional<String> reported = Optional.empty();
@@ -112,15 +114,19 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** Looks how things stand, for {@link #shortage} and {@link #forTime}. */
     public void look() {
         look(state.usage());
+        // Only here, or a state at its limit would log with every entry.
+        if (reported.isEmpty() && warned.getAndSet(false)) {
+            events.room(Optional.empty());
+        }
     }
 
     private Shortage look(StateMemory.Usage usage) {
         Shortage now = Shortage.of(self, disk, heap, usage, followers.get());
         Optional<String> line = now.exists() ? describe(now) : Optional.empty();
-        boolean before = reported.isPresent();
+
         shortage = now;
         reported = line;
-        if (before != line.isPresent()) {
+        if (line.isPresent() && !warned.getAndSet(true)) {
             events.room(line);
         }
         return now;

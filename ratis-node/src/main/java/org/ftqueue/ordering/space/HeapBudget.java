@@ -38,9 +38,13 @@ public record HeapBudget(long maxHeapBytes) {
         return maxHeapBytes / 16;
     }
 
-    /** Returns how much of the reserve is used. Sessions count only beyond their own allowance, {@link #smallAnswerBytes}. */
+    /** Returns how much of the reserve is used. Sessions and tokens count only beyond their own allowance, {@link #smallAnswerBytes}. */
     public long usedReserveBytes(StateMemory.Usage usage) {
-        return Math.max(0, usage.heldBytes() - Math.min(usage.sessionBytes(), smallAnswerBytes()) - firstLimitBytes());
+        return Math.max(
+                0,
+                usage.heldBytes()
+                        - Math.min(usage.sessionBytes() + usage.tokenBytes(), smallAnswerBytes())
+                        - firstLimitBytes());
     }
 
     /** Returns the size of all sessions from which, above the second limit, each may leave only one answer unacknowledged. */

@@ -459,6 +459,11 @@ public final class QueueStateMachine implements StateMachine {
         return queues.heldBytes() + bookkeeping.heldBytes() + scheduled.heldBytes() + sqs.heldBytes();
     }
 
+    /** Returns the part of {@link #heldBytes} that remembers SQS requests. */
+    public long tokenBytes() {
+        return sqs.heldBytes();
+    }
+
     /**
      * Looks at all queues as they are now; how long that takes grows with the number of queues, not with that of items.
      *

@@ -74,7 +74,7 @@ class AdmissionControlTest {
     private final class ItemsOnly implements StateMemory {
         @Override
         public Usage usage() {
-            return new Usage(heldMebibytes * MEBIBYTE, 0, 0, 1, true);
+            return new Usage(heldMebibytes * MEBIBYTE, 0, 0, 0, 1, true);
         }
 
         @Override

@@ -199,11 +199,6 @@ public final class ItemIndex implements ItemSet {
         return bytes;
     }
 
-    /** Returns what the items take of their chunks. Passes over the chunks. */
-    public long storedBytes() {
-        return chunks.values().stream().mapToLong(Use::bytes).sum();
-    }
-
     /** Returns the heap for further references to chunks, if so many items went to another queue and left their neighbours here. */
     long bytesOfSharedChunks(int items) {
         return Math.min(items, Math.min(chunks.size(), size() - chunks.size())) * BYTES_PER_CHUNK;
