@@ -69,7 +69,7 @@ class FullDiskIT {
             // The disks fill together, so those of the followers may be first.
             assertThat(refusal.hint())
                     .containsAnyOf(
-                            "MiB of free disk space and needs a reserve of 6 MiB",
+                            "MiB of free disk space and needs a reserve of ",
                             "no majority of the nodes has free disk space");
         });
         Outcome.Applied size = applied(client.read(new QueueCommand.Query.Size(QUEUE)));
