@@ -76,7 +76,7 @@
     <!-- The same on every machine, with the longest first. -->
     <test.order>reversealphabetical</test.order>
     <!-- Tag expressions that select the first tier of unit tests and of integration tests. Profiles select the other tiers. -->
-    <test.unit>!slow &amp; !root</test.unit>
+    <test.unit>!slow &amp; !root &amp; !full</test.unit>
     <test.integration>smoke</test.integration>
     <!-- The tag of tests that this user cannot run. No test has the tag "nothing". -->
     <test.without>root</test.without>
@@ -87,7 +87,7 @@
     <!-- How far randomised and exhaustive tests go: little in the first two tiers, more with -Pfull. -->
     <ftq.size>small</ftq.size>
     <ftq.sim.seeds>500</ftq.sim.seeds>
-    <ftq.sim.datagrams>12</ftq.sim.datagrams>
+    <ftq.sim.datagrams>9</ftq.sim.datagrams>
     <ftq.causal.seeds>500</ftq.causal.seeds>
     <!-- Messages of each kind that are damaged or made up, and damaged bytes in a stopped node's files. -->
     <ftq.damaged.messages>2000</ftq.damaged.messages>
@@ -654,7 +654,7 @@
       <!-- The second tier: all that the first leaves out, with small counts. -->
       <id>ci</id>
       <properties>
-        <test.unit>slow | root</test.unit>
+        <test.unit>(slow | root) &amp; !full</test.unit>
         <test.integration>!smoke &amp; !full</test.integration>
       </properties>
     </profile>

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients that were told of one node only, whichever it is and whoever leads. */
-@Smoke
 class AnyNodeServesIT {
     private static final int QUEUE = 1;
 
@@ -22,6 +21,7 @@ class AnyNodeServesIT {
     static final Scenario SCENARIO = Scenario.onSharedNodes();
 
     @Test
+    @Smoke
     void everyNodeServes() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("any")).join();

@@ -81,6 +81,7 @@ class BacklogIT {
     }
 
     @Test
+    @Tag("full")
     void aClientOfTheLastReleaseNoticesNothing() throws InterruptedException {
         NumberedItems items = filled("old", PORTION_BYTES);
         awaitSnapshots();

@@ -161,6 +161,7 @@ class CeleryPageIT {
     }
 
     @Test
+    @Tag("full")
     void aWaitingTaskOfAPredefinedQueueHasThePagesTimeoutAndSurvivesRestartsOfWorkers() throws Exception {
         createQueue("celery-predefined");
         assertThat(ftq("ftq queue show celery-predefined -o table")).containsPattern("30 ?m");

@@ -17,11 +17,11 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.InboxListener;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Messages come by themselves, in order and once, whatever happens to the node that a recipient is connected to. */
-@Smoke
 class ChatPushIT {
     private static final int MESSAGES = 20;
 
@@ -95,6 +95,7 @@ class ChatPushIT {
     }
 
     @Test
+    @Smoke
     void theLeaderIsKilled() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         receiveAt(cluster.followers());
@@ -109,6 +110,7 @@ class ChatPushIT {
 
     /** Replicated time stands still while all are down, so the logins hold. */
     @Test
+    @Tag("full")
     void allNodesAreKilled() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         receiveAt(cluster.followers());

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,7 @@ class ClientArtifactIT {
     }
 
     @Test
+    @Tag("full")
     void theProgramOfThePageRunsOnWhatACloneInstalled() throws Exception {
         Path clone = directory.resolve("clone");
         run(directory, List.of("git", "clone", "-q", "file://" + SOURCES, clone.toString()));

@@ -23,6 +23,7 @@ import org.ftqueue.lab.clock.analysis.ClockCondition;
 import org.ftqueue.lab.clock.log.RecordedRun;
 import org.ftqueue.lab.clock.log.RunDirectory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,6 +160,7 @@ class ClocksIT {
     }
 
     @Test
+    @Tag("full")
     void aMachineThatIsKilledIsNamedAndTheOthersGoOn() throws Exception {
         Path directory = directory("killed");
         Path err = directory("err");
@@ -179,6 +181,7 @@ class ClocksIT {
     }
 
     @Test
+    @Tag("full")
     void anInterruptLeavesCompleteLogsAndAReport() throws Exception {
         Path directory = directory("interrupted");
         Path err = directory("err");

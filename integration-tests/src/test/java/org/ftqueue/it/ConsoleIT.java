@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -404,6 +405,7 @@ class ConsoleIT {
 
     /** The page is told that the level is 2. {@code ItemPagesTest} has the node's side at that level. */
     @Test
+    @Tag("full")
     void belowLevel3TheFirstDeadLetterIsMovedOrDeletedAndTheRestNamesTheUpgrade() throws Exception {
         QueueRef old = create("old");
         push(old, PushOptions.NONE, List.of(Item.of(MARKUP), Item.of("second")));

@@ -3,8 +3,6 @@ package org.ftqueue.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.Tier.sized;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.fault.FaultKind;
 import org.ftqueue.it.fault.Victim;
@@ -14,12 +12,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One fault after the other under clients of queues and chat: each kind once, briefly, or three times with {@code -Pfull}. With
+ * One fault after the other under clients of queues and chat: the main kinds once, briefly, or with {@code -Pfull} all three times. With
  * {@code -Dftq.faults=hold-thread,torn-write} it runs each of the named kinds once. Kinds that need root are left out without it.
  */
 @Alone
 class FaultsIT {
     private static final String KINDS = System.getProperty("ftq.faults", "");
+
+    /** Some of each family: processes, disks, chunks, pauses, links and workers. */
+    private static final String MAIN_KINDS = "kill-leader,torn-write,hang-disk,kill-on-full-disk,stall-disk,lose-disk,"
+            + "flip-chunks,delete-chunks,pause-leader,isolate-leader,one-way,reset-connections,lost-answers,"
+            + "hand-over,long-absence,worker-outage";
 
     @Test
     void everyGuaranteeHoldsThroughEveryFault() throws Exception {
@@ -55,13 +58,21 @@ class FaultsIT {
     }
 
     @Test
+    @Tag("full")
     void everyGuaranteeHoldsThroughGrpcOverTls() throws Exception {
-        List<String> arguments =
-                new ArrayList<>(List.of("run", "--users", "6", "--brief", "--transport", "grpc", "--tls"));
-        arguments.addAll(
-                sized(List.of("--kinds", "kill-leader,one-way,reset-connections,fail-disk:joining"), List.of()));
-        FaultsLauncher.Ended ended =
-                new FaultsLauncher("grpc-" + System.nanoTime()).with(20, arguments.toArray(String[]::new));
+        FaultsLauncher.Ended ended = new FaultsLauncher("grpc-" + System.nanoTime())
+                .with(20, "run", "--users", "6", "--brief", "--transport", "grpc", "--tls");
+        System.out.println(ended.output());
+        assertThat(ended.code()).as(ended.output()).isZero();
+    }
+
+    @Test
+    @NeedsRoot
+    @Tag("full")
+    void everyGuaranteeHoldsThroughGrpcWhenTheDiskOfAJoiningNodeFails() throws Exception {
+        String kinds = "kill-leader,one-way,reset-connections,fail-disk:joining";
+        FaultsLauncher.Ended ended = new FaultsLauncher("grpc-joining-" + System.nanoTime())
+                .with(20, "run", "--users", "6", "--brief", "--transport", "grpc", "--tls", "--kinds", kinds);
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }
@@ -81,7 +92,7 @@ class FaultsIT {
         if (!KINDS.isEmpty()) {
             return new String[] {"run", "--users", "6", "--brief", "--kinds", KINDS};
         }
-        return sized(new String[] {"run", "--users", "6", "--brief"}, new String[] {
+        return sized(new String[] {"run", "--users", "6", "--brief", "--kinds", MAIN_KINDS}, new String[] {
             "run", "--faults", Integer.toString(3 * FaultKind.values().length)
         });
     }

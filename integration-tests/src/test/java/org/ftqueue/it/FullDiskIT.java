@@ -25,6 +25,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -92,6 +93,7 @@ class FullDiskIT {
 
     /** What takes its disk is a snapshot of large items that are gone by now, and nobody writes any more. */
     @Test
+    @Tag("full")
     void aFollowerWithHardlyAnyRoomMakesSome() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("big")).join();
@@ -145,6 +147,7 @@ class FullDiskIT {
 
     /** The others have room, so they go on. */
     @Test
+    @Tag("full")
     void aFollowerWhoseLogCannotBeWrittenEnds() {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();

@@ -101,6 +101,7 @@ class FullFollowerIT {
     }
 
     @Test
+    @Tag("full")
     void consumersGoOnWhenTheLeaderDiesAndTheQuorumNeedsIt() {
         start(Distribution.ofSystemProperty(), SPILLING);
         items.pushBytes(PORTION_BYTES);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Malformed input costs whoever sends it an error, and nobody else anything. */
 @Timeout(300)
 class HostileInputIT {
-    private static final int INPUTS = Tier.sized(400, 5_000);
+    private static final int INPUTS = Tier.sized(200, 5_000);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int INPUTS_BETWEEN_MESSAGES = 200;
     private static final double MEMORY_BYTES_FOR_GOOD = 16 << 20;

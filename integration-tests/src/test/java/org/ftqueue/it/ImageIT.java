@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.ftqueue.NeedsRoot;
 import org.ftqueue.it.process.Distribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and mmdebstrap.
  */
 @NeedsRoot
+@Tag("full")
 class ImageIT {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
     private static final Path SCRIPT = Path.of("src/test/resources/org/ftqueue/it/container/three-nodes.sh")

@@ -13,6 +13,7 @@ import org.ftqueue.LineTalk;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -92,6 +93,7 @@ class LineServerIT {
 
     /** What a line asks for is done once, although the leader dies under it. */
     @Test
+    @Tag("full")
     void aUserOnAFollowerGoesOnWhenTheLeaderDies() throws IOException {
         Roles roles = Roles.of(cluster);
         NodeId leader = roles.leader();
@@ -113,6 +115,7 @@ class LineServerIT {
 
     /** A node that dies takes its logins with it, when their leases end. */
     @Test
+    @Tag("full")
     void aUserWhoseNodeDiedIsLoggedOutWhenTheLeaseEnds() throws IOException {
         Roles roles = Roles.of(cluster);
         NodeId dies = roles.followers().get(0);

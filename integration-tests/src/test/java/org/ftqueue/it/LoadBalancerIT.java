@@ -25,6 +25,7 @@ import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.ftqueue.tls.AccessKey;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -232,6 +233,7 @@ class LoadBalancerIT {
     }
 
     @Test
+    @Tag("full")
     void withoutTlsWhereTheNodesNamesDoNotResolve() throws Exception {
         start(false);
         FtqCommand ftq = client(hosts("outside", ""));

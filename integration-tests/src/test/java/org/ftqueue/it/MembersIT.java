@@ -24,6 +24,7 @@ import org.ftqueue.it.release.JsonNames;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -46,6 +47,7 @@ class MembersIT {
 
     /** From three to five and back, until none is left of those that the clients were told. */
     @Test
+    @Tag("full")
     void allNodesAreReplacedOneAfterTheOther() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();

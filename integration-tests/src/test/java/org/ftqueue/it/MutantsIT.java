@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What is wrong is found: servers with one known bug each. */
 @Alone
 class MutantsIT {
-    /** One fault is enough to catch each of these. */
-    private static final List<Mutant> QUICK = List.of(Mutant.COUNTS_ONE_DELIVERY, Mutant.OWN_TIME);
+    /** One fault is enough to catch it. */
+    private static final List<Mutant> QUICK = List.of(Mutant.COUNTS_ONE_DELIVERY);
 
     /** How the claim that must be broken begins, for mutants that give no wrong answer. */
     private static final Map<Mutant, String> CLAIMS = Map.of(

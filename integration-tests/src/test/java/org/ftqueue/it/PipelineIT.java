@@ -24,6 +24,7 @@ import org.ftqueue.it.load.work.PipelineWorker;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -63,6 +64,7 @@ class PipelineIT {
     }
 
     @Test
+    @Tag("full")
     void everyItemHasOneResultWhateverDies() throws Exception {
         List<UserThreads.User> workers = new ArrayList<>();
         for (int i = 0; i < WORKERS_OF_A_QUEUE; i++) {

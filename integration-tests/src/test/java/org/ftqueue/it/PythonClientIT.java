@@ -21,6 +21,7 @@ import org.ftqueue.it.terminal.FtqCommand;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.ftqueue.it.upgrade.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class PythonClientIT {
     }
 
     @Test
+    @Tag("full")
     void aWorkerGoesOnFromLevelTwoToTheNewestLevel() throws Exception {
         FtqCommand released =
                 new FtqCommand(Release.V0_2_0.distribution(System.out::println), UserEnvironment.at(home), "");

@@ -28,6 +28,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.UserEnvironment;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class PythonPackageIT {
     }
 
     @Test
+    @Tag("full")
     void aCloneAGitUrlAndBothWheelsInstallTheSamePackage() throws Exception {
         Path clone = directory.resolve("clone");
         Files.createDirectories(clone.resolve("ratis-node"));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.Tier;
 import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.FileTree;
@@ -22,12 +23,13 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command of the README and then of the guide works, in the order in which a reader types them, in one fresh clone with an empty
+ * Every command of the README and then, in the third tier, of the guide works, in the order in which a reader types them, in one fresh clone with an empty
  * home directory. The program in the clone is a link to that which is under test, so that nothing is built again.
  */
 class ReadmeIT {
     private static final int SECONDS_A_BLOCK = 180;
-    private static final List<String> PAGES = List.of("README.md", "ratis-node/docs/guide.md");
+    private static final List<String> PAGES =
+            Tier.sized(List.of("README.md"), List.of("README.md", "ratis-node/docs/guide.md"));
 
     private final Path repository =
             Path.of(System.getProperty("ftq.repository")).toAbsolutePath().normalize();

@@ -54,6 +54,7 @@ class RollingUpgradeIT {
 
     /** Its items are all in the heap, and stay there as long as the way back is open. */
     @Test
+    @Tag("full")
     void aClusterWithFullHeapsIsUpgradedAndThenHoldsMoreThanItsHeap() throws InterruptedException {
         int heapMebibytes = Tier.sized(128, 256);
         long heapBytes = (long) heapMebibytes << 20;
@@ -98,6 +99,7 @@ class RollingUpgradeIT {
 
     /** In 0.2.0 chat needed no right, so bob has none. He uses the {@code ftq} of that release to the end. */
     @Test
+    @Tag("full")
     void aClientThatChatsUnderAccessControlKeepsChatThroughTheUpgrade() {
         UserEnvironment user = UserEnvironment.at(directory.resolve("home"));
         FtqCommand released = new FtqCommand(Release.V0_2_0.distribution(System.out::println), user, "");

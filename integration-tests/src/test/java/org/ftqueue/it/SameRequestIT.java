@@ -21,6 +21,7 @@ import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.Replies;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class SameRequestIT {
 
     /** The very first sending may be lost with the leader that accepted it. */
     @Test
+    @Tag("full")
     void isExecutedOnceWhenTheLeaderDiesWithIt() {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient reader = SCENARIO.client();
@@ -121,6 +123,7 @@ class SameRequestIT {
     /** The leader has it in its log, but no majority has; or it never came to a log. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("full")
     void theNextCommandDoesNotTakeTheAnswerAway(boolean leaderDies) {
         TestCluster cluster = SCENARIO.cluster();
         FtqClient reader = SCENARIO.client();

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A sequencer group as its users meet it: started, used, stalled, and started wrongly. */
-@Smoke
 class SequencerIT {
     private static final int PAUSED = 1;
 
@@ -28,6 +27,7 @@ class SequencerIT {
     final GroupScenario scenario = new GroupScenario();
 
     @Test
+    @Smoke
     void aLocalGroupIsStartedUsedAndStopped() throws Exception {
         String directory = scenario.home().resolve("group").toString();
         InProcessFtq ftq = new InProcessFtq(scenario.user());

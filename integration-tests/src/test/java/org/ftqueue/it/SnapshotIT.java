@@ -26,6 +26,7 @@ import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Translation;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -65,6 +66,7 @@ class SnapshotIT {
     }
 
     @Test
+    @Tag("full")
     void aNodeThatMissedSeveralSnapshotsCatchesUp() {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();
@@ -85,6 +87,7 @@ class SnapshotIT {
      * first pieces of the leader's snapshot, and gets it all the same.
      */
     @Test
+    @Tag("full")
     void aNodeThatMissedMoreThanTheLogHoldsGetsASnapshot() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("large")).join();

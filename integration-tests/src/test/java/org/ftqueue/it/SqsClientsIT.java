@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -46,6 +47,7 @@ class SqsClientsIT {
     }
 
     @Test
+    @Tag("full")
     void theAwsCliSendsReceivesAndDeletes() throws Exception {
         String url = programs.aws("create-queue --queue-name cli");
         String id = programs.aws("send-message --message-body <größer>&+ --query MessageId --queue-url " + url);

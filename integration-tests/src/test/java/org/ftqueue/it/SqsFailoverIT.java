@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.it.process.TestCluster;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -66,6 +68,7 @@ class SqsFailoverIT {
     }
 
     @Test
+    @Tag("full")
     void haproxyLeavesANodeThatHangs() throws Exception {
         programs.haproxy(endpoint, cluster);
         SqsTestQueue queue = SqsTestQueue.standard(sqs);
@@ -107,10 +110,11 @@ class SqsFailoverIT {
                         programs.node(SqsPrograms.EXAMPLES.resolve("producer.mjs")),
                         programs.node(SqsPrograms.EXAMPLES.resolve("consumer.mjs"))));
 
-        // The leader first: its successor is among the others, so at least two leaders die.
+        // The leader first: its successor is among the others, so in the third tier at least two leaders die.
         NodeId leader = cluster.awaitLeader();
         for (NodeId node : cluster.nodes().stream()
                 .sorted(Comparator.comparing(id -> !id.equals(leader)))
+                .limit(Tier.sized(1, 3))
                 .toList()) {
             survive(applications, () -> cluster.kill(node));
         }

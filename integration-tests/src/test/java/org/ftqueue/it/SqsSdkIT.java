@@ -30,7 +30,6 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** All 23 actions of SQS through both clients of the AWS SDK for Java: the sync one at the leader, the async one at a follower. */
-@Smoke
 @ParameterizedClass
 @EnumSource(SqsSdk.class)
 class SqsSdkIT {

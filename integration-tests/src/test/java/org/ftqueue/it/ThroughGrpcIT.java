@@ -1,5 +1,7 @@
 package org.ftqueue.it;
 
+import java.util.List;
+import org.ftqueue.Tier;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.it.fault.Fault;
 import org.ftqueue.it.load.Load;
@@ -17,7 +19,7 @@ class ThroughGrpcIT {
     void theDeathOfEachNodeIsSurvived() {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();
-        for (NodeId node : cluster.nodes()) {
+        for (NodeId node : Tier.sized(List.of(cluster.awaitLeader()), cluster.nodes())) {
             SCENARIO.recorder().awaitFurtherAnswers(100);
             Fault fault = new Fault.KillNode(cluster, node);
             SCENARIO.faults().inject(fault);

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.NodeId;
@@ -30,7 +31,7 @@ class WorkerIT {
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onThreeNodes();
 
-    /** Two stages, of which the second has a worker that dies with items; the leader is killed three times. */
+    /** Two stages, of which the second has a worker that dies with items; the leader is killed meanwhile. */
     @Test
     void eachInputOfAPipelineHasOneResultWhateverDies() throws Exception {
         TestCluster cluster = SCENARIO.cluster();
@@ -53,7 +54,7 @@ class WorkerIT {
                         QueueRef.of(Label.of("inputs")),
                         INPUTS.stream().map(Item::of).toList())
                 .join();
-        for (int kills = 1; kills <= 3; kills++) {
+        for (int kills = 1; kills <= Tier.sized(1, 3); kills++) {
             long enough = kills * INPUTS.size() / 5L;
             await(() -> client.size(results).join() >= enough);
             NodeId leader = cluster.awaitLeader();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ftqueue.Slow;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Membership;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes behind one TCP proxy. At the addresses that they report, connections are accepted and nothing is said. n1 leads. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Slow
 class BehindAProxyTest extends ClientFixture {
     /** Longer than a test may take: a client that waits for a silent address fails the test. */
     private static final Duration NEVER = Duration.ofHours(1);

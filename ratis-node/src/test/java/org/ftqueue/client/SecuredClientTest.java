@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.ftqueue.Slow;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client and nodes that prove to each other who they are. */
 @Timeout(30)
+@Slow
 class SecuredClientTest extends ClientFixture {
     /** Longer than any test takes: what ends before that does not wait for it. */
     private static final Duration PATIENCE = Duration.ofHours(1);

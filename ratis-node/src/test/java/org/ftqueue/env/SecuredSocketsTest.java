@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
+import org.ftqueue.Slow;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.TestIdentities;
 import org.ftqueue.tls.Tls;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who is let in at a port with TLS, and what both sides hear if not. */
 @Timeout(60)
+@Slow
 class SecuredSocketsTest {
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
     private static final int CONNECT_MILLIS = 10_000;

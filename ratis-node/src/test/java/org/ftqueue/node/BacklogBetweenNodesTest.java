@@ -41,11 +41,12 @@ import org.ftqueue.ordering.raft.chunk.ChunkStore;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.tls.Tls;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A backlog on disk reaches a node that was away or is new. Then the others lose their chunks, and every item still comes. */
 @Timeout(240)
@@ -68,6 +69,7 @@ class BacklogBetweenNodesTest {
     }
 
     @Test
+    @Tag("full")
     void aFollowerCatchesUpUnderLoadThroughGrpc() throws Exception {
         catchUpUnderLoad(true);
     }
@@ -156,7 +158,7 @@ class BacklogBetweenNodesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     @SuppressWarnings("try") // The socket only has to be there.
     void overTlsANewNodeGetsTheBacklogBeforeItJoinsBesideASilentMember(boolean throughGrpc) throws Exception {
         try (SecuredNodes cluster = new SecuredNodes(data, 3, throughGrpc)) {

@@ -44,6 +44,7 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.SnapshotFile;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,6 +165,7 @@ class BacklogCopiesTest {
     }
 
     @Test
+    @Tag("full")
     void aNodeThatCannotStartMakesNoMajorityButGivesItsChunksAndItsLog() throws Exception {
         try (ThreeNodes cluster = cluster("old", 3).startAll()) {
             FtqClient client = cluster.patientClient();

@@ -38,11 +38,12 @@ import org.ftqueue.offline.Recovery;
 import org.ftqueue.tls.AccessKey;
 import org.ftqueue.tls.Tls;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members and revocations, in clusters with access control under a company's intermediate CA. */
 @Timeout(180)
@@ -135,7 +136,7 @@ class CertificateGuardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     void aRevokedNodeGetsNoEntriesUntilItHasANewCertificate(boolean throughGrpc) throws Exception {
         start(3, throughGrpc);
         NodeId leader = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE).handOver(Optional.empty());
@@ -223,6 +224,7 @@ class CertificateGuardTest {
     }
 
     @Test
+    @Tag("full")
     void aRecoveredClusterRefusesItsLostNodeAndTakesANewOne() throws Exception {
         start(2);
         Path survivor = directory.resolve("data/n1");
@@ -249,6 +251,7 @@ class CertificateGuardTest {
     }
 
     @Test
+    @Tag("full")
     void aNodeThatMissedAReinstatementFollowsTheLeaderWithThatCertificate() throws Exception {
         start(3);
         ClusterAdmin members = new ClusterAdmin(cluster.addresses(ann), SecuredNodes.DEADLINE);

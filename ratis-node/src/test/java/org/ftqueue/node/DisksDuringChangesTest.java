@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Changes of members that meet a disk which was full, hangs or is lost. */
 @Timeout(180)
@@ -37,7 +37,7 @@ class DisksDuringChangesTest {
 
     /** A start that finds its vote empty skips terms, so the new node is ahead of the leader. */
     @ParameterizedTest(name = "through gRPC: {0}")
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     void aNodeThatCouldNotStoreItsTermIsAdded(boolean grpc) throws Exception {
         try (ChangingCluster cluster = new ChangingCluster(data, grpc)) {
             Membership before = cluster.found(2);

@@ -34,6 +34,7 @@ import org.ftqueue.tls.Tls;
 import org.ftqueue.tls.TlsFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ class PeerAnswersTest {
 
     /** A log from another time does not know the members; one node that was removed or lost must not have that power. */
     @Test
+    @Tag("full")
     void nodesThatOnlyTheConfigurationListsRefuseNoStartAndStopANodeOnlyAsItsMajority() throws Exception {
         foundAndStop(1);
         cluster.configureAnother();

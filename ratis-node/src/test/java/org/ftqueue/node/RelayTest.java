@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
+import org.ftqueue.Slow;
 import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueCommand;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node connects its clients to the other nodes of its cluster, and to nothing else. n3 does not run. */
 @Timeout(120)
+@Slow
 class RelayTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_RELAYS = 256;

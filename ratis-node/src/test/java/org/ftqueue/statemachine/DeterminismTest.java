@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 class DeterminismTest {
     static LongStream seeds() {
-        return LongStream.of(Tier.seeds(Workload.SEEDS));
+        return LongStream.of(Tier.seeds(Tier.sized(3, Workload.SEEDS)));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
+import org.ftqueue.Slow;
 import org.ftqueue.api.Level;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * At a released level, this version applies entries exactly as that release does, so that the replicas of an upgrade stay equal.
  * Each release has recorded {@link ReplicaLogs} that go from level 1 to its own.
  */
+@Slow
 class ReleasedReplicaTest {
     @BeforeAll
     static void recordForARelease() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
@@ -18,6 +19,7 @@ import org.ftqueue.wire.AccessCodec;
 import org.junit.jupiter.api.Test;
 
 /** The replicated list of revoked certificates. */
+@Slow
 class RevokedCertificatesTest {
     private static final Identity ANN = Identity.client("ann");
     private static final Identity BOB = Identity.client("bob");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Envelope;
@@ -33,6 +34,7 @@ import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Who gets a session when there are many, whose session ends for it, and what an admin can do. */
+@Slow
 class SessionLimitsTest {
     private static final Identity ADMIN = Identity.client("admin");
     private static final Identity GUEST = Identity.client("guest");

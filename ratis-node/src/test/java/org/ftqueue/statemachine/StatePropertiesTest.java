@@ -33,7 +33,7 @@ class StatePropertiesTest {
     private static final int ENTRIES = 600;
 
     static LongStream seeds() {
-        return LongStream.of(Tier.seeds(SEEDS));
+        return LongStream.of(Tier.seeds(Tier.sized(3, SEEDS)));
     }
 
     /** One seed in three stays at the second level, as a cluster does that was not upgraded. */
@@ -45,7 +45,7 @@ class StatePropertiesTest {
     @Test
     void everyKindOfCommandIsApplied() {
         Set<Class<?>> applied = new HashSet<>();
-        seeds().forEach(seed -> {
+        LongStream.of(Tier.seeds(SEEDS)).forEach(seed -> {
             Workload workload = new Workload(seed);
             workload.entries(ENTRIES);
             applied.addAll(workload.applied);

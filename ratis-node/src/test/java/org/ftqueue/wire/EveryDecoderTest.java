@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.ChatCommand;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link DamagedBytesTest} damages what {@link Decoders} lists; this is why nothing is missing there. */
+@Slow
 class EveryDecoderTest {
     /** They tell one kind of bytes from all others, and have an answer for whatever comes. */
     private static final Set<String> TELL_APART = Set.of(

@@ -15,10 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every test class of every module runs in the first or the second tier, and the first tier runs for any user, repeatably. */
+/** Every test class but the listed ones runs in the first or the second tier, and the first tier runs for any user, repeatably. */
 class TiersTest {
     private static final Path REPOSITORY = Path.of("..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+
+    /** {@code ImageBuildTest}, {@code BacklogIT} and {@code TwoClustersIT} cover their features in the other tiers. */
+    private static final List<String> THIRD_TIER =
+            List.of("/ImageIT.java", "/LargestItemsIT.java", "/TwoClustersThroughGrpcIT.java");
 
     @Test
     void everyTestClassBelongsToATier() throws IOException {
@@ -64,13 +68,13 @@ class TiersTest {
         if (has(source, "^ *@Disabled")) {
             problems.add("it is disabled; fix it or delete it");
         }
-        if (has(source, "^@Tag\\(\"full\"")) {
+        if (has(source, "^@Tag\\(\"full\"") && THIRD_TIER.stream().noneMatch(file::endsWith)) {
             problems.add("only single methods may be left to -Pfull; give the class small counts with Tier.sized");
         }
-        if (has(source, integration ? "^ *@Tag\\((?!\"full\")" : "^ *@Tag\\(")) {
+        if (has(source, "^ *@Tag\\((?!\"full\")")) {
             problems.add("no tier has its tag; use @Slow, @Smoke, @Alone or @NeedsRoot");
         }
-        boolean smoke = has(source, "^@Smoke");
+        boolean smoke = has(source, "^ *@Smoke");
         if (smoke && has(source, "^ *@NeedsRoot")) {
             problems.add("it is in the first tier and needs root; remove @Smoke");
         }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.Tier;
 import org.ftqueue.api.Digest;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeStatus;
@@ -82,6 +84,13 @@ class EarlierReleasesIT {
         return Stream.of("stopped", "killed", "secured", "records")
                 .flatMap(cluster -> Releases.files(cluster + ".txt").stream()
                         .map(transcript -> Arguments.of(transcript.getParent(), cluster)));
+    }
+
+    /** The second tier opens every cluster, and raises the one of each release that has the most kinds of data. */
+    static Stream<Arguments> clustersToRaise() {
+        Map<Object, Arguments> lastOfRelease = new LinkedHashMap<>();
+        clusters().forEach(cluster -> lastOfRelease.put(cluster.get()[0], cluster));
+        return Tier.sized(lastOfRelease.values().stream(), clusters());
     }
 
     @BeforeEach
@@ -253,7 +262,7 @@ class EarlierReleasesIT {
 
     /** The first restart replays the raise from the log; the second loads a snapshot in the newest format. */
     @ParameterizedTest
-    @MethodSource("clusters")
+    @MethodSource("clustersToRaise")
     void aClusterIsRaisedToTheNewestLevelAndRestarts(Path release, String cluster) throws IOException {
         unpack(release);
         startCluster(cluster);

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.ftqueue.Tier;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.release.Releases;
@@ -17,7 +19,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What real processes tell their caller: one test for each exit code. */
@@ -126,14 +128,18 @@ class ExitCodeIT {
     }
 
     /** The answer exists only once. */
+    static Stream<Arguments> commandsThatRemoveItems() {
+        return Stream.of(
+                        Arguments.of("queue pop lost --count 2", "a\nb\n"),
+                        Arguments.of("queue pop lost --wait 5s -o plain", "a\n"),
+                        Arguments.of("-e 'queue pop lost; queue pop lost'", "a\n"),
+                        Arguments.of("queue purge lost --yes", "3\n"),
+                        Arguments.of("queue destroy lost --force --yes", "3\n"))
+                .limit(Tier.sized(1L, Long.MAX_VALUE));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "queue pop lost --count 2, 'a\nb\n'",
-        "queue pop lost --wait 5s -o plain, 'a\n'",
-        "-e 'queue pop lost; queue pop lost', 'a\n'",
-        "queue purge lost --yes, '3\n'",
-        "queue destroy lost --force --yes, '3\n'"
-    })
+    @MethodSource("commandsThatRemoveItems")
     void whatWasTakenOutAndNotWrittenCanBeHadAgain(String command, String answer) {
         given("queue create lost; queue purge lost --yes; queue push lost a b c");
 

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ftqueue.api.Item;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node on a machine of its own runs G1, which rounds large arrays up to whole regions. The other tests run the serial collector. */
+@Tag("full")
 class LargestItemsIT {
     private static final int HEAP_MEBIBYTES = 512;
 

@@ -201,6 +201,7 @@ class WorkCommandIT {
 
     /** The reader reads nothing, and ends when the worker has. */
     @Test
+    @Tag("full")
     void outputThatIsNotReadKeepsNeitherTheProgramNorTheWorkerAlive() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "a");
@@ -238,6 +239,7 @@ class WorkCommandIT {
 
     /** The reader begins when the program's own timeout has ended it. */
     @Test
+    @Tag("full")
     void aTimeoutOfTheProgramItselfBehindAStalledReaderUsesUpNoDelivery() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "a");
@@ -249,6 +251,7 @@ class WorkCommandIT {
 
     /** The reader pauses after each 100 kB. The good item prints nothing, and runs while the other one is a suspect. */
     @Test
+    @Tag("full")
     void anItemWhoseReaderIsSlowInTwoRunsUsesUpNoDelivery() {
         allowOneDelivery();
         ftq.run("queue", "push", "tasks", "large", "good");

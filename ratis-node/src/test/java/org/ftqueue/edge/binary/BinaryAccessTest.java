@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.ftqueue.FreePorts;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.HostAndPort;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Every operation, by clients with every set of rights: {@code docs/access.md} says what must come of it. Half of them have a
  * certificate, and half an access key.
  */
+@Slow
 class BinaryAccessTest {
     private static final Sockets UNUSED = Sockets.forClient(1, "unused");
 

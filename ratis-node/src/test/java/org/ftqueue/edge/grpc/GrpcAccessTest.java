@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.LoginId;
 import org.ftqueue.api.Position;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * must come of it.
  */
 @Timeout(120)
+@Slow
 class GrpcAccessTest {
     /** Fields of a request of each call; SESSION is one of this client. */
     private static final Map<String, String> REQUESTS = Map.ofEntries(

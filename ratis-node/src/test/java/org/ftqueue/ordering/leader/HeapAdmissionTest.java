@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Attributes;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No burst takes the state of a small heap past its bound, and the state can be drained. */
+@Slow
 class HeapAdmissionTest extends HeapAdmissionRig {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})

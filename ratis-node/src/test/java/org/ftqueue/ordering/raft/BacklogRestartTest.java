@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Level;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a backlog crashes at each step of its first spill and of a snapshot, and starts again from what is left. */
 @Timeout(120)
+@Slow
 class BacklogRestartTest {
     private static final int MEMORY_BYTES = 16 << 10;
 

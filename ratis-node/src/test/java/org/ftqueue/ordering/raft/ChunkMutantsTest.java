@@ -12,6 +12,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.ftqueue.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * disk. In a fault run, repairs from the other nodes can hide such a bug.
  */
 @Timeout(120)
+@Slow
 class ChunkMutantsTest {
     private static final Path SOURCES = Path.of("src/main/java/org/ftqueue/ordering/raft");
 

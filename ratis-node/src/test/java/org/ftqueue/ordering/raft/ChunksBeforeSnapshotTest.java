@@ -23,6 +23,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
 import org.ftqueue.ordering.ChunkName;
@@ -37,10 +38,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What both transports do while chunks are copied, and how they carry the messages for it. The copying itself is played. */
 @Timeout(90)
+@Slow
 class ChunksBeforeSnapshotTest {
     private static final int SNAPSHOT_BYTES = 3 << 19;
 
@@ -126,7 +129,7 @@ class ChunksBeforeSnapshotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     void aFollowerInstallsNoSnapshotWhileItLacksAChunk(boolean throughGrpc) throws Exception {
         chunkMissing = true;
         copied.complete(null);

@@ -10,6 +10,7 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node fsyncs the directory of its term and vote before others rely on them. The flight recorder counts the fsyncs. */
 @Timeout(60)
+@Slow
 class DurableVoteTest {
     @TempDir
     Path directory;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Running nodes whose small files cannot be written for a while. A directory in place of a temporary file makes the write fail. */
 @Timeout(120)
@@ -49,7 +49,7 @@ class FailedWritesTest {
     private final List<Path> obstacles = new ArrayList<>();
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     void candidatesThatCouldNotStoreTheirVotesElectALeaderLater(boolean throughGrpc) throws Exception {
         try (ThreeEngines cluster = new ThreeEngines(data, throughGrpc)) {
             failAnElection(cluster);

@@ -14,6 +14,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.HeldElection;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The thread of an election goes on after its node has ceased to be that candidate. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Slow
 class LateElectionTest {
     private static final TermIndex LAST = TermIndex.valueOf(1, 0);
 

@@ -17,6 +17,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.impl.LogHook;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.awaitility.Awaitility;
+import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the guard there must be none. If a run without the guard stops showing it, Ratis has been fixed.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Slow
 class RaftRulesTest {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");
     private static final TermIndex START = TermIndex.valueOf(FOUNDERS);

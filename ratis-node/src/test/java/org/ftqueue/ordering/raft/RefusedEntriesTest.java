@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.ordering.raft.rpc.LogSpace;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real follower n1 whose disk has no space. Its log has one entry from the leader n2. */
 @Timeout(60)
+@Slow
 class RefusedEntriesTest implements LogSpace {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");
     private static final TermIndex START = TermIndex.valueOf(FOUNDERS);

@@ -18,6 +18,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A snapshot on its way from a leader to a follower: the members that come with it, and what a broken transfer leaves. */
 @Timeout(60)
+@Slow
 class SnapshotTransferTest {
     private static final LogEntryProto FOUNDERS = configuration(1, 0, "n1 n2 n3");
     private static final int THREE_PARTS_BYTES = 3 << 20;

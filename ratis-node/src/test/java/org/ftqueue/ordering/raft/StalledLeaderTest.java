@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three real engines, of which one or all wait for their disks. */
 @Timeout(120)
@@ -66,7 +66,7 @@ class StalledLeaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     void aLeaderThatCannotStoreItsFirstEntryIsReplaced(boolean throughGrpc) throws Exception {
         try (ThreeEngines cluster = new ThreeEngines(data, throughGrpc, 1_000)) {
             NodeId next = followerWithWholeLog(cluster);
@@ -101,7 +101,7 @@ class StalledLeaderTest {
 
     /** The first entry of a new leader is the harder case, since a leader that cannot commit it otherwise steps down. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("org.ftqueue.Transports#throughGrpc")
     void disksThatAreSlowOnAllNodesCauseNoElection(boolean throughGrpc) throws Exception {
         // A busy machine must not cause one either.
         try (ThreeEngines cluster = new ThreeEngines(data, throughGrpc, 2_000)) {

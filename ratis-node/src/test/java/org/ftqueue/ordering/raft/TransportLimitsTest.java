@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.ftqueue.Slow;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.ordering.raft.rpc.PlayedPeers;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk that hangs does not fill the heap, and a node that was away does not delay an election. */
 @Timeout(60)
+@Slow
 class TransportLimitsTest {
     @TempDir
     Path directory;

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import org.ftqueue.Slow;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Slow
 class StatePiecesTest {
     private final Semaphore arrived = new Semaphore(0);
 

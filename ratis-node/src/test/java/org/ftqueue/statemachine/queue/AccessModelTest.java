@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Random clients under changing rights, against a machine that asks for none and is given only what the clients may do, by a
  * list of grants that is searched from end to end.
  */
+@Slow
 class AccessModelTest {
     private static final int SEEDS = 40;
 

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.ftqueue.Slow;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.Label;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups at sizes that {@link QueueModelTest} does not reach. */
+@Slow
 class GroupsTest {
     private static final int BATCH = 10_000;
     private static final long SMALL_HEAP = 24 << 20;

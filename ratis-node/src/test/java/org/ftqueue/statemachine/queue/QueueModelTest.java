@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.Dice;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clever code against dumb code. */
+@Slow
 class QueueModelTest {
     /** 20, and 200 with {@code -Pfull}. */
     private static final int SEEDS = Math.min(200, Integer.getInteger("ftq.sim.seeds", 500) / 25);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
@@ -47,12 +48,14 @@ import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random commands of random identities never read, add or remove an item beyond their rights. This test knows no rule for any
  * command: it compares where each item was before and after, and looks at what the answer shows.
  */
+@Slow
 class RightsPropertyTest {
     private static final int SEEDS = Tier.sized(60, 150);
     private static final int COMMANDS = 300;
@@ -73,6 +76,7 @@ class RightsPropertyTest {
 
     /** Level 2 must answer as FTQueue 0.2.0 does, and so shows that this test finds both of its ways round the rights. */
     @Test
+    @Tag("full")
     void atLevelTwoItFindsWhatTheReleaseAllowed() throws IOException {
         assertThat(violations(Level.SECOND, new TreeSet<>()))
                 .anyMatch(violation -> violation.contains(" adds "))

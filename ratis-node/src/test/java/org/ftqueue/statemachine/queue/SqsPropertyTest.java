@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
@@ -49,6 +50,7 @@ import org.ftqueue.wire.queue.SqsOps;
 import org.junit.jupiter.api.Test;
 
 /** Random commands of SQS programs, while items go to disk and the replica restarts. Listings show what each command did. */
+@Slow
 class SqsPropertyTest {
     @Test
     void nothingIsLostStoredTwiceOrDeliveredOutOfOrder() throws IOException {

@@ -17,6 +17,7 @@ import org.ftqueue.it.bench.wire.chat.MinimalChat.Message;
 import org.ftqueue.it.process.Distribution;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class MinimalChatIT {
     }
 
     @Test
+    @Tag("full")
     void theComparisonCanDoWhatItMeasures() throws IOException {
         List<Subject> subjects = Stream.concat(Subject.ofQueues().stream(), Subject.ofChat().stream())
                 .flatMap(List::stream)

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs a node's life of adding, repairing, snapshots, deleting and copying out once, keeps the disk as it is before each change, and
  * starts again from each of those.
  */
+@Slow
 class ChunkCrashTest {
     private static final ChunkRoom SMALL_FILES = new ChunkRoom(1_500, () -> false, () -> Long.MAX_VALUE);
     private static final int SNAPSHOTS = 6;

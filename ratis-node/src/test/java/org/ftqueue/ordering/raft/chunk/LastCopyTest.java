@@ -15,6 +15,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.ftqueue.Slow;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.SearchResult;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store gives up no copy, and calls no chunk absent, because of a table of contents or an earlier read. */
 @Timeout(120)
+@Slow
 class LastCopyTest {
     private static final int LENGTH = 100;
     private static final List<ChunkName> NAMES = names(1, 3, LENGTH);

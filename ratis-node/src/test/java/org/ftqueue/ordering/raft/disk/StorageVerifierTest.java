@@ -18,6 +18,7 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
+import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.env.BlockWriter;
 import org.ftqueue.ordering.raft.StoppedLog;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a crash leaves is cleared away; what no crash explains is refused, by file and byte. */
+@Slow
 class StorageVerifierTest {
     /** The MD5 beside a snapshot: worked out anew before anybody relies on it. */
     private static final int NOT_READ_BYTES = 32;

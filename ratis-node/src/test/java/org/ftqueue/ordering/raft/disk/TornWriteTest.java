@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.ftqueue.Slow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A disk keeps any subset of the sectors of a write that was not fsynced; the loss of an fsynced sector is damage. */
+@Slow
 class TornWriteTest {
     private static final long SEED = Long.getLong("ftq.seed", 36);
     private static final int RANDOM_SUBSETS = 40;

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.awaitility.Awaitility;
+import org.ftqueue.Slow;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower gets the chunks of a snapshot. n1 and n2 have them; n3 is behind, and n4 is new. */
 @Timeout(120)
+@Slow
 class CopyRoundsTest {
     /** Two are fetched together. */
     private static final int LENGTH = 200 << 10;
