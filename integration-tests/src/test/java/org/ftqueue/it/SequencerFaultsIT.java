@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.ftqueue.it.load.Load;
 import org.ftqueue.it.load.Workload;
 import org.ftqueue.it.process.TestGroup;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,13 +22,15 @@ class SequencerFaultsIT {
     final GroupScenario scenario = new GroupScenario();
 
     static Stream<Arguments> groups() {
-        return Stream.of(3, 5)
-                .flatMap(members -> Stream.of("0", "0.01", "0.1", "0.3").map(loss -> Arguments.of(members, loss)));
+        return sized(
+                Stream.of(Arguments.of(3, "0.3"), Arguments.of(5, "0.1")),
+                Stream.of(3, 5)
+                        .flatMap(members ->
+                                Stream.of("0", "0.01", "0.1", "0.3").map(loss -> Arguments.of(members, loss))));
     }
 
     @ParameterizedTest(name = "{0} members, loss {1}")
     @MethodSource("groups")
-    @Tag("full")
     void lossChangesNothingButTheTimeItTakes(int members, String loss) {
         // In one direction, or a datagram between two members would be in danger twice.
         TestGroup group = scenario.group(members, "--loss=" + loss, "--direction=in", "--seed=" + scenario.seed())
