@@ -159,7 +159,7 @@ class ItemRecordsTest {
     }
 
     @Test
-    void aMoveStopsAtTheLimitOfItemsWithATimeToLive() {
+    void belowLevelFourAMoveStopsAtTheLimitOfItemsWithATimeToLive() {
         PushOptions expiring = PushOptions.NONE.expiringAfter(HOUR.toMillis());
         cluster.apply(Rig.create("full"));
         List<byte[]> batch = Collections.nCopies(1_000, new byte[0]);
@@ -173,6 +173,10 @@ class ItemRecordsTest {
         cluster.apply(move);
         assertRejected(cluster.ask(move), Reason.LIMIT_EXCEEDED, "1000000 expiring items");
         assertThat(cluster.states()).containsExactly("expiring ready");
+
+        cluster.deliver(Rig.raiseLevel());
+        cluster.apply(move);
+        assertThat(cluster.states()).isEmpty();
     }
 
     /** A leader of FTQueue 0.2.0 orders it, and its replicas say this. */

@@ -356,7 +356,7 @@ public enum Mutant {
 
     /** Returns whether the bug is in state that a spill replaces, so that a run which spills at once would hardly meet it. */
     public boolean needsItemsInHeap() {
-        return this == FORGETS_DELETIONS;
+        return this == FORGETS_DELETIONS || this == FORGETS_LEASES;
     }
 
     List<Patch> patches() {

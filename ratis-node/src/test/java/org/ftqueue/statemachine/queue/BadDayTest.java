@@ -7,6 +7,7 @@ import static org.ftqueue.statemachine.queue.PagedQueue.JOBS;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -33,6 +34,7 @@ import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.api.Rate;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.statemachine.Rig;
@@ -202,6 +204,129 @@ class BadDayTest {
                 .isEqualTo(order);
         assertThat(QueueReplies.decodeNumber(queue.apply(new QueueCommand.Move(DEAD, JOBS, 100))))
                 .isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theEndOfADelayNeedsNoHeap(boolean byTimeOfDay) {
+        long now = RandomCommands.FIRST_DAY_MILLIS;
+        queue.machine.entryBegins(0, 1, now);
+        push(
+                2_000,
+                70,
+                i -> byTimeOfDay
+                        ? PushOptions.NONE.at(Instant.ofEpochMilli(now + HOUR_MILLIS))
+                        : PushOptions.NONE.delayedBy(HOUR_MILLIS).expiringAfter(24 * HOUR_MILLIS));
+        assertThat(heapOfEach()).isLessThanOrEqualTo(48);
+        long before = queue.machine.heldBytes();
+
+        queue.machine.entryBegins(0, 2, now + HOUR_MILLIS);
+        pass(HOUR_MILLIS);
+
+        assertThat(queue.woken()).isEqualTo(2_000);
+        assertThat(queue.machine.heldBytes()).isLessThanOrEqualTo(before);
+    }
+
+    @Test
+    void theUpgradeAlsoFreesTheFailuresOfManySmallQueues() {
+        queue = new PagedQueue(Level.THIRD);
+        for (int i = 0; i < 40; i++) {
+            queue.apply(Rig.create("q" + i));
+            QueueRef small = QueueRef.of(2 + i);
+            queue.apply(new QueueCommand.Push(small, Collections.nCopies(50, new byte[100])));
+            settle(
+                    QueueReplies.decodeLeasedItems(queue.apply(new QueueCommand.Take(List.of(small), 50, 1_000))),
+                    this::failure);
+        }
+        queue.spill(1 << 30, 0);
+
+        queue.raiseLevel();
+        queue.machine
+                .backlog()
+                .view()
+                .tidy(4 << 20, 1 << 20, Long.MAX_VALUE, id -> false)
+                .forEach(queue::load);
+        queue.spill(1 << 30, 0);
+
+        assertThat(queue.machine.heldBytes() / 40).isLessThan(2_000 + 50 * 48);
+    }
+
+    @Test
+    void anItemThatExceedsTheShareOfItsQueueIsNotKept() {
+        push(1, 500_000, i -> PushOptions.NONE.expiringAfter(HOUR_MILLIS));
+
+        queue.spill(1 << 30, 10_000);
+
+        assertThat(queue.machine.backlog().memory().movableBytes()).isZero();
+    }
+
+    @Test
+    void aQueueWithTwoLostChunksStaysStalledAtTheFirst() {
+        for (int count : List.of(3, 4)) {
+            push(count, 100, i -> PushOptions.NONE.expiringAfter(HOUR_MILLIS));
+            queue.spill(1 << 30, 0);
+        }
+        queue.chunks.damaged.addAll(queue.chunks.stored.keySet());
+        queue.apply(Rig.create("other"));
+
+        assertThat(queue.ask(new QueueCommand.Move(JOBS, QueueRef.of(2), 1))).isInstanceOf(Outcome.Rejected.class);
+
+        assertThat(QueueReplies.decodeNumber(queue.apply(new QueueCommand.SkipLost(JOBS))))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aLostChunkOfDeadLettersDoesNotKeepOtherQueuesFromBeingTidied() {
+        push(5_000, 70, i -> PushOptions.NONE.expiringAfter(1));
+        queue.spill(1 << 30, 0);
+        pass(1);
+        queue.chunks.damaged.addAll(queue.chunks.stored.keySet());
+        queue.apply(Rig.create("other"));
+        QueueRef other = QueueRef.of(3);
+        queue.apply(new QueueCommand.Push(other, Collections.nCopies(500, new byte[100])));
+        List<LeasedItem> items =
+                QueueReplies.decodeLeasedItems(queue.apply(new QueueCommand.Take(List.of(other), 500, 1_000)));
+        queue.spill(1 << 30, 0);
+        settle(items, this::failure);
+
+        for (int round = 0; round < 3; round++) {
+            queue.machine
+                    .backlog()
+                    .view()
+                    .tidy(1 << 20, 64 << 10, Long.MAX_VALUE, id -> false)
+                    .forEach(queue::load);
+            queue.spill(1 << 30, 0);
+        }
+
+        assertThat(queue.machine.heldBytes() / 5_500).isLessThanOrEqualTo(48);
+    }
+
+    @Test
+    void aDeadLetterIsNotLookedForInTheBacklogOfItsQueue() {
+        push(100, 70, i -> i == 50 ? PushOptions.NONE.expiringAfter(1) : PushOptions.NONE);
+        pass(1);
+        queue.spill(1 << 30, 0);
+
+        queue.apply(new QueueCommand.RetryItems(JOBS, List.of(new ItemId(1, 50, 0))));
+
+        assertThat(queue.woken()).isEqualTo(100);
+        assertThat(queue.chunks.readBytes.get()).isLessThan(1_000);
+    }
+
+    /** Replicas compare the hint, and those of FTQueue 0.3.0 give this one. */
+    @Test
+    void atLevelThreeAMassExpiryDoesNotHideThePaceOfAnotherQueue() {
+        queue = new PagedQueue(Level.THIRD);
+        queue.apply(Rig.create("paced"));
+        QueueRef paced = QueueRef.of(2);
+        QueueCommand take = new QueueCommand.Take(List.of(JOBS, paced), 1, HOUR_MILLIS);
+        queue.apply(QueueCommand.Configure.pace(paced, Rate.parse("1/h"), 0));
+        queue.apply(new QueueCommand.Push(paced, List.of(Item.of(1), Item.of(2))));
+        queue.apply(take);
+        push(10_001, 1, i -> PushOptions.NONE.expiringAfter(1));
+        queue.nowNanos += 1_000_000;
+
+        assertThat(((Outcome.Rejected) queue.ask(take)).hint()).isEqualTo("queue 'paced' has reached its rate, 1/h");
     }
 
     enum Shape {

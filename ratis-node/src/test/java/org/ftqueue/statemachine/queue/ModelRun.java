@@ -70,9 +70,15 @@ final class ModelRun {
         commands.lengthenItems();
     }
 
+    /** The model knows the levels from 3 on. Only a run without entries can go down. */
+    void setLevel(Level level) {
+        model.state.level = level;
+        machine.setLevel(level);
+    }
+
     private QueueStateMachine machine() {
         QueueStateMachine fresh = new QueueStateMachine(Ignored.CHANGES, Traffic.UNSEEN, paging.chunks);
-        fresh.setLevel(Level.NEWEST);
+        fresh.setLevel(model.state.level);
         return fresh;
     }
 
@@ -85,6 +91,9 @@ final class ModelRun {
     void nextEntry(boolean hasTimeOfDay, boolean restored) {
         if (spills) {
             paging.step(machine);
+            if (model.state.level.isAtLeast(Level.FOURTH)) {
+                model.state.queues.values().forEach(queue -> paging.relistSometimes(machine, queue.id, queue.pushed));
+            }
         }
         int dice = random.nextInt(300);
         long nanos = TimeUnit.MILLISECONDS.toNanos(dice == 0 ? 60_000 : dice < 60 ? 100L * random.nextInt(10) : 0);

@@ -15,6 +15,7 @@ import java.util.function.ToLongFunction;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
@@ -28,6 +29,7 @@ final class ModelState {
 
     final Map<Integer, ModelQueue> queues = new TreeMap<>();
     QueueLimits limits = QueueLimits.DEFAULT;
+    Level level = Level.NEWEST;
     int created;
     long nowNanos;
 
@@ -93,7 +95,8 @@ final class ModelState {
 
     void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
         nowNanos = stampNanos;
-        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > MINUTE_MILLIS)) {
+        long standstillMillis = level.isAtLeast(Level.FOURTH) ? MINUTE_MILLIS : 60 * MINUTE_MILLIS;
+        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > standstillMillis)) {
             dayMillis = leaderMillis;
         }
         if (queues.values().stream().noneMatch(this::hasAnyDue)) {

@@ -17,6 +17,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Acknowledge;
@@ -339,7 +340,7 @@ public final class QueueModel {
         item.holder = Optional.of(new Holder("", worker, ModelState.time(state.dayMillis)));
         item.state = ItemState.LEASED;
         item.dueNanos = state.after(leaseMillis);
-        item.undeliveredExpiresNanos = item.expiresNanos;
+        item.undeliveredExpiresNanos = state.level.isAtLeast(Level.FOURTH) ? item.expiresNanos : NEVER;
         item.expiresNanos = NEVER;
         QueuedItem record = records.record(queue, item, ItemState.LEASED, Item.MAX_BYTES);
         return new TakenItem(new Lease(queue.id, item.number, item.delivery), record);

@@ -25,7 +25,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clever code against dumb code. */
 @Slow
@@ -111,20 +111,24 @@ class QueueModelTest {
 
     /** These queues have many chunks, tombstones and runs, and are compacted. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void itDoesSoForLongQueues(boolean spills) throws IOException {
+    @CsvSource({"false,1", "true,1", "true,90"})
+    void itDoesSoForLongQueues(boolean spills, int upgradeAt) throws IOException {
         for (long seed : Tier.seeds(Math.max(1, SEEDS / 16))) {
             Random random = new Random(new Random(seed).nextLong());
             ModelRun run = new ModelRun(seed, random, new RandomCommands(random), new TreeSet<>());
             if (spills) {
                 run.spillAtRandom();
             }
+            run.setLevel(Level.THIRD);
             for (Label label : LongQueueCommands.LABELS) {
                 run.apply(new QueueCommand.Create(label));
                 run.apply(new QueueCommand.SetOptions(QueueRef.of(label), new QueueOptions(1, Optional.empty())));
             }
             LongQueueCommands commands = new LongQueueCommands(random, run.model.state);
             for (int i = 1; i <= 120; i++) {
+                if (i == upgradeAt) {
+                    run.setLevel(Level.NEWEST);
+                }
                 run.nextEntry(true, i % 50 == 0);
                 run.apply(commands.next());
                 if (random.nextInt(12) == 0) {
@@ -175,7 +179,13 @@ class QueueModelTest {
             commands.askForSingleItems();
         }
         Optional<Query.Items> nextPage = Optional.empty();
+        // Level 3 pages in other ways, and leaves its parts and its late commands to level 4.
+        int upgradeAt = options.percent(50) ? COMMANDS * 2 / 3 : 1;
+        run.setLevel(Level.THIRD);
         for (int i = 1; i <= COMMANDS; i++) {
+            if (i == upgradeAt) {
+                run.setLevel(Level.NEWEST);
+            }
             run.nextEntry(hasTimeOfDay, random.nextInt(500) == 0);
             run.apply(commands.command(Level.NEWEST));
             run.read(commands.query());

@@ -11,6 +11,8 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.store.HeapItemStore;
 
 /** Plays a leader that spills and loads at random, with chunks of a few items, and orders some commands late and again. */
 final class RandomPaging {
@@ -45,6 +47,17 @@ final class RandomPaging {
             apply(machine, late.get(random.nextInt(late.size())));
         } else if (dice == 7) {
             chunks.keepOnly(machine.freeze().chunks());
+        }
+    }
+
+    /** A leader plans this only for more dead letters than these queues have. */
+    void relistSometimes(QueueStateMachine machine, int queueId, long pushed) {
+        if (random.nextInt(10) == 0) {
+            long first = random.nextLong(pushed + 1);
+            order(
+                    machine,
+                    List.of(new BacklogCommand.Relist(queueId, first, first + random.nextLong(pushed + 1))
+                            .encode(new HeapItemStore())));
         }
     }
 

@@ -425,6 +425,20 @@ class SqsCommandsTest {
         assertThat(queue.machine.itemCount()).isEqualTo(1);
     }
 
+    @Test
+    void retentionDeletesFailedMessagesOnDiskWithoutReadingThem() {
+        set("MessageRetentionPeriod", "60");
+        queue.push("g", 0, 10);
+        queue.push("", 0, 100);
+        queue.take(200).forEach(item -> queue.apply(new QueueCommand.Release(item.lease(), 0)));
+        queue.spill(Long.MAX_VALUE, 0);
+
+        pass(65);
+
+        assertThat(queue.machine.itemCount()).isZero();
+        assertThat(queue.loadedBytes).isZero();
+    }
+
     private void deadLetters(int count) {
         queue.apply(redrive(JOBS, false));
         queue.push("", 0, count);

@@ -93,6 +93,13 @@ public final class ItemCommands {
     private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
         QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
+        if (dead != null && queue.indexes()) {
+            // The search for an id that a queue lacks passes over all its moved ids.
+            List<ItemId> elsewhere = ids.stream()
+                    .filter(id -> queue.find(id) == null && dead.find(id) == null)
+                    .toList();
+            return queues.wants().needAny(dead, elsewhere) || queues.wants().needAny(queue, elsewhere);
+        }
         boolean here = queues.wants().needAny(queue, ids);
         return (dead != null && queues.wants().needAny(dead, ids)) || here;
     }

@@ -23,6 +23,9 @@ public final class TrackedItems implements TrackedItemsView {
     private static final int GROWTH_OF_RECORD = 160;
     private static final int GROWTH_OF_INDEX_ENTRY = 16;
 
+    /** What an index entry can grow by when its time becomes one of another kind, far from those of its neighbours. */
+    private static final int GROWTH_OF_TIME = 9;
+
     private final HeapItems inHeap;
     private ItemIndex onDisk = ItemIndex.NONE;
 
@@ -41,6 +44,9 @@ public final class TrackedItems implements TrackedItemsView {
 
     /** How many of {@link #leased} and {@link #withTtl} are on disk. */
     private int growingOnDisk;
+
+    /** How many on disk get a time of another kind when their delay ends. */
+    private int changingTime;
 
     private long bytes;
 
@@ -62,6 +68,7 @@ public final class TrackedItems implements TrackedItemsView {
         copy.leased = leased;
         copy.withTtl = withTtl;
         copy.growingOnDisk = growingOnDisk;
+        copy.changingTime = changingTime;
         copy.bytes = bytes;
         return copy;
     }
@@ -121,7 +128,9 @@ public final class TrackedItems implements TrackedItemsView {
     public long reservedBytes(boolean indexes) {
         long growing = (long) leased + withTtl;
         long ofItems = indexes
-                ? (growing - growingOnDisk) * GROWTH_OF_RECORD + (long) growingOnDisk * GROWTH_OF_INDEX_ENTRY
+                ? (growing - growingOnDisk) * GROWTH_OF_RECORD
+                        + (long) growingOnDisk * GROWTH_OF_INDEX_ENTRY
+                        + (long) changingTime * GROWTH_OF_TIME
                 : growing * GROWTH_OF_RECORD + Math.max(0, onDisk.recordBytes() - onDisk.heldBytes());
         // A dead letter on disk makes its chunk and its group known in its new queue too.
         return ofItems + onDisk.bytesOfSharedChunks(growingOnDisk) + groups.bytesOf(growingOnDisk);
@@ -252,6 +261,10 @@ public final class TrackedItems implements TrackedItemsView {
         withTtl += expiring;
         if (item.isOnDisk()) {
             growingOnDisk += leases + expiring;
+            changingTime += standing == Standing.UNREADY
+                            && (item.byTimeOfDay() || item.extras().expires())
+                    ? sign
+                    : 0;
         } else if (standing == Standing.HELD_BACK && canWait(item)) {
             waitingCount += sign;
             waitingBytes += sign * recordBytes(item);

@@ -56,6 +56,9 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         }
         if (queue == null) {
             return List.of();
+        } else if (!want.isUrgent() && ReadyOnDisk.isMissing(queue)) {
+            // A queue knows one missing chunk, and a later one must not take its place.
+            return first(queue);
         }
         Loads loads = new Loads(queue, store, chunks);
         if (!want.ids().isEmpty()) {

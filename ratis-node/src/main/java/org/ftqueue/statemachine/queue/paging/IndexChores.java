@@ -17,16 +17,19 @@ final class IndexChores {
     /** About what the reference to a pack takes more than that to a chunk of the index. So large items stay in the index. */
     private static final int PACK_BYTES = 240;
 
+    /** Less heap is not worth a write, however many queues there are. */
+    private static final int LEAST_BYTES = 2 << 10;
+
     private IndexChores() {}
 
     /**
      * Adds items of one queue until the load has so many bytes.
      *
      * @param busy whether consumers will soon take the dead letters anyway
+     * @param sharing how many queues have an index; what is not worth the writes must be little for all of them together
      */
-    static void add(QueueView queue, Loads loads, long bytes, int chunkBytes, boolean busy) {
-        // Less heap is not worth the writes.
-        long leastBytes = chunkBytes / 4;
+    static void add(QueueView queue, Loads loads, long bytes, int chunkBytes, boolean busy, long sharing) {
+        long leastBytes = Math.min(chunkBytes / 4, Math.max(LEAST_BYTES, chunkBytes / sharing));
         ItemIndex index = queue.tracked().onDisk();
         // Behind a blocked group, they would be set aside again.
         boolean blocked = !queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0;

@@ -48,12 +48,14 @@ final class TidyPlan {
         Map<ChunkName, Integer> sparse = sparseChunks(queues);
         long parts = 0;
         long referenceBytes = 0;
+        long indexed = queues.stream().filter(TidyPlan::hasIndex).count();
         for (QueueView queue : queues) {
             parts += queue.fresh().cold().size() + queue.groups().parts().size();
             referenceBytes += queue.groups().referenceBytes();
             Loads loads = new Loads(queue, store, chunks);
-            if (queue.indexes() && leftBytes > 0) {
-                IndexChores.add(queue, loads, leftBytes, chunkBytes, busy.test(queue.id()));
+            if (hasIndex(queue) && leftBytes > 0) {
+                // Not all: with a lost chunk, a queue plans the same in every round.
+                IndexChores.add(queue, loads, leftBytes / 2 + 1, chunkBytes, busy.test(queue.id()), indexed);
             }
             if (!sparse.isEmpty() && leftBytes > 0 && loads.bytes() == 0) {
                 empty(queue, sparse, loads);
@@ -74,6 +76,10 @@ final class TidyPlan {
                     .forEach(group -> merge(queue, group, chunkBytes)));
         }
         return planned;
+    }
+
+    private static boolean hasIndex(QueueView queue) {
+        return queue.indexes() && queue.tracked().onDisk().size() > 0;
     }
 
     /** Returns the chunks of which less than half is needed. */

@@ -51,13 +51,17 @@ final class Upcoming {
     private final TrackedItemsView tracked;
     private final Map<Long, StoredItem> found = new LinkedHashMap<>();
 
-    private Upcoming(QueueView queue) {
+    /** A longer item would exceed the share of its queue alone, and comes only for a request. */
+    private final long longestBytes;
+
+    private Upcoming(QueueView queue, long longestBytes) {
+        this.longestBytes = longestBytes;
         this.tracked = queue.tracked();
     }
 
     /** Returns the items for a queue that may have about so many bytes of them in the heap. */
     static Collection<StoredItem> of(QueueView queue, Moment now, long aheadBytes, Reach reach) {
-        Upcoming upcoming = new Upcoming(queue);
+        Upcoming upcoming = new Upcoming(queue, aheadBytes);
         upcoming.collect(now, aheadBytes / 8 * reach.quarters, reach);
         return upcoming.found.values();
     }
@@ -68,7 +72,7 @@ final class Upcoming {
      * @param first the number of that item, which a transaction may have freed itself
      */
     static Collection<StoredItem> ofGroups(QueueView queue, long first, int count) {
-        Upcoming upcoming = new Upcoming(queue);
+        Upcoming upcoming = new Upcoming(queue, Long.MAX_VALUE);
         StoredItem item = queue.tracked().get(first);
         if (item != null && item.extras().group() != null) {
             Iterator<StoredItem> firsts = Lookahead.merge(
@@ -100,6 +104,9 @@ final class Upcoming {
         long sum = 0;
         for (int added = 0; added < count && sum < bytes && items.hasNext(); added++) {
             StoredItem item = items.next();
+            if (item.body().length() > longestBytes) {
+                return;
+            }
             sum += TrackedItems.recordBytes(item) + (item.body() instanceof ColdBody cold ? cold.storedBytes() : 0);
             found.putIfAbsent(item.number(), item);
         }

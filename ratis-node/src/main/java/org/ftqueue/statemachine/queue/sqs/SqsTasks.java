@@ -218,14 +218,11 @@ public final class SqsTasks {
     private Retention expire(Queue queue, long stampNanos) {
         long periodNanos = TimeUnit.SECONDS.toNanos(queue.sqs().number(SqsAttribute.RETENTION_PERIOD));
         Retention retention = queue.sqs().retention().at(stampNanos, periodNanos, queue.pushed());
-        for (Iterator<StoredItem> unready = queue.tracked().from(Standing.UNREADY, 0);
-                unready.hasNext() && itemsLeft > 0;
-                itemsLeft--) {
-            StoredItem item = unready.next();
-            if (item.number() >= retention.expiredBelow()) {
-                break;
-            }
-            queue.remove(item, Departure.EXPIRED);
+        expireTracked(queue, Standing.UNREADY, retention);
+        if (queue.indexes()) {
+            // Without loading them, which a full heap or disk may not allow.
+            expireTracked(queue, Standing.HELD_BACK, retention);
+            expireTracked(queue, Standing.DELIVERABLE, retention);
         }
         // Whole parts on disk are deleted unread.
         for (ColdPart part = ReadyOnDisk.firstPart(queue);
@@ -241,6 +238,18 @@ public final class SqsTasks {
         return itemsLeft == 0 || hasReadyBelow(queue, retention.expiredBelow())
                 ? retention.dueAt(stampNanos + PAUSE_NANOS)
                 : retention;
+    }
+
+    private void expireTracked(Queue queue, Standing standing, Retention retention) {
+        for (Iterator<StoredItem> items = queue.tracked().from(standing, 0);
+                items.hasNext() && itemsLeft > 0;
+                itemsLeft--) {
+            StoredItem item = items.next();
+            if (item.number() >= retention.expiredBelow()) {
+                break;
+            }
+            queue.remove(item, Departure.EXPIRED);
+        }
     }
 
     /** Returns whether a ready item has a lower number, also one that is on disk or that its group holds back. */

@@ -69,7 +69,12 @@ public final class NextItem {
     public static boolean isThrottled(QueueView queue, long stampNanos) {
         return !queue.settings().paused()
                 && queue.readyCount() > 0
-                && (allowed(queue, stampNanos) == 0 || isSearched(queue) || queue.firstIsOverdue(stampNanos));
+                && (allowed(queue, stampNanos) == 0 || isSearched(queue) || removesExpired(queue, stampNanos));
+    }
+
+    /** Below level 4 such a queue counts as empty, as on replicas of FTQueue 0.3.0. */
+    private static boolean removesExpired(QueueView queue, long stampNanos) {
+        return queue.indexes() && queue.firstIsOverdue(stampNanos);
     }
 
     /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */
@@ -120,7 +125,7 @@ public final class NextItem {
             return RejectionHints.of(Obstacle.MAX_LEASED, queue.label(), String.valueOf(settings.maxLeased()));
         } else if (allowed(queue, stampNanos) == 0) {
             return RejectionHints.of(Obstacle.RATE, queue.label(), String.valueOf(settings.rate()));
-        } else if (queue.indexes() && queue.firstIsOverdue(stampNanos)) {
+        } else if (removesExpired(queue, stampNanos)) {
             return "expired items are being removed; " + searching(queue);
         }
         return groupObstacle(queue);
