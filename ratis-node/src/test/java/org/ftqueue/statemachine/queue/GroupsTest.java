@@ -98,6 +98,7 @@ class GroupsTest {
         queue.machine.backlog().view().tidy(4 << 20, 256 << 10, 0, id -> false).forEach(queue::load);
         queue.restart();
 
+        queue.countAnew();
         for (int at = 1; at < Math.min(each, 1_000); at++) {
             for (int group = 0; group < groups; group++) {
                 byte[] reply = queue.apply(new QueueCommand.Transaction(
@@ -108,6 +109,7 @@ class GroupsTest {
                 held.set(group, next.get(0));
             }
         }
+        assertThat(queue.waits).isLessThan(groups * Math.min(each, 1_000) / 100);
         assertThat(queue.peakBytes).isLessThan(SMALL_HEAP);
     }
 

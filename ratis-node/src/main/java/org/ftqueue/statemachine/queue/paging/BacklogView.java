@@ -79,8 +79,9 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         }
         Upcoming.ofGroups(queue, want.place(), want.count()).forEach(loads::addAhead);
         if (queue.tracked().onDisk().size() > 0
-                && Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.NEAR).stream()
-                        .anyMatch(StoredItem::isOnDisk)) {
+                && (want.isUrgent()
+                        || Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.NEAR).stream()
+                                .anyMatch(StoredItem::isOnDisk))) {
             Upcoming.of(queue, now, aheadBytes, Upcoming.Reach.LOADED).forEach(loads::addAhead);
         }
         ofGroups.addAhead();

@@ -48,6 +48,9 @@ final class Upcoming {
 
     private static final int MOST_LEASES = 2_048;
 
+    /** {@link Reach#NEAR} is asked for after each delivery, so it looks behind so many leases only. */
+    private static final int SAMPLED_LEASES = 16;
+
     private final TrackedItemsView tracked;
     private final Map<Long, StoredItem> found = new LinkedHashMap<>();
 
@@ -94,7 +97,7 @@ final class Upcoming {
         add(delayed(Due.TIME_OF_DAY, now.dayNanos() + soonNanos, end), bytes, items);
         if ((reach == Reach.KEPT ? tracked.inHeap() : tracked.onDisk()).count(Standing.HELD_BACK) > 0) {
             int heldBack = MOST_HELD_BACK / 4 * reach.quarters;
-            addBehindLeases(bytes, heldBack);
+            addBehindLeases(bytes, heldBack, reach == Reach.NEAR ? SAMPLED_LEASES : MOST_LEASES);
             add(withFollowers(tracked.from(Standing.DELIVERABLE, 0)), bytes, heldBack);
         }
     }
@@ -130,11 +133,13 @@ final class Upcoming {
     }
 
     /** Each group gets its share, or one that stays blocked would use up all. */
-    private void addBehindLeases(long bytes, int count) {
+    private void addBehindLeases(long bytes, int count, int mostGroups) {
         List<StoredItem> seconds = new ArrayList<>();
         Iterator<StoredItem> unready = tracked.inHeap().from(Standing.UNREADY, 0);
         long sum = 0;
-        for (int seen = 0; seen < MOST_LEASES && sum < bytes && unready.hasNext(); seen++) {
+        for (int seen = 0;
+                seen < MOST_LEASES && seconds.size() < mostGroups && sum < bytes && unready.hasNext();
+                seen++) {
             StoredItem item = unready.next();
             StoredItem second = item.leaseHolds() ? follower(item) : null;
             if (second != null) {
@@ -142,8 +147,9 @@ final class Upcoming {
                 sum += second.body().length();
             }
         }
+        int groups = seconds.size() < mostGroups ? seconds.size() : tracked.leasedCount();
         for (StoredItem second : seconds) {
-            add(withFollowers(List.of(second).iterator()), bytes / seconds.size() + 1, count / seconds.size() + 1);
+            add(withFollowers(List.of(second).iterator()), bytes / groups + 1, count / groups + 1);
         }
     }
 
