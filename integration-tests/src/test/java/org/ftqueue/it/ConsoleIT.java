@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -366,6 +367,7 @@ class ConsoleIT {
         page.enter("#filter", "nt-11");
         page.await("#queues th", "tenant-119");
         assertThat(page.texts("#queues th a")).hasSize(11);
+        assertThat(page.texts("#space tbody th")).hasSize(10);
         page.click("tenant-119");
         page.await("#figures", "Id" + queues.get(119));
         page.back();
@@ -404,6 +406,7 @@ class ConsoleIT {
 
     /** The page is told that the level is 2. {@code ItemPagesTest} has the node's side at that level. */
     @Test
+    @Tag("full")
     void belowLevel3TheFirstDeadLetterIsMovedOrDeletedAndTheRestNamesTheUpgrade() throws Exception {
         QueueRef old = create("old");
         push(old, PushOptions.NONE, List.of(Item.of(MARKUP), Item.of("second")));

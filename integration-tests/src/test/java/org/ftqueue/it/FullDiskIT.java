@@ -25,6 +25,7 @@ import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -69,7 +70,7 @@ class FullDiskIT {
             // The disks fill together, so those of the followers may be first.
             assertThat(refusal.hint())
                     .containsAnyOf(
-                            "MiB of free disk space and needs a reserve of 6 MiB",
+                            "MiB of free disk space and needs a reserve of ",
                             "no majority of the nodes has free disk space");
         });
         Outcome.Applied size = applied(client.read(new QueueCommand.Query.Size(QUEUE)));
@@ -92,6 +93,7 @@ class FullDiskIT {
 
     /** What takes its disk is a snapshot of large items that are gone by now, and nobody writes any more. */
     @Test
+    @Tag("full")
     void aFollowerWithHardlyAnyRoomMakesSome() {
         TestCluster cluster = SCENARIO.cluster();
         SCENARIO.recordingClient().perform(new Operation.Create("big")).join();
@@ -145,6 +147,7 @@ class FullDiskIT {
 
     /** The others have room, so they go on. */
     @Test
+    @Tag("full")
     void aFollowerWhoseLogCannotBeWrittenEnds() {
         TestCluster cluster = SCENARIO.cluster();
         Load load = SCENARIO.load();

@@ -3,7 +3,8 @@ package org.ftqueue.ordering;
 import java.util.List;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.SessionId;
 
 /**
@@ -17,11 +18,18 @@ public interface StateMemory {
      *
      * @param heldBytes         bytes that the whole state takes
      * @param sessionBytes      the part of it that sessions and their remembered answers take
+     * @param tokenBytes        the part of it by which retries of SQS requests are recognised
      * @param sessions          number of open sessions
      * @param largestItemBytes  no item in any queue is longer
      * @param sessionsEvictable whether the level of the cluster lets a leader end sessions early
      */
-    record Usage(long heldBytes, long sessionBytes, int sessions, int largestItemBytes, boolean sessionsEvictable) {}
+    record Usage(
+            long heldBytes,
+            long sessionBytes,
+            long tokenBytes,
+            int sessions,
+            int largestItemBytes,
+            boolean sessionsEvictable) {}
 
     Usage usage();
 
@@ -46,8 +54,14 @@ public interface StateMemory {
     /** Returns the bytes of remembered answers that this command acknowledges, and so frees. */
     long acknowledgedBytes(Envelope command);
 
-    /** Returns whether this take would now get only items that have a record already, such as those whose lease expired. */
-    boolean needsNoNewRecords(QueueCommand.Take take);
+    /** Returns how a command or a step of a schedule would take space if it were applied next. Asked only while space is short. */
+    List<Claim> claims(Envelope request);
+
+    /** Freezes the queues, and returns a computation that passes over all of them. It may run on any thread. */
+    Supplier<LargestQueues> largestQueues();
+
+    /** Returns whether the caller of a request has any right on a queue, so that a refusal may name it. */
+    boolean mayKnow(Envelope request, Label queue);
 
     /**
      * Freezes the sessions, and returns a computation that chooses at most {@code most} idle ones, after whose end sessions

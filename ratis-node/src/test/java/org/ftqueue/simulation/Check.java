@@ -15,25 +15,25 @@ enum Check {
     /** Once faults stop, every request ends, schedules run, every queue can be emptied, and pushes are accepted again. */
     PROGRESS(true),
     /** The same while heap or disk are full. */
-    PROGRESS_WHEN_FULL(false),
+    PROGRESS_WHEN_FULL(true),
     /** Consumers go on in their own way while heap or disk are full, also those that push smaller results. */
-    CONSUMERS_WHEN_FULL(false),
+    CONSUMERS_WHEN_FULL(true),
     /** A small queue accepts a few items, whatever the other queues hold. */
-    SMALL_QUEUE_ACCEPTS(false),
+    SMALL_QUEUE_ACCEPTS(true),
     /** A small queue delivers its items, whatever the other queues hold. */
-    SMALL_QUEUE_DELIVERS(false),
+    SMALL_QUEUE_DELIVERS(true),
     /** The state fits the heap, and the files fit the disk. Both are free again when all queues are gone. */
     BOUNDS(true),
     /** Without requests, the state does not grow past the heap limit that admitted its items. */
-    HEAP_AFTER_TIME(false),
+    HEAP_AFTER_TIME(true),
     /** Beyond the memory for items, only leases take much heap; an item that waits for a time takes 48 bytes. */
-    HEAP_PER_ITEM(false),
+    HEAP_PER_ITEM(true),
     /** The two limits below, for items without groups, times or failures. */
     PLAIN_COST(true),
     /** Draining takes a few log entries for each full batch and each chunk. */
-    ENTRIES(false),
+    ENTRIES(true),
     /** Draining or listing reads at most ten times the bytes of the items. */
-    READS(false);
+    READS(true);
 
     private final boolean inBuild;
 

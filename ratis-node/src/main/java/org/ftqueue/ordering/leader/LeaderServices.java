@@ -63,12 +63,14 @@ public final class LeaderServices {
                 engine::accepting,
                 new SkipLostGuard(admission, state::skippedBy, log::search, this::retryStalled, clock),
                 new ReadTurns(output, clock, task -> runtime.afterNanos().accept(task, READ_LOOK_NANOS)),
+                new LoadShedder(clock),
                 parked,
                 log::submit);
         this.pager = new Pager(
                 state,
                 new ItemMemory(1024L * config.itemMemoryKibibytes(), admission.heap()),
                 log::spareDiskBytes,
+                admission::allowsRewrites,
                 parked,
                 () -> engine.accepting() && state.takesTimeOfDay(),
                 batcher::addUrgent,

@@ -44,6 +44,9 @@ final class Pager {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long TIDY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** A disk with so many times the memory for items to spare need not be tidied at once. */
+    private static final int ROOMY_DISK_IN_LIMITS = 64;
+
     private static final long MOST_LOADING_BYTES = ItemMemory.ROUND_BYTES / 2;
 
     /** What is known of a queue that was read lately. */
@@ -65,6 +68,7 @@ final class Pager {
     private final ReplicatedStateMachine state;
     private final ItemMemory budget;
     private final Supplier<OptionalLong> spareDiskBytes;
+    private final BooleanSupplier mayRewrite;
     private final ParkedRequests parked;
     private final BooleanSupplier leading;
     private final BiConsumer<Envelope, Consumer<Outcome>> submission;
@@ -103,6 +107,7 @@ final class Pager {
 
     /**
      * @param spareDiskBytes how much further chunks may take of the disks; empty while a new leader waits for its followers' reports
+     * @param mayRewrite whether there is space to load items that no request waits for
      * @param leading    whether this node orders requests, in a cluster at level 3 or above
      * @param submission orders an envelope before those of clients
      * @param thread     runs one task after the other
@@ -112,6 +117,7 @@ final class Pager {
             ReplicatedStateMachine state,
             ItemMemory budget,
             Supplier<OptionalLong> spareDiskBytes,
+            BooleanSupplier mayRewrite,
             ParkedRequests parked,
             BooleanSupplier leading,
             BiConsumer<Envelope, Consumer<Outcome>> submission,
@@ -121,6 +127,7 @@ final class Pager {
         this.state = state;
         this.budget = budget;
         this.spareDiskBytes = spareDiskBytes;
+        this.mayRewrite = mayRewrite;
         this.parked = parked;
         this.leading = leading;
         this.submission = submission;
@@ -257,6 +264,9 @@ final class Pager {
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
         exhaustedWaiting = memory.manyWait() && commands.isEmpty();
+        if (memory.manyWait()) {
+            limitSearches(movable);
+        }
         if (!commands.isEmpty()) {
             spilling = true;
             order(commands, applied -> {
@@ -268,6 +278,11 @@ final class Pager {
                 }
             });
         }
+    }
+
+    /** A search adds index entries without a request, so admission cannot bound it. */
+    private void limitSearches(long movable) {
+        order(state.backlog().view().searchLimits(budget.isShort(state.heldBytes() - movable)), applied -> {});
     }
 
     private static boolean isNeeded(Use use, long nowNanos) {
@@ -294,14 +309,15 @@ final class Pager {
         }
         // A heap that is too full gets no more in a while than can go back to disk meanwhile.
         boolean crowded = isCrowded(movable, limit);
-        long ahead = movable > limit ? 0 : budget.aheadBytes(limit, uses.size());
+        boolean onlyForRequests = movable > limit || !mayRewrite.getAsBoolean();
+        long ahead = onlyForRequests ? 0 : budget.aheadBytes(limit, uses.size());
         Backlog.View view = state.backlog().view();
         for (Backlog.Want want : List.copyOf(wants.values())) {
             if (loadingBytes(nowNanos) >= MOST_LOADING_BYTES || (crowded && windowBytes >= MOST_LOADING_BYTES)) {
                 return;
             }
             wants.remove(want.queueId());
-            if (want.count() == Backlog.Want.OF_TASK && movable > limit) {
+            if (want.count() == Backlog.Want.OF_TASK && onlyForRequests) {
                 continue;
             }
             Use use = uses.computeIfAbsent(want.queueId(), id -> new Use(nowNanos));
@@ -335,14 +351,30 @@ final class Pager {
                 parked.release(submission);
                 look();
             });
+            if (urgent && !loaded.commands().isEmpty()) {
+                // Directly behind the load, or later requests would take its items.
+                parked.release(submission);
+            }
         });
     }
 
     private void tidy(long movable, long limit, long nowNanos) {
         if (chores.isEmpty() && tidying == 0 && nowNanos - tidyAtNanos >= 0) {
-            tidyAtNanos = nowNanos + TIDY_NANOS;
+            // A spill is about to make the space that this round lacks.
+            tidyAtNanos = nowNanos + (spilling && movable > limit ? NEEDED_NANOS : TIDY_NANOS);
             long mostBytes = movable <= limit ? Math.min(MOST_LOADING_BYTES, limit / 4) : 0;
-            chores.addAll(state.backlog().view().tidy(mostBytes, budget.chunkBytes(), budget.mostReferences()));
+            long spare = spareDiskBytes.get().orElse(0);
+            // Tidying frees chunks only with the next snapshot, and writes its items twice before.
+            mostBytes = Math.min(mostBytes, Math.max(0, spare - state.heldBytes()) / 2);
+            boolean roomy = spare > ROOMY_DISK_IN_LIMITS * limit;
+            chores.addAll(state.backlog()
+                    .view()
+                    .tidy(
+                            mostBytes,
+                            budget.chunkBytes(),
+                            budget.mostReferences(),
+                            id -> roomy && uses.containsKey(id)));
+            limitSearches(movable);
         }
         while (!chores.isEmpty() && !isCrowded(movable, limit) && loadingBytes(nowNanos) < MOST_LOADING_BYTES / 2) {
             Backlog.Load load = chores.remove();

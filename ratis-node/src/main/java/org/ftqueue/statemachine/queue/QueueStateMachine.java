@@ -10,14 +10,15 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
-import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
@@ -27,6 +28,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
@@ -65,11 +67,13 @@ import org.ftqueue.statemachine.queue.state.Spills;
 import org.ftqueue.statemachine.queue.store.Body;
 import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.view.Claims;
 import org.ftqueue.statemachine.queue.view.ColdReader;
 import org.ftqueue.statemachine.queue.view.Queries;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.QueueListing;
 import org.ftqueue.statemachine.queue.view.QueueRanking;
+import org.ftqueue.statemachine.queue.view.SpaceRanking;
 import org.ftqueue.statemachine.queue.view.StaleTops;
 import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.WireException;
@@ -117,7 +121,7 @@ public final class QueueStateMachine implements StateMachine {
     /** @param traffic what is shown of queues beside their state */
     public QueueStateMachine(QueueChanges changes, Traffic traffic, Chunks chunks) {
         this.spills = new Spills(queues, store, chunks);
-        this.backlog = new QueueBacklog(queues, store, chunks);
+        this.backlog = new QueueBacklog(queues, store, chunks, () -> nowNanos);
         this.staleTops = new StaleTops(store, chunks);
         this.traffic = traffic;
         this.bookkeeping = new Bookkeeping(queues, changes);
@@ -179,7 +183,7 @@ public final class QueueStateMachine implements StateMachine {
         queues.idEra().entryBegins(logEra, crc);
         if (queues.isAt(Level.THIRD)) {
             queues.idEra().renewIfRestored();
-            queues.timeOfDay().follow(dayMillis);
+            queues.timeOfDay().follow(dayMillis, queues.level());
         }
     }
 
@@ -348,15 +352,15 @@ public final class QueueStateMachine implements StateMachine {
         }
     }
 
-    /** Returns whether a take would now get only items that have a record already. Changes nothing. */
-    public boolean needsNoNewRecords(Take take) {
-        for (QueueRef ref : take.queues()) {
-            QueueView queue = queues.read(ref);
-            if (queue != null && queue.delivers(nowNanos)) {
-                return queue.firstAreTracked(take.count());
-            }
-        }
-        return true;
+    /** Returns how a request would take space if it were applied next. Changes nothing. */
+    public List<Claim> claims(Envelope request) {
+        return Claims.of(request, queues, scheduled, nowNanos);
+    }
+
+    /** Returns a computation for any thread, which ranks the queues as they are now. */
+    public Supplier<LargestQueues> largestQueues() {
+        Collection<QueueView> frozen = queues.freeze().values();
+        return () -> SpaceRanking.of(frozen);
     }
 
     @Override
@@ -443,9 +447,21 @@ public final class QueueStateMachine implements StateMachine {
         return queues.totals().longestBytes();
     }
 
+    /** Returns the part of {@link #heldBytes} that is only reserved for what time can add. Passes over all queues. */
+    public long reservedBytes() {
+        return queues.freeze().values().stream()
+                .mapToLong(queue -> queue.tracked().reservedBytes(queue.indexes()))
+                .sum();
+    }
+
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
         return queues.heldBytes() + bookkeeping.heldBytes() + scheduled.heldBytes() + sqs.heldBytes();
+    }
+
+    /** Returns the part of {@link #heldBytes} that remembers SQS requests. */
+    public long tokenBytes() {
+        return sqs.heldBytes();
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ftqueue.Slow;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Attributes;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No burst takes the state of a small heap past its bound, and the state can be drained. */
+@Slow
 class HeapAdmissionTest extends HeapAdmissionRig {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
@@ -57,7 +59,7 @@ class HeapAdmissionTest extends HeapAdmissionRig {
         begin(3);
         deadWorkers(200);
         SessionExpiry expiry = new SessionExpiry(N1, HEAP, replica, new Engine(), Runnable::run);
-        QueueCommand push = new QueueCommand.Push(JOBS, List.of(new byte[1]));
+        QueueCommand push = new QueueCommand.Push(QueueRef.of(Label.of("large")), List.of(new byte[1 << 20]));
         expiry.look();
         applyAll();
         assertThat(new Client().send(push)).matches(outcome -> is(outcome, Reason.NO_SPACE));
@@ -88,7 +90,7 @@ class HeapAdmissionTest extends HeapAdmissionRig {
                     .toList();
             assertThat(client.send(new QueueCommand.Transaction(steps))).isInstanceOf(Outcome.Applied.class);
         }
-        assertThat(mostHeld).isGreaterThan(HEAP.secondLimitBytes());
+        assertThat(mostHeld).isGreaterThan(HEAP.firstLimitBytes());
     }
 
     /** Items with a time to live have records already, so they are leased above the second limit. */

@@ -28,6 +28,9 @@ final class ModelItem {
     int countedDeliveries;
     int excuses;
 
+    /** Whether it was delayed or leased in this queue. */
+    boolean hasWaited;
+
     /** Present while the last lease is valid, also after it has expired. */
     Optional<Holder> holder = Optional.empty();
 
@@ -38,9 +41,13 @@ final class ModelItem {
     long dueDayMillis = NEVER;
 
     /** The time to live that begins when it is ready. */
-    long ttlMillis;
+    long ttlNanos;
 
     long expiresNanos = NEVER;
+
+    /** When it would have expired without its last delivery. */
+    long undeliveredExpiresNanos = NEVER;
+
     Optional<Failure> failure = Optional.empty();
 
     /** The queue whose dead letter it is. */
@@ -73,11 +80,13 @@ final class ModelItem {
         copy.delivery = delivery;
         copy.countedDeliveries = countedDeliveries;
         copy.excuses = excuses;
+        copy.hasWaited = hasWaited;
         copy.holder = holder;
         copy.dueNanos = dueNanos;
         copy.dueDayMillis = dueDayMillis;
-        copy.ttlMillis = ttlMillis;
+        copy.ttlNanos = ttlNanos;
         copy.expiresNanos = expiresNanos;
+        copy.undeliveredExpiresNanos = undeliveredExpiresNanos;
         copy.origin = origin;
         return copy;
     }

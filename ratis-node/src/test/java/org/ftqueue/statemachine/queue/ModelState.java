@@ -15,6 +15,7 @@ import java.util.function.ToLongFunction;
 import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
@@ -28,6 +29,7 @@ final class ModelState {
 
     final Map<Integer, ModelQueue> queues = new TreeMap<>();
     QueueLimits limits = QueueLimits.DEFAULT;
+    Level level = Level.NEWEST;
     int created;
     long nowNanos;
 
@@ -93,7 +95,8 @@ final class ModelState {
 
     void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
         nowNanos = stampNanos;
-        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > 60 * MINUTE_MILLIS)) {
+        long standstillMillis = level.isAtLeast(Level.FOURTH) ? MINUTE_MILLIS : 60 * MINUTE_MILLIS;
+        if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > standstillMillis)) {
             dayMillis = leaderMillis;
         }
         if (queues.values().stream().noneMatch(this::hasAnyDue)) {
@@ -133,7 +136,7 @@ final class ModelState {
             item.excuses++;
             item.countedDeliveries--;
             fail(queue, item, "", Failure.LEASE_EXPIRED);
-            release(item, 0);
+            giveBack(queue, item, 0);
         } else if (queue.isExhausted(item) && leased) {
             giveUp(queue, item, "", Failure.LEASE_EXPIRED, 0);
         } else if (leased) {
@@ -153,10 +156,11 @@ final class ModelState {
     }
 
     void makeReady(ModelItem item) {
-        if (item.ttlMillis > 0) {
-            item.expiresNanos = Math.min(item.dueNanos, nowNanos) + TimeUnit.MILLISECONDS.toNanos(item.ttlMillis);
-            item.ttlMillis = 0;
+        if (item.ttlNanos > 0) {
+            item.expiresNanos = Math.min(item.dueNanos, nowNanos) + item.ttlNanos;
+            item.ttlNanos = 0;
         }
+        item.hasWaited |= item.state != ItemState.READY;
         item.state = ItemState.READY;
         item.dueNanos = NEVER;
         item.dueDayMillis = NEVER;
@@ -171,6 +175,19 @@ final class ModelState {
             makeReady(item);
         }
         return new GivenBack(Optional.empty(), delayMillis);
+    }
+
+    /** As {@link #release}. An item none of whose deliveries counts expires when it would have without them. */
+    GivenBack giveBack(ModelQueue queue, ModelItem item, long delayMillis) {
+        if (item.countedDeliveries == 0 && item.undeliveredExpiresNanos != NEVER) {
+            item.ttlNanos = Math.max(0, item.undeliveredExpiresNanos - after(delayMillis));
+            item.expiresNanos = item.ttlNanos == 0 ? after(delayMillis) : NEVER;
+        }
+        GivenBack back = release(item, delayMillis);
+        if (item.expiresNanos <= nowNanos) {
+            expire(queue, item);
+        }
+        return back;
     }
 
     // ---- failures

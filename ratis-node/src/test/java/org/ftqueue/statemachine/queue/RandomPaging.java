@@ -11,6 +11,8 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.store.HeapItemStore;
 
 /** Plays a leader that spills and loads at random, with chunks of a few items, and orders some commands late and again. */
 final class RandomPaging {
@@ -38,13 +40,24 @@ final class RandomPaging {
             long kept = random.nextBoolean() ? 0 : random.nextInt(2_000);
             order(machine, view.spills(1L << random.nextInt(24), 1L << random.nextInt(24), chunkBytes, id -> kept));
         } else if (dice == 4) {
-            view.tidy(1 << 20, 4 * chunkBytes, 0).forEach(load -> load(machine, load));
+            view.tidy(1 << 20, 4 * chunkBytes, 0, id -> false).forEach(load -> load(machine, load));
         } else if (dice == 5) {
             loadWanted(machine);
         } else if (dice == 6 && !late.isEmpty()) {
             apply(machine, late.get(random.nextInt(late.size())));
         } else if (dice == 7) {
             chunks.keepOnly(machine.freeze().chunks());
+        }
+    }
+
+    /** A leader plans this only for more dead letters than these queues have. */
+    void relistSometimes(QueueStateMachine machine, int queueId, long pushed) {
+        if (random.nextInt(10) == 0) {
+            long first = random.nextLong(pushed + 1);
+            order(
+                    machine,
+                    List.of(new BacklogCommand.Relist(queueId, first, first + random.nextLong(pushed + 1))
+                            .encode(new HeapItemStore())));
         }
     }
 

@@ -21,8 +21,21 @@ public interface ChunkDisk {
      */
     byte[] read(long file, long offset, int length) throws IOException;
 
+    /** Reads as {@link #read} does, but may keep the file open until {@link #closeKeptFiles}, and miss that it was removed. */
+    default byte[] readAndKeepOpen(long file, long offset, int length) throws IOException {
+        return read(file, offset, length);
+    }
+
+    /** Closes the files that {@link #readAndKeepOpen} has left open. */
+    default void closeKeptFiles() {}
+
     /** Opens a file for one thread to write; creates it, and the directory, if necessary. */
     Output write(long file) throws IOException;
+
+    /** Returns whether a file has a hard link elsewhere, as after a recovery, so that deleting it frees nothing. */
+    default boolean isLinked(long file) {
+        return false;
+    }
 
     /** Deletes a file if it exists. */
     void delete(long file) throws IOException;

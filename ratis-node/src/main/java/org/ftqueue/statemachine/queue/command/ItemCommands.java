@@ -2,7 +2,9 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -91,6 +93,13 @@ public final class ItemCommands {
     private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
         QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
+        if (dead != null && queue.indexes()) {
+            // The search for an id that a queue lacks passes over all its moved ids.
+            List<ItemId> elsewhere = ids.stream()
+                    .filter(id -> queue.find(id) == null && dead.find(id) == null)
+                    .toList();
+            return queues.wants().needAny(dead, elsewhere) || queues.wants().needAny(queue, elsewhere);
+        }
         boolean here = queues.wants().needAny(queue, ids);
         return (dead != null && queues.wants().needAny(dead, ids)) || here;
     }
@@ -160,8 +169,9 @@ public final class ItemCommands {
         Result result = queues.allOrNothing(Result::isRejected, () -> {
             List<Optional<ItemState>> states = new ArrayList<>();
             List<ItemId> ids = retry.ids();
+            Map<ItemId, Integer> places = new TreeMap<>();
             for (int i = 0; i < ids.size(); i++) {
-                int earlier = ids.indexOf(ids.get(i));
+                int earlier = places.merge(ids.get(i), i, Math::min);
                 Found found = earlier < i ? null : find(retry.queue(), ids.get(i));
                 if (found == null) {
                     states.add(earlier < i ? states.get(earlier) : Optional.empty());
