@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
+import org.ftqueue.api.RejectionDetail;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.grpc.v1.CloseSessionResponse;
 import org.ftqueue.grpc.v1.CreateResponse;
@@ -80,6 +81,17 @@ final class Responses {
                 .setHint(OneLine.of(no.hint()))
                 .setPassing(no.reason().passing());
         no.position().ifPresent(at -> rejected.setPosition(position(at)));
+        RejectionDetail detail = no.detail().orElse(null);
+        if (detail instanceof RejectionDetail.Obstacle obstacle) {
+            rejected.setObstacle(Rejected.Obstacle.valueOf("OBSTACLE_" + obstacle.name()));
+        } else if (detail instanceof RejectionDetail.QueueFull full) {
+            rejected.getQueueFullBuilder()
+                    .setLabel(full.label())
+                    .setInBytes(full.inBytes())
+                    .setHeld(full.held())
+                    .setLimit(full.limit())
+                    .setAdded(full.added());
+        }
         return rejected.build();
     }
 

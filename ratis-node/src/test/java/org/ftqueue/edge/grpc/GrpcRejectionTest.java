@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import java.util.Collections;
+import java.util.Optional;
 import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectionDetail;
+import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.edge.ObservedNode;
 import org.ftqueue.grpc.v1.Rejected;
 import org.ftqueue.statemachine.RandomRequests;
 import org.ftqueue.statemachine.Rig;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +55,24 @@ class GrpcRejectionTest {
                         .isEqualTo(!applied);
             }
         }
+    }
+
+    @Test
+    void aRejectionHasItsDetail() {
+        for (RejectionDetail.Obstacle obstacle : RejectionDetail.Obstacle.values()) {
+            assertThat(rejected(Reason.QUEUE_EMPTY, RejectionHints.of(obstacle, Label.of("q"), "1"))
+                            .getObstacle())
+                    .hasToString("OBSTACLE_" + obstacle);
+        }
+        assertThat(rejected(Reason.QUEUE_EMPTY, "queue 'q' is empty").getObstacleValue())
+                .isZero();
+        String full = RejectionHints.of(new RejectionDetail.QueueFull("q", true, 1, 2, 3));
+        assertThat(rejected(Reason.LIMIT_EXCEEDED, full).getQueueFull().toString())
+                .isEqualToIgnoringWhitespace("label: \"q\" in_bytes: true held: 1 limit: 2 added: 3");
+    }
+
+    private static Rejected rejected(Reason reason, String hint) {
+        return Responses.rejected(new Outcome.Rejected(Optional.empty(), reason, hint));
     }
 
     private static SessionId open(ObservedNode node) {
