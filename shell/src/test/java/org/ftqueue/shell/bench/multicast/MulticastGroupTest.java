@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
-import org.ftqueue.Slow;
 import org.junit.jupiter.api.Test;
 
-@Slow
 class MulticastGroupTest {
     private static final MulticastPlan SHORT = new MulticastPlan(2, 0, 1400, false, 32, 0, 0, 1);
 

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
-import org.ftqueue.Slow;
 import org.ftqueue.shell.environment.TestEnvironment;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing of a run is left when its item comes again, however the processes hide. */
 @Timeout(120)
-@Slow
 class ProgramTest {
     /** Each child writes its pid to a file of its own when it is in place, and sleeps. */
     private static final String CHILDREN = """
