@@ -1,5 +1,6 @@
 package org.ftqueue.it.fault;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.ftqueue.it.link.Link;
 import org.ftqueue.it.process.Operator;
 import org.ftqueue.it.process.StoredChunks;
 import org.ftqueue.it.process.TestCluster;
+import org.ftqueue.ordering.raft.disk.RaftDirectory;
 
 /**
  * Injects a fault into a node that joins. A follower loses its disk and starts with {@code --join}. An operator asks for the
@@ -56,8 +58,11 @@ final class DuringJoin implements Fault {
     }
 
     /** Chunks come first, if there are any. Otherwise the leader's first request makes the node store a term. */
-    private boolean hasData() {
-        return new StoredChunks(cluster, node).bytes() > 0
+    private boolean hasData() throws IOException {
+        // The process may not have made its directory yet.
+        boolean started =
+                !RaftDirectory.in(cluster.dataOf(node).resolve("raft")).isEmpty();
+        return (started && new StoredChunks(cluster, node).bytes() > 0)
                 || cluster.status(node).filter(status -> status.term() > 0).isPresent();
     }
 
