@@ -45,6 +45,18 @@ record Checkpoint(int queueId, long number, List<RowKey> rows) {
         return new Checkpoint(id, details.summary().pushed() - 1, decode(label, await(client.top(QueueRef.of(id)))));
     }
 
+    /** Returns the rows that the checkpoint lists, or none if there is no checkpoint. Changes nothing. */
+    static List<RowKey> rowsIn(FtqClient client, Label label) throws InterruptedException {
+        try {
+            return decode(label, await(client.top(QueueRef.of(label))));
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.NO_SUCH_QUEUE && e.reason() != Reason.QUEUE_EMPTY) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
     private static QueueDetails existing(FtqClient client, Label label) throws InterruptedException {
         try {
             QueueDetails details = await(client.details(QueueRef.of(label)));

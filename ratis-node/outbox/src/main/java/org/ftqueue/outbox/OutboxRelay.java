@@ -107,6 +107,18 @@ public final class OutboxRelay implements AutoCloseable {
     }
 
     private void run() {
+        do {
+            try {
+                relayUntilClosed();
+                return;
+            } catch (OutOfMemoryError e) {
+                // There was no memory even to report a failure.
+                failure = "the application's heap is full";
+            }
+        } while (closed.getCount() > 0);
+    }
+
+    private void relayUntilClosed() {
         try {
             long backoffMillis = FIRST_BACKOFF_MILLIS;
             while (closed.getCount() > 0) {
@@ -133,7 +145,7 @@ public final class OutboxRelay implements AutoCloseable {
             boolean done = transfer();
             worked();
             return done;
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException | RuntimeException | Error e) {
             activeAtNanos = clock.monotonicNanos();
             if (!e.toString().equals(failure)) {
                 LOG.log(System.Logger.Level.WARNING, "the outbox relay cannot move rows, and keeps trying: " + e);

@@ -16,6 +16,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
 import org.ftqueue.env.Randomness;
+import org.jspecify.annotations.Nullable;
 
 /** All SQL of the outbox. Each statement of a relay commits by itself, so a relay that freezes holds no lock. Thread-safe. */
 final class OutboxTable {
@@ -30,6 +31,14 @@ final class OutboxTable {
     private static final int TIMEOUT_SECONDS = 30;
 
     private final DataSource database;
+    private volatile @Nullable Dialect dialect;
+
+    /**
+     * The only row of {@code ftq_outbox_identity}.
+     *
+     * @param copied whether it was written in a database or schema of another name
+     */
+    record Identity(Label checkpointQueue, boolean copied) {}
 
     /** A committed push, in the bytes of the binary protocol. */
     record Row(RowKey key, String queue, byte[] push) {}
@@ -45,7 +54,8 @@ final class OutboxTable {
 
     static void insert(Connection transaction, long token, String queue, byte[] push) throws SQLException {
         try (PreparedStatement insert =
-                transaction.prepareStatement("INSERT INTO ftq_outbox (token, queue, push) VALUES (?, ?, ?)")) {
+                transaction.prepareStatement("INSERT INTO ftq_outbox (token, queue, push) SELECT ?, ?, ? WHERE "
+                        + Dialect.of(transaction).durably())) {
             insert.setLong(1, token);
             insert.setString(2, queue);
             insert.setBytes(3, push);
@@ -53,13 +63,20 @@ final class OutboxTable {
         }
     }
 
-    void create() throws SQLException {
-        try (Connection connection = database.getConnection()) {
-            String product = connection.getMetaData().getDatabaseProductName();
-            if (!List.of("PostgreSQL", "H2").contains(product)) {
-                throw new SQLException("the outbox needs PostgreSQL or H2, not " + product);
+    private Dialect dialect() throws SQLException {
+        Dialect known = dialect;
+        if (known == null) {
+            try (Connection connection = database.getConnection()) {
+                known = Dialect.of(connection);
             }
+            dialect = known;
         }
+        return known;
+    }
+
+    void create() throws SQLException {
+        // Refuses other databases.
+        dialect();
         try {
             update("SELECT 1 FROM ftq_outbox, ftq_outbox_identity WHERE 1 = 0");
         } catch (SQLException missing) {
@@ -81,27 +98,43 @@ final class OutboxTable {
         }
     }
 
-    /** Returns the label of the checkpoint queue, which the first relay of a database chooses. */
-    Label checkpointQueue() throws SQLException {
-        List<Label> labels = checkpointQueues();
-        if (!labels.isEmpty()) {
-            return labels.get(0);
+    /** Returns the identity, which the first relay of a database chooses. */
+    Identity identity() throws SQLException {
+        List<Identity> found = identities();
+        if (!found.isEmpty()) {
+            return found.get(0);
         }
         try {
             update(
-                    "INSERT INTO ftq_outbox_identity (id, checkpoint_queue) VALUES (1, ?)",
-                    "ftq.outbox."
-                            + HexFormat.of().toHexDigits(Randomness.system().bits64()));
+                    "INSERT INTO ftq_outbox_identity (id, checkpoint_queue, place) SELECT 1, ?, "
+                            + dialect().place() + " WHERE " + dialect().durably(),
+                    newLabel());
         } catch (SQLException e) {
-            if (checkpointQueues().isEmpty()) {
+            if (identities().isEmpty()) {
                 throw e;
             }
         }
-        return checkpointQueues().get(0);
+        return identities().get(0);
     }
 
-    private List<Label> checkpointQueues() throws SQLException {
-        return query("SELECT checkpoint_queue FROM ftq_outbox_identity", row -> Label.of(row.getString(1)));
+    /** Chooses a new identity, unless another relay has replaced this one. */
+    void replace(Identity old) throws SQLException {
+        update(
+                "UPDATE ftq_outbox_identity SET checkpoint_queue = ?, place = "
+                        + dialect().place() + " WHERE checkpoint_queue = ? AND "
+                        + dialect().durably(),
+                newLabel(),
+                old.checkpointQueue().toString());
+    }
+
+    private static String newLabel() {
+        return "ftq.outbox." + HexFormat.of().toHexDigits(Randomness.system().bits64());
+    }
+
+    private List<Identity> identities() throws SQLException {
+        return query(
+                "SELECT checkpoint_queue, place <> " + dialect().place() + " FROM ftq_outbox_identity",
+                row -> new Identity(Label.of(row.getString(1)), row.getBoolean(2)));
     }
 
     boolean isEmpty() throws SQLException {
@@ -154,11 +187,12 @@ final class OutboxTable {
                 Objects.requireNonNullElse(row.getBytes(4), new byte[0]));
     }
 
-    /** Deletes those of the rows that still exist. The deletion is committed when this returns. */
+    /** Deletes those of the rows that still exist. The deletion is durable when this returns. */
     void delete(List<RowKey> keys) throws SQLException {
         if (!keys.isEmpty()) {
             update(
-                    "DELETE FROM ftq_outbox WHERE id = ANY (?) AND token = ANY (?)",
+                    "DELETE FROM ftq_outbox WHERE id = ANY (?) AND token = ANY (?) AND "
+                            + dialect().durably(),
                     keys.stream().map(RowKey::id).toArray(Long[]::new),
                     keys.stream().map(RowKey::token).toArray(Long[]::new));
         }

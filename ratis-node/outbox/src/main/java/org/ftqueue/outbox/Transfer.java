@@ -20,10 +20,11 @@ import org.ftqueue.wire.queue.QueueOps;
  * its rows, select, and push only if the checkpoint is still the same.
  */
 final class Transfer {
-    /** Other reasons are about the whole cluster. */
+    /** These can be about a row or its queue. Other reasons are always about the whole cluster. */
     private static final Set<Reason> ABOUT_A_ROW = EnumSet.of(
             Reason.NO_SUCH_QUEUE,
             Reason.LIMIT_EXCEEDED,
+            Reason.NO_SPACE,
             Reason.TOO_LARGE,
             Reason.MALFORMED,
             Reason.NOT_YET,
@@ -39,9 +40,25 @@ final class Transfer {
         this.table = table;
         this.client = client;
         this.refused = refused;
-        this.label = table.checkpointQueue();
+        this.label = ownCheckpointQueue(table, client);
         this.checkpoint = Checkpoint.read(client, label);
         table.delete(checkpoint.rows());
+    }
+
+    /** Two tables with one checkpoint would overwrite each other's lists. The table may also have been renamed, with rows still listed. */
+    private static Label ownCheckpointQueue(OutboxTable table, FtqClient client)
+            throws SQLException, InterruptedException {
+        OutboxTable.Identity identity = table.identity();
+        if (!identity.copied()) {
+            return identity.checkpointQueue();
+        }
+        table.delete(Checkpoint.rowsIn(client, identity.checkpointQueue()));
+        table.replace(identity);
+        OutboxRelay.LOG.log(
+                System.Logger.Level.WARNING,
+                "the outbox was copied or renamed, and gets a new checkpoint; destroy queue '"
+                        + identity.checkpointQueue() + "' if the original is gone");
+        return table.identity().checkpointQueue();
     }
 
     /**
@@ -93,6 +110,10 @@ final class Transfer {
                 throw e;
             }
             if (rows.size() == 1) {
+                if (!refused.queues().contains(rows.get(0).queue())) {
+                    // If the checkpoint alone is refused too, the row is not the cause.
+                    push(List.of());
+                }
                 report(rows.get(0), e);
             } else {
                 int half = rows.size() / 2;

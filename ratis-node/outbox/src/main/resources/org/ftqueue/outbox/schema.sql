@@ -9,5 +9,6 @@ CREATE TABLE IF NOT EXISTS ftq_outbox (
 
 CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     id               INTEGER PRIMARY KEY CHECK (id = 1),
-    checkpoint_queue VARCHAR(255) NOT NULL
+    checkpoint_queue VARCHAR(255) NOT NULL,
+    place            VARCHAR NOT NULL
 );

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -34,6 +35,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -233,11 +235,57 @@ public abstract class OutboxCases {
         assertThat(ftq.texts("jobs")).containsExactly("a", "b");
     }
 
+    @Test
+    protected void aQueueWithoutSpaceHoldsBackNoOther() throws Exception {
+        try (FullNode node = new FullNode("large", "small")) {
+            node.refuse(step ->
+                    step instanceof QueueCommand.Push push && push.queue().equals(ref("large")));
+            commit("large", "a", "b");
+            commit("small", "c");
+            OutboxRelay relay = new OutboxRelay(database(), node.client());
+            relay.flush();
+            assertThat(relay.refusals()).containsOnlyKeys("large");
+            assertThat(node.client().size(ref("small")).join()).isOne();
+            node.refuse(step -> false);
+            relay.flush();
+            assertThat(node.client().size(ref("large")).join()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    protected void noRowIsBlamedForAFullCluster() throws Exception {
+        try (FullNode node = new FullNode("jobs")) {
+            OutboxRelay relay = new OutboxRelay(database(), node.client(), nanos::get);
+            relay.flush();
+            node.refuse(step -> true);
+            commit("jobs", "a", "b");
+            assertThatThrownBy(relay::flush).hasMessageContaining("the disk is full");
+            assertThat(relay.refusals()).isEmpty();
+        }
+    }
+
+    @Test
+    protected void theRelayOutlivesAFullHeap() throws Exception {
+        commit("jobs", "a");
+        AtomicBoolean full = new AtomicBoolean(true);
+        DataSource source = proxy(DataSource.class, (self, open, none) -> {
+            if (full.getAndSet(false)) {
+                throw new OutOfMemoryError("in a test");
+            }
+            return database().getConnection();
+        });
+        try (OutboxRelay relay = new OutboxRelay(source, client)) {
+            relay.start();
+            eventually(() -> ftq.texts("jobs").equals(List.of("a")));
+        }
+    }
+
     /** Rows and a checkpoint as 0.4.0 stores them. */
     @Test
     protected void theFirstFormatIsRead() throws Exception {
-        sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1')");
         try (Connection connection = database().getConnection()) {
+            String place = Dialect.of(connection) == Dialect.H2 ? "" : "postgres.public";
+            sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1', '" + place + "')");
             OutboxTable.insert(connection, 7, "jobs", HexFormat.of().parseHex("0302046a6f627300010000000161"));
             OutboxTable.insert(connection, 8, "jobs", HexFormat.of().parseHex("0302046a6f627300010000000162"));
         }
@@ -248,6 +296,7 @@ public abstract class OutboxCases {
                 .join();
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("b");
+        assertThat(checkpointQueue()).isEqualTo("ftq.outbox.1");
     }
 
     private interface Action {
