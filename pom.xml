@@ -55,6 +55,7 @@
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <jackson-3.version>3.1.4</jackson-3.version>
     <!-- For the tests of the outbox. -->
+    <hibernate.version>6.6.53.Final</hibernate.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
     <!-- Beside ours in benchmarks; no part of the product. -->

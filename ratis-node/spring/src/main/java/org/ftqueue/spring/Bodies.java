@@ -39,4 +39,8 @@ record Bodies(FtqJson json) {
                     "the body is not a valid " + type.getTypeName() + ": " + e.getMessage(), e);
         }
     }
+
+    static IllegalArgumentException namesAClass() {
+        return new IllegalArgumentException("a body must not name a class; use an enum or a named subtype");
+    }
 }

@@ -33,7 +33,15 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
 
     /** Creates and configures a queue. Blocks. */
     void declare(Label queue) {
-        Blocking.get(client.create(queue));
+        try {
+            Blocking.get(client.create(queue));
+        } catch (RejectedException e) {
+            // A full cluster also refuses to create a queue that exists, and needs its workers most.
+            if (e.reason() != Reason.NO_SPACE
+                    || !Blocking.get(client.id(queue).handle((id, failure) -> failure == null))) {
+                throw e;
+            }
+        }
         beans.getBeanProvider(FtqQueue.class).stream()
                 .filter(each -> each.label().equals(queue))
                 .forEach(each -> each.configure(client));

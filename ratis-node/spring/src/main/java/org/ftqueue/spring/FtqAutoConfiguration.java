@@ -6,13 +6,13 @@ import javax.sql.DataSource;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.OutboxRelay;
 import org.ftqueue.testing.InMemoryFtq;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -25,11 +25,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.util.ClassUtils;
 
 /** The beans of the starter. An application may define its own {@link FtqClient} and {@link FtqJson}. */
-@AutoConfiguration(
-        afterName = {
-            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
-            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration"
-        })
+@AutoConfiguration
 @EnableConfigurationProperties(FtqProperties.class)
 public final class FtqAutoConfiguration {
     @Bean
@@ -107,13 +103,15 @@ public final class FtqAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConnectionHolder.class)
-    @ConditionalOnBean(DataSource.class)
     @ConditionalOnBooleanProperty(name = "ftqueue.outbox.enabled", matchIfMissing = true)
     static class WithOutbox {
+        /** A condition on the bean would miss the DataSource of a later auto-configuration. */
         @Bean
         @DependsOnDatabaseInitialization
-        SpringOutbox ftqOutbox(DataSource database, FtqClient client, FtqProperties properties) {
-            return new SpringOutbox(database, client, properties);
+        @Nullable
+        SpringOutbox ftqOutbox(Optional<DataSource> database, FtqClient client, FtqProperties properties) {
+            return database.map(primary -> new SpringOutbox(primary, client, properties))
+                    .orElse(null);
         }
     }
 

@@ -1,10 +1,15 @@
 package org.ftqueue.spring;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +20,10 @@ final class Jackson2Json implements FtqJson {
     private final ObjectMapper mapper;
 
     Jackson2Json(BeanFactory beans) {
-        mapper = beans.getBeanProvider(ObjectMapper.class)
-                .getIfAvailable(ObjectMapper::new)
-                .copy()
+        mapper = new Copy(beans.getBeanProvider(ObjectMapper.class).getIfAvailable(ObjectMapper::new))
+                .registerModule(new SimpleModule("ftqueue")
+                        .addDeserializer(Class.class, new NoClassValues())
+                        .addKeyDeserializer(Class.class, new NoClassKeys()))
                 .deactivateDefaultTyping()
                 .setPolymorphicTypeValidator(new NoClassNames())
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -40,6 +46,30 @@ final class Jackson2Json implements FtqJson {
         public PolymorphicTypeValidator.Validity validateSubClassName(
                 MapperConfig<?> config, JavaType base, String name) {
             return PolymorphicTypeValidator.Validity.DENIED;
+        }
+    }
+
+    /** Jackson would load and initialise the class. */
+    private static final class NoClassValues extends JsonDeserializer<Class<?>> {
+        @Override
+        public Class<?> deserialize(JsonParser parser, DeserializationContext context) {
+            throw Bodies.namesAClass();
+        }
+    }
+
+    private static final class NoClassKeys extends KeyDeserializer {
+        @Override
+        public Object deserializeKey(String key, DeserializationContext context) {
+            throw Bodies.namesAClass();
+        }
+    }
+
+    /** {@link ObjectMapper#copy} refuses a subclass that does not override it. */
+    private static final class Copy extends ObjectMapper {
+        private static final long serialVersionUID = 1;
+
+        Copy(ObjectMapper original) {
+            super(original);
         }
     }
 }

@@ -11,7 +11,6 @@ import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -19,17 +18,23 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Writes to the outbox in Spring's transactions, and owns the relay. Thread-safe. */
 final class SpringOutbox implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(FtqTemplate.class.getName());
     private static final String OFF = "set ftqueue.outbox.enabled=false";
 
     private final DataSource database;
+    private final FtqClient client;
     private final OutboxRelay relay;
     private final boolean inMemory;
 
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
-        this.database = database;
+        this.database = database instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : database;
+        this.client = client;
         this.inMemory = properties.inMemory();
         // In a test, the relay uses the connection that has just committed: the pool may have no other.
-        this.relay = new OutboxRelay(inMemory ? new TransactionAwareDataSourceProxy(database) : database, client);
+        this.relay =
+                new OutboxRelay(inMemory ? new TransactionAwareDataSourceProxy(this.database) : this.database, client);
         try {
             if (properties.outbox().createTables()) {
                 Outbox.createTables(database);
@@ -46,18 +51,14 @@ final class SpringOutbox implements AutoCloseable {
 
     /** Adds a push to the transaction of this thread. */
     void push(Label queue, byte[] body, PushOptions options) {
-        Object key = database instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : database;
-        try {
-            if (!(TransactionSynchronizationManager.getResource(key) instanceof ConnectionHolder holder)
-                    || holder.getConnection().getAutoCommit()) {
-                throw new IllegalStateException(
+        Connection connection = OpenTransactions.of(database)
+                .orElseThrow(() -> new IllegalStateException(
                         "this transaction is not one of the primary DataSource, which has the outbox; push in one that is, or "
-                                + OFF);
-            }
-            Outbox.push(holder.getConnection(), queue, body, options);
-            TransactionSynchronizationManager.registerSynchronization(new Commit(holder.getConnection()));
+                                + OFF))
+                .getConnection();
+        try {
+            Outbox.push(connection, queue, body, options);
+            TransactionSynchronizationManager.registerSynchronization(new Commit(connection));
         } catch (SQLException e) {
             throw translated(e);
         }
@@ -88,13 +89,22 @@ final class SpringOutbox implements AutoCloseable {
                 return;
             }
             try {
+                // With two databases, it may be the other one that has committed. Then this connection must be left
+                // alone.
+                boolean ended = !OpenTransactions.anyExcept(database);
                 if (!beforeCommit && !connection.getAutoCommit()) {
                     // The push came from an afterCommit callback, and no other commit follows.
-                    connection.commit();
+                    if (ended) {
+                        connection.commit();
+                    } else {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "a job that is pushed in afterCommit can be lost while two databases have a transaction; push it before the commit");
+                    }
                 }
                 if (inMemory) {
                     // So a test need not wait for the relay.
-                    relay.flush();
+                    (ended ? relay : new OutboxRelay(database, client)).flush();
                 } else {
                     relay.wake();
                 }

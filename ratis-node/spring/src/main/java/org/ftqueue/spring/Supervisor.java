@@ -86,7 +86,7 @@ final class Supervisor {
             try {
                 task.action().run();
                 succeeded(task);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 failed(task, e);
             }
         }
@@ -99,7 +99,7 @@ final class Supervisor {
         }
     }
 
-    private synchronized void failed(Task task, RuntimeException why) {
+    private synchronized void failed(Task task, Throwable why) {
         String reason = String.valueOf(why.getMessage());
         if (!reason.equals(problems.put(task.subject(), reason)) && stopped.getCount() > 0) {
             LOG.log(

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.client.PermanentFailureException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
@@ -44,8 +45,7 @@ class JsonTest {
     @ParameterizedTest
     @MethodSource("mappers")
     void onlyListedSubtypesAreRead(Object mapper) {
-        Bodies bodies =
-                new Bodies(new FtqAutoConfiguration().ftqJson(new StaticListableBeanFactory(Map.of("mapper", mapper))));
+        Bodies bodies = bodiesOf(mapper);
         assertThat(bodies.json() instanceof Jackson3Json).isEqualTo(mapper instanceof JsonMapper);
         assertThat(bodies.read(Item.of("[\"java.util.TreeMap\",{}]"), Object.class))
                 .isInstanceOf(List.class);
@@ -54,5 +54,29 @@ class JsonTest {
                 .isInstanceOf(PermanentFailureException.class)
                 .hasMessageContaining("denied");
         assertThat(bodies.read(bodies.write(new Listed(1)), Closed.class)).isEqualTo(new Listed(1));
+    }
+
+    record Task(Class<?> type, Map<Class<?>, String> byType) {}
+
+    @ParameterizedTest
+    @MethodSource("mappers")
+    void aValueNamesNoClass(Object mapper) {
+        Bodies bodies = bodiesOf(mapper);
+        for (String body : List.of("{\"type\":\"java.util.TreeMap\"}", "{\"byType\":{\"java.util.TreeMap\":\"\"}}")) {
+            assertThatThrownBy(() -> bodies.read(Item.of(body), Task.class))
+                    .hasMessageContaining("must not name a class");
+        }
+    }
+
+    @Test
+    void theMapperMayBeASubclass() {
+        ObjectMapper own = new ObjectMapper() {
+            private static final long serialVersionUID = 1;
+        };
+        assertThat(bodiesOf(own).write(List.of(1))).asString().isEqualTo("[1]");
+    }
+
+    private static Bodies bodiesOf(Object mapper) {
+        return new Bodies(new FtqAutoConfiguration().ftqJson(new StaticListableBeanFactory(Map.of("mapper", mapper))));
     }
 }

@@ -2,6 +2,7 @@ package org.ftqueue.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -31,6 +32,7 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.Health;
@@ -248,6 +250,26 @@ class StarterTest {
 
     private static <C> String extract(ReceiverContext<C> context) {
         return context.getGetter().get(context.getCarrier(), "traceparent");
+    }
+
+    @Test
+    void workersStartWhileTheClusterIsFull() {
+        try (FullNode node = new FullNode("receipts")) {
+            node.client()
+                    .push(QueueRef.of(Label.of("receipts")), List.of(Item.of("[{}]")))
+                    .join();
+            node.refuse(step -> true);
+            bare.withBean(Mailer.class)
+                    .withBean(FtqClient.class, node::client)
+                    .withBean(
+                            FtqQueue.class,
+                            () -> FtqQueue.named("receipts").maxDeliveries(3).rate("5/s"))
+                    .run(context -> await().atMost(Duration.ofMinutes(2))
+                            .failFast(() -> assertThat(
+                                            context.getBean(FtqLifecycle.class).problems())
+                                    .isEmpty())
+                            .until(() -> context.getBean(Mailer.class).sent.size() == 1));
+        }
     }
 
     static class Asynchronous {

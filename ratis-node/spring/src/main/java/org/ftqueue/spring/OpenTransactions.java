@@ -1,0 +1,43 @@
+package org.ftqueue.spring;
+
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The database transactions that Spring has bound to this thread. Each stays bound until its last callback has run. */
+final class OpenTransactions {
+    private OpenTransactions() {}
+
+    /** Returns that of a database. Spring also binds a connection that is only used during another transaction, and never commits it. */
+    static Optional<ConnectionHolder> of(DataSource database) {
+        // Only a transaction manager, such as JPA's, binds a connection that is not marked as synchronized.
+        return TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
+                        && (!holder.isSynchronizedWithTransaction() || new JdbcProbe(database).hasTransaction())
+                ? Optional.of(holder)
+                : Optional.empty();
+    }
+
+    static boolean anyExcept(DataSource database) {
+        Optional<ConnectionHolder> own = of(database);
+        return List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet()).stream()
+                .filter(DataSource.class::isInstance)
+                .map(key -> of((DataSource) key))
+                .anyMatch(other -> other.isPresent() && !other.equals(own));
+    }
+
+    /** Spring tells this only to subclasses. */
+    private static final class JdbcProbe extends DataSourceTransactionManager {
+        private static final long serialVersionUID = 1;
+
+        JdbcProbe(DataSource database) {
+            super(database);
+        }
+
+        boolean hasTransaction() {
+            return isExistingTransaction(doGetTransaction());
+        }
+    }
+}
