@@ -61,7 +61,7 @@ public final class FtqAutoConfiguration {
     }
 
     @Bean
-    FtqTemplate ftqTemplate(Declarations declarations, JobObservations observations, Optional<SpringOutbox> outbox) {
+    FtqTemplate ftqTemplate(Declarations declarations, JobObservations observations, Optional<JobOutbox> outbox) {
         return new FtqTemplate(
                 declarations.client(), declarations.bodies(), observations, declarations, outbox.orElse(null));
     }
@@ -71,17 +71,17 @@ public final class FtqAutoConfiguration {
             Declarations declarations,
             JobObservations observations,
             FtqProperties properties,
-            Optional<SpringOutbox> outbox) {
+            Optional<JobOutbox> outbox) {
         return new FtqLifecycle(
                 () -> new Supervisor(
                         declarations, observations, properties.workers().enabled()),
                 properties,
-                () -> outbox.map(SpringOutbox::relay).ifPresent(OutboxRelay::start));
+                () -> outbox.map(JobOutbox::relay).ifPresent(OutboxRelay::start));
     }
 
     @Bean
-    HealthCheck ftqHealthCheck(FtqClient client, FtqLifecycle lifecycle, Optional<SpringOutbox> outbox) {
-        return new HealthCheck(client, lifecycle, outbox.map(SpringOutbox::relay));
+    HealthCheck ftqHealthCheck(FtqClient client, FtqLifecycle lifecycle, Optional<JobOutbox> outbox) {
+        return new HealthCheck(client, lifecycle, outbox.map(JobOutbox::relay));
     }
 
     @Configuration(proxyBeanMethods = false)

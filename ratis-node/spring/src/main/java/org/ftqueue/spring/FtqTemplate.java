@@ -18,14 +18,14 @@ public class FtqTemplate {
     private final Bodies bodies;
     private final JobObservations observations;
     private final Declarations declarations;
-    private final @Nullable SpringOutbox outbox;
+    private final @Nullable JobOutbox outbox;
 
     FtqTemplate(
             FtqClient client,
             Bodies bodies,
             JobObservations observations,
             Declarations declarations,
-            @Nullable SpringOutbox outbox) {
+            @Nullable JobOutbox outbox) {
         this.client = client;
         this.bodies = bodies;
         this.observations = observations;

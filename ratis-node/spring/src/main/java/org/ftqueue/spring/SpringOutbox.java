@@ -17,7 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Writes to the outbox in Spring's transactions, and owns the relay. Thread-safe. */
-final class SpringOutbox implements AutoCloseable {
+final class SpringOutbox implements JobOutbox, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(FtqTemplate.class.getName());
     private static final String OFF = "set ftqueue.outbox.enabled=false";
 
@@ -45,12 +45,13 @@ final class SpringOutbox implements AutoCloseable {
         }
     }
 
-    OutboxRelay relay() {
+    @Override
+    public OutboxRelay relay() {
         return relay;
     }
 
-    /** Adds a push to the transaction of this thread. */
-    void push(Label queue, byte[] body, PushOptions options) {
+    @Override
+    public void push(Label queue, byte[] body, PushOptions options) {
         Connection connection = OpenTransactions.of(database)
                 .orElseThrow(() -> new IllegalStateException(
                         "this transaction is not one of the primary DataSource, which has the outbox; push in one that is, or "
