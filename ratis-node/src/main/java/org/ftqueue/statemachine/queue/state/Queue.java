@@ -15,7 +15,6 @@ import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.FreshListView;
-import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.ItemPack;
 import org.ftqueue.statemachine.queue.items.PushKeys;
@@ -247,47 +246,12 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     @Override
-    public long readyCount() {
-        return fresh.size() + tracked.readyCount() + groups().partItems();
-    }
-
-    @Override
-    public boolean hasReadyOnDisk() {
-        return !fresh.cold().isEmpty()
-                || tracked.firstColdReadyNumber() != StoredItem.NO_NUMBER
-                || !groups().firstParts().isEmpty();
-    }
-
-    @Override
-    public boolean firstIsInHeap() {
-        return !hasReadyOnDisk() || firstNumber() < ReadyOnDisk.firstNumber(this);
-    }
-
-    private long firstNumber() {
-        if (firstIsFresh()) {
-            return fresh.size() == 0 ? StoredItem.NO_NUMBER : fresh.first();
-        }
-        return firstTracked().number();
-    }
-
-    @Override
-    public boolean isStalled() {
-        return ReadyOnDisk.isMissing(this) && !firstIsInHeap();
-    }
-
-    @Override
     public @Nullable ChunkName missingChunk() {
         return missingChunk;
     }
 
     public void setMissingChunk(@Nullable ChunkName chunk) {
         missingChunk = chunk;
-    }
-
-    /** Returns whether no deliverable tracked item precedes the first fresh one. */
-    private boolean firstIsFresh() {
-        StoredItem first = tracked.firstReady();
-        return first == null || (fresh.size() > 0 && fresh.first() < first.number());
     }
 
     private StoredItem firstTracked() {
@@ -354,11 +318,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     @Override
     public long setAsideBytes() {
         return setAsideBytes;
-    }
-
-    @Override
-    public Groups groups() {
-        return tracked.groups();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ftqueue.api.ItemId;
@@ -24,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface QueueView {
     /** Returns how many items are ready, also if their groups hold them back. */
-    long readyCount();
+    default long readyCount() {
+        return fresh().size() + tracked().readyCount() + groups().partItems();
+    }
 
     /**
      * Returns whether a take or a pop gets an item now. */
@@ -37,13 +40,34 @@ public interface QueueView {
     boolean indexes();
 
     /** Returns whether the body of any ready item is on disk, apart from those that wait with their groups. */
-    boolean hasReadyOnDisk();
+    default boolean hasReadyOnDisk() {
+        return !fresh().cold().isEmpty()
+                || tracked().firstColdReadyNumber() != StoredItem.NO_NUMBER
+                || !groups().firstParts().isEmpty();
+    }
 
     /** Returns whether the first ready item, which must exist, is in the heap. Only then may it be looked at or removed. */
-    boolean firstIsInHeap();
+    default boolean firstIsInHeap() {
+        return !hasReadyOnDisk() || firstNumber() < ReadyOnDisk.firstNumber(this);
+    }
+
+    private long firstNumber() {
+        if (firstIsFresh()) {
+            return fresh().size() == 0 ? StoredItem.NO_NUMBER : fresh().first();
+        }
+        return Objects.requireNonNull(tracked().firstReady()).number();
+    }
+
+    /** Returns whether no deliverable tracked item precedes the first fresh one. */
+    default boolean firstIsFresh() {
+        StoredItem first = tracked().firstReady();
+        return first == null || (fresh().size() > 0 && fresh().first() < first.number());
+    }
 
     /** Returns whether the first ready item is in a chunk that is missing. */
-    boolean isStalled();
+    default boolean isStalled() {
+        return ReadyOnDisk.isMissing(this) && !firstIsInHeap();
+    }
 
     /** Returns the chunk that no node gave the leader when it was needed for the first ready items; otherwise null. */
     @Nullable
@@ -74,7 +98,9 @@ public interface QueueView {
                 cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
     }
 
-    Groups groups();
+    default Groups groups() {
+        return tracked().groups();
+    }
 
     /** Returns how many bytes were set aside, item by item, in the search that is going on. */
     long setAsideBytes();

@@ -24,9 +24,9 @@ final class Relisting {
     private final BacklogCommand.Relist command;
     private final List<ItemPack.Entry> merged = new ArrayList<>();
 
-    Relisting(Queue queue, BacklogCommand.Relist command) {
-        this.list = queue.freshToPage();
-        this.tracked = queue.trackedToPage();
+    Relisting(FreshList list, TrackedItems tracked, BacklogCommand.Relist command) {
+        this.list = list;
+        this.tracked = tracked;
         this.command = command;
     }
 

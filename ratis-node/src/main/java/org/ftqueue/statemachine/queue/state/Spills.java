@@ -65,7 +65,7 @@ public final class Spills {
         } else if (!queues.isAt(Level.FOURTH)) {
             throw new IOException("it needs level 4");
         } else if (command instanceof BacklogCommand.Relist relist) {
-            new Relisting(queue, relist).apply(store);
+            new Relisting(queue.freshToPage(), queue.trackedToPage(), relist).apply(store);
         } else {
             queue.setMostHeldBack(((BacklogCommand.LimitSearch) command).mostHeldBack());
         }
