@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -17,6 +18,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
@@ -26,12 +28,17 @@ import org.ftqueue.it.process.TestCluster;
 
 /**
  * Checks that a cluster with small heaps and disks goes on while every job of one queue fails. That queue is filled until it is
- * refused. Then leases and times to live expire, every job fails until it is a dead letter, and a node restarts. In the end workers
- * that push results must finish each job once, and pushes must be accepted again. A small queue must work after each step.
+ * refused. Then leases and times to live expire, jobs fail until all are dead letters or leases are paced, and a node restarts. In the
+ * end workers that push results must finish each job once, and pushes must be accepted again.
+ * A small queue must work after each step.
  */
 final class WorkerOutage implements SecondCluster.Experiment {
     private static final int HEAP_MEBIBYTES = 96;
     private static final int BATCH = 100;
+
+    /** Each failed job beyond the window of leases closes that for a second. */
+    private static final int FAILING_BATCH = 20;
+
     private static final int LONGEST_BACKOFF_MILLIS = 2_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String LABEL = "failing";
@@ -67,6 +74,8 @@ final class WorkerOutage implements SecondCluster.Experiment {
         private final BulkJobs results;
         private final BulkJobs small;
         private int pushed;
+        private boolean failing = true;
+        private boolean paced;
 
         Steps(TestCluster cluster, FtqClient client) {
             this.cluster = cluster;
@@ -82,7 +91,7 @@ final class WorkerOutage implements SecondCluster.Experiment {
                     .join();
             step("filling the queue", this::fill);
             step("taking jobs for workers that crash", () -> {
-                for (int taken = 0; taken < pushed / 4; taken += BATCH) {
+                for (int taken = 0; taken < pushed / 4 && !paced; taken += FAILING_BATCH) {
                     take(jobs, Duration.ofMillis(random.nextInt(500, LONGEST_BACKOFF_MILLIS)));
                 }
             });
@@ -90,9 +99,12 @@ final class WorkerOutage implements SecondCluster.Experiment {
                     "failing every job",
                     () -> empty(jobs, job -> Stream.of(BulkJobs.fail(job, random.nextInt(LONGEST_BACKOFF_MILLIS)))));
             step("restarting a node", this::restartOne);
-            step(
-                    "finishing the dead letters",
-                    () -> empty(dead, job -> Stream.of(dead.finish(job), results.push(0, 1, PushOptions.NONE))));
+            failing = false;
+            for (BulkJobs queue : List.of(jobs, dead)) {
+                step(
+                        "finishing the jobs of " + queue.queue(),
+                        () -> empty(queue, job -> Stream.of(dead.finish(job), results.push(0, 1, PushOptions.NONE))));
+            }
             long stored = client.size(results.queue()).join();
             if (!dead.finishedOnce(pushed) || stored != pushed) {
                 throw new ViolationException(
@@ -142,13 +154,27 @@ final class WorkerOutage implements SecondCluster.Experiment {
         }
 
         private List<TakenItem> take(BulkJobs from, Duration lease) {
-            return client.takeItems(List.of(from.queue()), BATCH, lease, Duration.ofMillis(200), "worker")
-                    .join();
+            try {
+                return client.takeItems(
+                                List.of(from.queue()),
+                                failing ? FAILING_BATCH : BATCH,
+                                lease,
+                                Duration.ofMillis(200),
+                                "worker")
+                        .join();
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof RejectedException refusal && refusal.reason() == Reason.NO_SPACE) {
+                    paced = true;
+                    LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+                    return List.of();
+                }
+                throw e;
+            }
         }
 
         private void empty(BulkJobs queue, Function<TakenItem, Stream<QueueCommand>> settlement) {
             long lastNanos = System.nanoTime();
-            while (true) {
+            while (!(failing && paced)) {
                 List<TakenItem> taken = take(queue, Fault.PATIENCE);
                 if (!taken.isEmpty()) {
                     client.transaction(taken.stream().flatMap(settlement).toList())
