@@ -102,6 +102,7 @@ enum Decoders {
     STATUS("StatusCodec.decodeStatus", StatusCodec::decodeStatus, Stream.of("reply-status")),
     MEMBERSHIP("StatusCodec.decodeMembership", StatusCodec::decodeMembership, Stream.of("reply-members")),
     DIGEST("StatusCodec.decodeDigest", StatusCodec::decodeDigest, Stream.of("reply-digest")),
+    SPACE("SpaceCodec.decode", SpaceCodec::decode, Stream.of("reply-space")),
     COPY("StatusCodec.decodeCopy", StatusCodec::decodeCopy, Stream.of("reply-copy", "reply-copy-writing")),
     /** Log entries as they are in the log. */
     ENTRY("LogEntryCodec.decode", LogEntryCodec::decode, GoldenEntriesTest.names()),

@@ -24,6 +24,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Level;
@@ -31,6 +32,7 @@ import org.ftqueue.api.Member;
 import org.ftqueue.api.Membership;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeLevels;
+import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.PushOptions;
@@ -43,6 +45,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
+import org.ftqueue.api.QueueSpace;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Rate;
@@ -480,5 +483,14 @@ class GoldenQueueTest {
     void aDigestIsItsGoldenBytes() {
         Digest digest = new Digest(new Position(9, 0), Golden.counting(0, 32), Golden.counting(32, 32));
         assertGolden("reply-digest", digest, StatusCodec::encode, StatusCodec::decodeDigest);
+    }
+
+    @Test
+    void theSpaceOfANode() {
+        NodeSpace space = new NodeSpace(
+                new NodeSpace.Use(1, 2, 3),
+                new NodeSpace.Use(4, 5, 6),
+                new LargestQueues(List.of(new QueueSpace(Label.of("jobs"), 7, 8)), List.of()));
+        assertGolden("reply-space", space, SpaceCodec::encode, SpaceCodec::decode);
     }
 }

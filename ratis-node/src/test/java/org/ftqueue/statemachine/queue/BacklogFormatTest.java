@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -168,6 +169,23 @@ class BacklogFormatTest {
         assertThat(QueueModelTest.write(restored.freeze())).isEqualTo(golden);
         assertThat(chunks.stored.get(restored.freeze().chunks().names().get(2)))
                 .isEqualTo(Golden.bytes("chunk-of-failed-items"));
+    }
+
+    @Test
+    void aDamagedIndexIsReadOrRefused() {
+        byte[] golden = Golden.bytes("queues-snapshot-index");
+        int lastIndexBytes = 110;
+        for (int bit = 0; bit < 8 * lastIndexBytes; bit++) {
+            byte[] damaged = golden.clone();
+            damaged[golden.length - 1 - bit / 8] ^= (byte) (1 << (bit % 8));
+            QueueStateMachine restored = machine();
+            restored.setLevel(Level.FOURTH);
+            Throwable refusal =
+                    catchThrowable(() -> restored.restore(new DataInputStream(new ByteArrayInputStream(damaged))));
+            assertThat(refusal == null || refusal instanceof IOException)
+                    .as("bit %d: %s", bit, refusal)
+                    .isTrue();
+        }
     }
 
     @Test
