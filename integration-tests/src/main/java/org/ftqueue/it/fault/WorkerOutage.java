@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
-import org.ftqueue.api.Item;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -116,7 +115,7 @@ final class WorkerOutage implements SecondCluster.Experiment {
         private void step(String what, Runnable action) {
             requireProgress("while " + what, action);
             requireProgress("of the small queue after " + what, () -> {
-                client.push(small.queue(), List.of(Item.of(0))).join();
+                client.push(small.queue(), List.of(new byte[Integer.BYTES])).join();
                 small.work(1, 1, TIMEOUT, small::finish);
             });
         }
