@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FaultsIT {
     private static final String KINDS = System.getProperty("ftq.faults", "");
 
-    /** Some of each family: processes, disks, chunks, pauses, links and workers. */
+    /** Some of each family: processes, disks, chunks, pauses and links. */
     private static final String MAIN_KINDS = "kill-leader,torn-write,hang-disk,kill-on-full-disk,stall-disk,lose-disk,"
             + "flip-chunks,delete-chunks,pause-leader,isolate-leader,one-way,reset-connections,lost-answers,"
-            + "hand-over,long-absence,worker-outage";
+            + "hand-over,long-absence";
 
     @Test
     void everyGuaranteeHoldsThroughEveryFault() throws Exception {

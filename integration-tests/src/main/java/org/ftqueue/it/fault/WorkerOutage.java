@@ -162,12 +162,14 @@ final class WorkerOutage implements SecondCluster.Experiment {
                                 "worker")
                         .join();
             } catch (CompletionException e) {
-                if (e.getCause() instanceof RejectedException refusal && refusal.reason() == Reason.NO_SPACE) {
+                Reason reason = e.getCause() instanceof RejectedException refusal ? refusal.reason() : null;
+                if (reason == Reason.NO_SPACE) {
                     paced = true;
                     LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-                    return List.of();
+                } else if (reason != Reason.QUEUE_EMPTY) {
+                    throw e;
                 }
-                throw e;
+                return List.of();
             }
         }
 
