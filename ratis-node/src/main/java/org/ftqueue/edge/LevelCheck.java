@@ -34,7 +34,7 @@ final class LevelCheck {
             return NOT_FOUNDED;
         }
         if (begins <= now.get().number()) {
-            return null;
+            return LaterOptions.refusal(envelope, now.get());
         }
         if (begins != CommandLevels.UNKNOWN) {
             return CommandLevels.notYet(

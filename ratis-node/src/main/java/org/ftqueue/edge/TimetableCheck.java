@@ -34,8 +34,8 @@ public final class TimetableCheck {
             return envelope;
         }
         ScheduleDefinition typed = add.get().schedule();
-        ScheduleDefinition stored =
-                new ScheduleDefinition(typed.name(), DueTimes.portable(typed.timetable()), typed.queue(), typed.item());
+        ScheduleDefinition stored = new ScheduleDefinition(
+                typed.name(), DueTimes.portable(typed.timetable()), typed.queue(), typed.item(), typed.options());
         return stored.equals(typed)
                 ? envelope
                 : envelope.withCommand(

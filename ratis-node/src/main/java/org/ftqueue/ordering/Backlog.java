@@ -107,6 +107,22 @@ public interface Backlog {
     /** Returns the queues as they are now, in constant time. A view keeps items in the heap, so it must be dropped soon. */
     View view();
 
+    /** Returns the done items and finished batches as they are now; otherwise as {@link #view}. */
+    History history();
+
+    /** What the state keeps only to show it. Each method passes over the queues that keep done items. */
+    interface History {
+        long heapBytes();
+
+        long diskBytes();
+
+        /** Returns commands that evict the oldest of it, from the largest queues, until about so much heap is left. */
+        List<byte[]> shrinkHeap(long mostBytes);
+
+        /** The same for the disk. */
+        List<byte[]> shrinkDisk(long mostBytes);
+    }
+
     /** Frozen queues. No method blocks; all but {@link #load} pass over all queues. */
     interface View {
 

@@ -14,7 +14,7 @@ public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes
     public enum Purpose {
         /** New items, messages, accounts or schedules. */
         DATA,
-        /** The reason of a failure, or the name of a worker. The request also works without it. */
+        /** The reason of a failure, a result, or the name of a worker. The request also works without it. */
         TEXT,
         /** A queue that does not exist yet. */
         NEW_QUEUE,

@@ -6,12 +6,13 @@ import java.util.Optional;
 /**
  * Chooses the items of a listing. An item must pass every part.
  *
- * @param state empty for all states. Dead letters are then left out if the caller may not read the dead-letter queue
+ * @param state empty for all states but done. Dead letters are then left out if the caller may not read the dead-letter queue
  * @param match text that the body, an attribute's name or value, the failure's reason, or the holder must contain, with the same
  *              case; empty for all items
  * @param id    only this item, which is found without a search
+ * @param failed only items that have a failure. From level 4 on
  */
-public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id) {
+public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id, boolean failed) {
     /** Longest {@code match} in bytes of UTF-8. */
     public static final int MAX_MATCH_BYTES = 255;
 
@@ -27,18 +28,28 @@ public record ItemFilter(Optional<ItemState> state, String match, Optional<ItemI
         }
     }
 
+    /** A filter that passes items with and without a failure. */
+    public ItemFilter(Optional<ItemState> state, String match, Optional<ItemId> id) {
+        this(state, match, id, false);
+    }
+
+    /** Returns this filter for the items that wait for a retry: the delayed ones that have a failure. */
+    public ItemFilter retrying() {
+        return new ItemFilter(Optional.of(ItemState.DELAYED), match, id, true);
+    }
+
     /** Returns this filter for one state. */
     public ItemFilter in(ItemState only) {
-        return new ItemFilter(Optional.of(only), match, id);
+        return new ItemFilter(Optional.of(only), match, id, failed);
     }
 
     /** Returns this filter for items that contain the text. */
     public ItemFilter matching(String text) {
-        return new ItemFilter(state, text, id);
+        return new ItemFilter(state, text, id, failed);
     }
 
     /** Returns this filter for one item. */
     public ItemFilter withId(ItemId only) {
-        return new ItemFilter(state, match, Optional.of(only));
+        return new ItemFilter(state, match, Optional.of(only), failed);
     }
 }

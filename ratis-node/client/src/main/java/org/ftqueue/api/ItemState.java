@@ -12,7 +12,9 @@ public enum ItemState {
     /** It becomes ready later: it was pushed with a delay or a time, or waits for a retry. */
     DELAYED(3),
     /** It is in the dead-letter queue of this queue. Seen from that queue, it has one of the other states. */
-    DEAD(4);
+    DEAD(4),
+    /** It was acknowledged, and its queue keeps it. A listing has such items only if it asks for them. From level 4 on. */
+    DONE(5);
 
     private final int code;
 

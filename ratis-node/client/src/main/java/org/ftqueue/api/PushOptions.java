@@ -14,6 +14,10 @@ import java.util.Optional;
  * @param dueAt       the time of day until which they are not ready, at most 366 days ahead; rounded up to a millisecond
  * @param ttlMillis   time to live: how long they may be ready without being delivered; 0 for no limit
  * @param group       of the items of one group, one is leased at a time, in the order of their pushes
+ * @param unique      if set, nothing is stored while an item with this key waits in the queue for its first delivery. From level 4 on,
+ *                    as all that follow
+ * @param replace     whether that item gets the body and the attributes of this push; it keeps its time, its place and its group
+ * @param batch       of which the items are members
  */
 public record PushOptions(
         long delayMillis,
@@ -22,7 +26,10 @@ public record PushOptions(
         Attributes attributes,
         Optional<Instant> dueAt,
         long ttlMillis,
-        Optional<Label> group) {
+        Optional<Label> group,
+        Optional<Label> unique,
+        boolean replace,
+        Optional<Label> batch) {
     /** Longest delay of an item, and longest memory of a key. */
     public static final long MAX_MILLIS = 366L * 24 * 60 * 60 * 1000;
 
@@ -43,6 +50,10 @@ public record PushOptions(
         if (ttlMillis < 0 || ttlMillis > MAX_MILLIS) {
             throw new IllegalArgumentException("a time to live is at most 366 days");
         }
+        Objects.requireNonNull(batch, "batch");
+        if (unique.isEmpty() && replace) {
+            throw new IllegalArgumentException("only a push with a unique key can replace an item; give the key");
+        }
         if (dueAt.isPresent()) {
             if (delayMillis > 0) {
                 throw new IllegalArgumentException("a push has a delay or a time of day, not both");
@@ -55,17 +66,40 @@ public record PushOptions(
         }
     }
 
+    /** Options that a cluster accepts from level 3 on. */
+    public PushOptions(
+            long delayMillis,
+            Optional<Label> key,
+            long keyMillis,
+            Attributes attributes,
+            Optional<Instant> dueAt,
+            long ttlMillis,
+            Optional<Label> group) {
+        this(
+                delayMillis,
+                key,
+                keyMillis,
+                attributes,
+                dueAt,
+                ttlMillis,
+                group,
+                Optional.empty(),
+                false,
+                Optional.empty());
+    }
+
     /** Options that a cluster accepts from level 2 on. */
     public PushOptions(long delayMillis, Optional<Label> key, long keyMillis) {
         this(delayMillis, key, keyMillis, Attributes.NONE, Optional.empty(), 0, Optional.empty());
     }
 
     public PushOptions delayedBy(long millis) {
-        return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis, group);
+        return new PushOptions(millis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, batch);
     }
 
     public PushOptions onceFor(Label newKey, long millis) {
-        return new PushOptions(delayMillis, Optional.of(newKey), millis, attributes, dueAt, ttlMillis, group);
+        return new PushOptions(
+                delayMillis, Optional.of(newKey), millis, attributes, dueAt, ttlMillis, group, unique, replace, batch);
     }
 
     /** Returns these options with one more attribute for each item. */
@@ -75,26 +109,51 @@ public record PushOptions(
 
     /** Returns these options with exactly these attributes for each item. */
     public PushOptions withAttributes(Attributes all) {
-        return new PushOptions(delayMillis, key, keyMillis, all, dueAt, ttlMillis, group);
+        return new PushOptions(delayMillis, key, keyMillis, all, dueAt, ttlMillis, group, unique, replace, batch);
     }
 
     /** Returns these options for items that are ready from this time of day on; at once if it has passed. */
     public PushOptions at(Instant time) {
-        return new PushOptions(delayMillis, key, keyMillis, attributes, Optional.of(time), ttlMillis, group);
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, Optional.of(time), ttlMillis, group, unique, replace, batch);
     }
 
     /** Returns these options with a time to live. */
     public PushOptions expiringAfter(long millis) {
-        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, millis, group);
+        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, millis, group, unique, replace, batch);
     }
 
     /** Returns these options for items of a group. */
     public PushOptions inGroup(Label name) {
-        return new PushOptions(delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, Optional.of(name));
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, Optional.of(name), unique, replace, batch);
     }
 
-    /** Returns whether a cluster needs level 3 for them. */
+    /** Returns these options for one item that is not stored while another with this key waits for its first delivery. */
+    public PushOptions uniqueBy(Label name) {
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, Optional.of(name), replace, batch);
+    }
+
+    /** As {@link #uniqueBy}, but the waiting item gets the new body and attributes. With a delay, this is a debounce. */
+    public PushOptions replacing(Label name) {
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, Optional.of(name), true, batch);
+    }
+
+    /** Returns these options for members of a batch. */
+    public PushOptions inBatch(Label name) {
+        return new PushOptions(
+                delayMillis, key, keyMillis, attributes, dueAt, ttlMillis, group, unique, replace, Optional.of(name));
+    }
+
+    /** Returns whether a cluster needs level 3 or more for them. */
     public boolean needsLevel3() {
-        return !attributes.isEmpty() || dueAt.isPresent() || ttlMillis > 0 || group.isPresent();
+        return !attributes.isEmpty()
+                || dueAt.isPresent()
+                || ttlMillis > 0
+                || group.isPresent()
+                || unique.isPresent()
+                || batch.isPresent();
     }
 }

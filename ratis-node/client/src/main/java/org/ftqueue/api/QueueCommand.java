@@ -32,7 +32,7 @@ public sealed interface QueueCommand {
     /** Most items of a queue that are leased, most that are delayed, and most that have a time to live. */
     int MAX_UNREADY = 1_000_000;
 
-    /** Most keys of pushes that a queue remembers. */
+    /** Most keys of pushes that a queue remembers, and most items with a unique key that wait in it. */
     int MAX_PUSH_KEYS = 1_000_000;
 
     /** What {@link Push} answers if an item with its key was stored before. */
@@ -58,6 +58,9 @@ public sealed interface QueueCommand {
             if (items.isEmpty() || items.size() > MAX_BATCH || bytes > MAX_BATCH_BYTES) {
                 throw new IllegalArgumentException("one push carries 1 to " + MAX_BATCH + " items and at most "
                         + MAX_BATCH_BYTES + " bytes, not " + items.size() + " items of " + bytes + " bytes");
+            }
+            if (items.size() > 1 && options.unique().isPresent()) {
+                throw new IllegalArgumentException("a push with a unique key carries one item, not " + items.size());
             }
             long withAttributes =
                     bytes + (long) items.size() * options.attributes().storedBytes();
@@ -290,13 +293,27 @@ public sealed interface QueueCommand {
             OptionalLong maxItems,
             OptionalLong maxBytes,
             Optional<Rate> rate,
-            OptionalInt maxLeased)
+            OptionalInt maxLeased,
+            OptionalLong keepDoneMillis)
             implements QueueCommand {
         public Configure {
             if (maxItems.orElse(0) < 0 || maxBytes.orElse(0) < 0) {
                 throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
             }
             maxLeased.ifPresent(QueueSettings::requireMaxLeased);
+            keepDoneMillis.ifPresent(QueueSettings::requireKeepDone);
+        }
+
+        /** A change that a cluster accepts from level 3 on. */
+        public Configure(
+                QueueRef queue,
+                Optional<QueueOptions> options,
+                Optional<Boolean> dropExpired,
+                OptionalLong maxItems,
+                OptionalLong maxBytes,
+                Optional<Rate> rate,
+                OptionalInt maxLeased) {
+            this(queue, options, dropExpired, maxItems, maxBytes, rate, maxLeased, OptionalLong.empty());
         }
 
         /** A change that leaves the limits on the pace as they are. */
@@ -321,6 +338,19 @@ public sealed interface QueueCommand {
                     OptionalInt.of(maxLeased));
         }
 
+        /** Returns a change of how long acknowledged items are kept, and of nothing else. 0 deletes those that are kept. */
+        public static Configure keepDone(QueueRef queue, long millis) {
+            return new Configure(
+                    queue,
+                    Optional.empty(),
+                    Optional.empty(),
+                    OptionalLong.empty(),
+                    OptionalLong.empty(),
+                    Optional.empty(),
+                    OptionalInt.empty(),
+                    OptionalLong.of(millis));
+        }
+
         /** Returns the settings after this change. */
         public QueueSettings appliedTo(QueueSettings before) {
             return new QueueSettings(
@@ -329,7 +359,8 @@ public sealed interface QueueCommand {
                     maxItems.orElse(before.maxItems()),
                     maxBytes.orElse(before.maxBytes()),
                     rate.orElse(before.rate()),
-                    maxLeased.orElse(before.maxLeased()));
+                    maxLeased.orElse(before.maxLeased()),
+                    keepDoneMillis.orElse(before.keepDoneMillis()));
         }
     }
 
@@ -346,6 +377,37 @@ public sealed interface QueueCommand {
             ScheduleDefinition.checkName(name);
         }
     }
+
+    // ---- from level 4 on: results and batches
+
+    /**
+     * An acknowledgement with a result. Answer: 1 if the result is kept; 0 if the queue keeps no done items, or space is short.
+     *
+     * @param result not copied
+     */
+    record AcknowledgeWith(Lease lease, byte[] result) implements Settlement {
+        /** Most bytes of a result. */
+        public static final int MAX_RESULT_BYTES = 64 << 10;
+
+        public AcknowledgeWith {
+            if (result.length > MAX_RESULT_BYTES) {
+                throw new IllegalArgumentException("a result has at most " + MAX_RESULT_BYTES + " bytes, not "
+                        + result.length + "; push a larger one to a queue");
+            }
+        }
+    }
+
+    /** What a leader makes of an {@link AcknowledgeWith} that it has no space for: the item counts as evicted. Answer: 0. */
+    record AcknowledgeUnkept(Lease lease) implements Settlement {}
+
+    /** Opens a batch, whose follow-up's queue must exist. Answer: 1, or 0 if an equal one exists and stays as it is. */
+    record OpenBatch(BatchDefinition batch) implements QueueCommand {}
+
+    /** Says that the producer has no more members. Answer: 1, or 0 if the batch was no longer open. */
+    record CloseBatch(Label name) implements QueueCommand {}
+
+    /** Removes a batch, with its follow-up unless that was pushed. The members stay. Answer: nothing. */
+    record RemoveBatch(Label name) implements QueueCommand {}
 
     /** One of {@link SqsCommands}. */
     sealed interface Sqs extends QueueCommand
@@ -402,6 +464,22 @@ public sealed interface QueueCommand {
 
         /** Answer: the {@link QueueDetails} of one queue. From level 2 on. */
         record Details(QueueRef queue) implements Query {}
+
+        /**
+         * Answer: the {@link QueuedItem}, also if it is dead or done; or {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. The end of
+         * a body is cut if it exceeds {@link Item#MAX_BYTES} together with the result. From level 4 on.
+         */
+        record Status(QueueRef queue, ItemId id) implements Query {}
+
+        /** Answer: a {@link BatchInfo}, or {@link Reason#NO_SUCH_BATCH}. From level 4 on. */
+        record ShowBatch(Label name) implements Query {}
+
+        /**
+         * Answer: a {@link BatchInfo.Page}. From level 4 on.
+         *
+         * @param after list the names that follow this one; empty for the first page
+         */
+        record ListBatches(Optional<Label> after) implements Query {}
 
         /** Answer: the {@link QueueLimits} in force. */
         record Limits() implements Query {}

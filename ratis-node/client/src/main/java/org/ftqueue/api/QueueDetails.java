@@ -10,7 +10,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
  * @param summary           its {@code size} is the number of ready items, its {@code bytes} are those of all
  * @param leased            items that workers have
  * @param delayed           items that become ready later
- * @param dead              items in its dead-letter queue
+ * @param dead              items in its dead-letter queue, without those that are known to come from other queues
  * @param oldestReadyMillis how long the oldest ready item has been ready; 0 if there is none
  * @param settings          the defaults if the cluster is below level 3
  */
@@ -22,7 +22,20 @@ public record QueueDetails(
         long oldestReadyMillis,
         QueueOptions options,
         QueueTraffic traffic,
-        QueueSettings settings) {
+        QueueSettings settings,
+        QueueOutcomes outcomes) {
+    /** A queue without outcomes, as below level 4. */
+    public QueueDetails(
+            QueueSummary summary,
+            long leased,
+            long delayed,
+            long dead,
+            long oldestReadyMillis,
+            QueueOptions options,
+            QueueTraffic traffic,
+            QueueSettings settings) {
+        this(summary, leased, delayed, dead, oldestReadyMillis, options, traffic, settings, QueueOutcomes.NONE);
+    }
 
     /** A queue with the default settings. */
     public QueueDetails(

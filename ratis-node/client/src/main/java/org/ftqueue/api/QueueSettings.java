@@ -9,9 +9,16 @@ package org.ftqueue.api;
  * @param maxBytes    most bytes of bodies and attributes in it; likewise
  * @param rate        most deliveries in a period, by take and pop together
  * @param maxLeased   most items that are leased at once; 0 for no limit
+ * @param keepDoneMillis how long acknowledged items are kept with their results; 0 for not at all. From level 4 on
  */
 public record QueueSettings(
-        boolean paused, boolean dropExpired, long maxItems, long maxBytes, Rate rate, int maxLeased) {
+        boolean paused,
+        boolean dropExpired,
+        long maxItems,
+        long maxBytes,
+        Rate rate,
+        int maxLeased,
+        long keepDoneMillis) {
     /** Of a new queue, and of every queue below level 3. */
     public static final QueueSettings DEFAULT = new QueueSettings(false, false, 0, 0, Rate.NONE, 0);
 
@@ -21,6 +28,18 @@ public record QueueSettings(
             throw new IllegalArgumentException("the limit of a queue is at least 1, or 0 for the cluster's limit");
         }
         requireMaxLeased(maxLeased);
+        requireKeepDone(keepDoneMillis);
+    }
+
+    /** Settings that keep no acknowledged items. */
+    public QueueSettings(boolean paused, boolean dropExpired, long maxItems, long maxBytes, Rate rate, int maxLeased) {
+        this(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, 0);
+    }
+
+    static void requireKeepDone(long millis) {
+        if (millis < 0 || millis > PushOptions.MAX_MILLIS) {
+            throw new IllegalArgumentException("done items are kept for at most 366 days, or 0 for not at all");
+        }
     }
 
     static void requireMaxLeased(int most) {
@@ -32,6 +51,11 @@ public record QueueSettings(
 
     /** Returns these settings, paused or not. */
     public QueueSettings withPaused(boolean now) {
-        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased);
+        return new QueueSettings(now, dropExpired, maxItems, maxBytes, rate, maxLeased, keepDoneMillis);
+    }
+
+    /** Returns these settings with another time for which acknowledged items are kept. */
+    public QueueSettings withKeepDone(long millis) {
+        return new QueueSettings(paused, dropExpired, maxItems, maxBytes, rate, maxLeased, millis);
     }
 }

@@ -18,6 +18,9 @@ import java.util.Optional;
  * @param group      as it was pushed; it keeps it as a dead letter and when it is moved
  * @param length     of the whole body, in bytes
  * @param body       not copied; in a listing, only as many bytes as were asked for
+ * @param batch      of which it is a member, until that batch has ended
+ * @param doneAt     when it was acknowledged; only for {@link ItemState#DONE}
+ * @param result     of its acknowledgement, if that had one; not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // A body is large, and is not copied.
 public record QueuedItem(
@@ -33,7 +36,43 @@ public record QueuedItem(
         Optional<Label> group,
         Attributes attributes,
         int length,
-        byte[] body) {
+        byte[] body,
+        Optional<Label> batch,
+        Optional<Instant> doneAt,
+        Optional<byte[]> result) {
+    /** An item that is in no batch, and is not done. */
+    public QueuedItem(
+            ItemId id,
+            Label queue,
+            ItemState state,
+            int deliveries,
+            Optional<Instant> pushedAt,
+            Optional<Instant> dueAt,
+            Optional<Instant> expiresAt,
+            Optional<Holder> holder,
+            Optional<Failure> failure,
+            Optional<Label> group,
+            Attributes attributes,
+            int length,
+            byte[] body) {
+        this(
+                id,
+                queue,
+                state,
+                deliveries,
+                pushedAt,
+                dueAt,
+                expiresAt,
+                holder,
+                failure,
+                group,
+                attributes,
+                length,
+                body,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
 
     /**
      * The receiver of one delivery.

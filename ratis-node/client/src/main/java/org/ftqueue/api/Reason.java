@@ -92,7 +92,18 @@ public enum Reason {
     /** No schedule has this name. */
     NO_SUCH_SCHEDULE(100),
     /** A different schedule has this name already. */
-    SCHEDULE_EXISTS(101);
+    SCHEDULE_EXISTS(101),
+
+    /** The cluster has never given this id to an item. */
+    NO_SUCH_ITEM(110),
+    /** The item with this id is neither in the queue, nor among its dead letters, nor kept as done. */
+    ITEM_GONE(111),
+    /** No batch has this name. */
+    NO_SUCH_BATCH(112),
+    /** A different batch has this name already, or the item that waits with this unique key is a member of another batch. */
+    BATCH_CONFLICT(113),
+    /** The batch accepts no more members. */
+    BATCH_CLOSED(114);
 
     private final int code;
 

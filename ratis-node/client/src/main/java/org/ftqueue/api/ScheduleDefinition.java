@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
  * @param name  unique in the cluster
  * @param queue looked up at each due time, so it may be destroyed and created again
  * @param item  not copied, and must not be changed
+ * @param options of each push: attributes, a time to live, a group and a unique key. From level 4 on
  */
-public record ScheduleDefinition(String name, Timetable timetable, Label queue, byte[] item) {
+public record ScheduleDefinition(String name, Timetable timetable, Label queue, byte[] item, PushOptions options) {
     /** Most schedules of a cluster. */
     public static final int MAX_SCHEDULES = 1_000;
 
@@ -37,6 +38,17 @@ public record ScheduleDefinition(String name, Timetable timetable, Label queue, 
             throw new IllegalArgumentException(
                     "the item of a schedule has at most " + MAX_ITEM_BYTES + " bytes, not " + item.length);
         }
+        ScheduleOptions.check(options, item.length);
+    }
+
+    /** A schedule whose pushes have no options. */
+    public ScheduleDefinition(String name, Timetable timetable, Label queue, byte[] item) {
+        this(name, timetable, queue, item, PushOptions.NONE);
+    }
+
+    /** Returns it with the unique key {@code schedule:NAME}: a run is skipped while the previous one waits for its first delivery. */
+    public ScheduleDefinition unique() {
+        return new ScheduleDefinition(name, timetable, queue, item, options.uniqueBy(Label.of("schedule:" + name)));
     }
 
     static void checkName(String name) {
@@ -52,12 +64,13 @@ public record ScheduleDefinition(String name, Timetable timetable, Label queue, 
                 && name.equals(that.name)
                 && timetable.equals(that.timetable)
                 && queue.equals(that.queue)
-                && Arrays.equals(item, that.item);
+                && Arrays.equals(item, that.item)
+                && options.equals(that.options);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(name, timetable, queue, Arrays.hashCode(item));
+        return Objects.hash(name, timetable, queue, Arrays.hashCode(item), options);
     }
 
     /** Leaves out the item, which may be secret. */

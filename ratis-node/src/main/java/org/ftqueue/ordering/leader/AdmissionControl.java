@@ -151,6 +151,19 @@ public final class AdmissionControl implements EntryBatcher.Admission {
         followers = spaceOfFollowers;
     }
 
+    /** Returns how much this node and a majority can write until pushes are refused; negative while they are. */
+    long pushableDiskBytes() {
+        return Math.min(disk.pushableBytes(), followers.get().pushableBytes());
+    }
+
+    long diskReserveBytes() {
+        return disk.reserveBytes();
+    }
+
+    boolean isMakingRoom() {
+        return makingRoom.getAsBoolean();
+    }
+
     /** Returns the length of all admitted commands that add to the state. */
     public long addedBytes() {
         return addedBytes.get();

@@ -34,6 +34,7 @@ public final class LeaderServices {
     private final ScanPacer scans;
     private final EntryBatcher batcher;
     private final Pager pager;
+    private final Evictions evictions;
     private final SessionExpiry expiry;
 
     /** Creates the services. Calls neither the engine nor the log, so both may still be under construction. */
@@ -77,6 +78,7 @@ public final class LeaderServices {
                 runtime.pager(),
                 clock,
                 fault -> runtime.fatal().accept("it cannot move items between heap and disk", fault));
+        this.evictions = new Evictions(state, admission, batcher::addUrgent, clock);
         this.expiry = new SessionExpiry(self, admission.heap(), state, engine, runtime.background());
         admission.relyOn(pager::makesRoom);
     }
@@ -141,6 +143,9 @@ public final class LeaderServices {
     /** Lets the pager look at the state, and submits parked requests again. Does not block. */
     public void page() {
         pager.tick();
+        if (engine.accepting()) {
+            pager.run(evictions::look);
+        }
     }
 
     /** Closes idle sessions if the heap is short. */

@@ -178,7 +178,8 @@ final class Pager {
                 && memory.movableBytes() > budget.limitBytes(state.heldBytes(), memory.movableBytes());
     }
 
-    private void run(Runnable task) {
+    /** Runs a task on the thread of the pager. Any thread. */
+    void run(Runnable task) {
         try {
             thread.execute(() -> {
                 try {

@@ -31,6 +31,7 @@ import org.ftqueue.statemachine.queue.items.RecordFormat;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
 import org.ftqueue.statemachine.queue.sqs.SqsMemory;
+import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.IdEra;
 import org.ftqueue.statemachine.queue.state.Pace;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -61,6 +62,7 @@ record QueueSnapshot(
     private static final int SQS = 8;
     private static final int INDEX = 16;
     private static final int SEARCH_LIMIT = 32;
+    private static final int LEDGER = 64;
 
     @Override
     public ChunkList chunks() {
@@ -92,6 +94,9 @@ record QueueSnapshot(
             out.writeLong(header.dayMillis());
             header.idEra().writeTo(out);
             out.writeLong(header.lastChunkNumber());
+            if (format.hasIndex()) {
+                BatchFormat.write(out, header.batches());
+            }
             sqs.writeTo(out);
             ScheduleFormat.write(out, schedules);
         }
@@ -130,12 +135,14 @@ record QueueSnapshot(
         QueueSettings settings = queue.settings();
         boolean pace = settings.rate().limits() || settings.maxLeased() > 0;
         boolean groups = queue.setAsideBytes() > 0 || !queue.groups().parts().isEmpty();
+        boolean ledger = settings.keepDoneMillis() > 0 || queue.ledger().isUsed();
         out.writeByte((missing == null ? 0 : MISSING_CHUNK)
                 | (pace ? PACE : 0)
                 | (groups ? GROUPS : 0)
                 | (queue.sqs().isUsed() ? SQS : 0)
                 | (index ? INDEX : 0)
-                | (queue.mostHeldBack() == 0 ? 0 : SEARCH_LIMIT));
+                | (queue.mostHeldBack() == 0 ? 0 : SEARCH_LIMIT)
+                | (ledger ? LEDGER : 0));
         if (missing != null) {
             missing.writeTo(out);
         }
@@ -162,11 +169,15 @@ record QueueSnapshot(
         if (queue.mostHeldBack() != 0) {
             out.writeLong(queue.mostHeldBack());
         }
+        if (ledger) {
+            out.writeLong(settings.keepDoneMillis());
+            queue.ledger().writeTo(out);
+        }
     }
 
     private static void readOptional(DataInputStream in, Queue queue) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (MISSING_CHUNK | PACE | GROUPS | SQS | INDEX | SEARCH_LIMIT)) {
+        if (parts > (MISSING_CHUNK | PACE | GROUPS | SQS | INDEX | SEARCH_LIMIT | LEDGER)) {
             throw new IOException("snapshot is damaged: the optional parts of a queue are " + parts);
         }
         queue.setMissingChunk((parts & MISSING_CHUNK) == 0 ? null : ChunkName.read(in));
@@ -193,6 +204,10 @@ record QueueSnapshot(
             IndexFormat.read(in, queue::restoreIndexed);
         }
         queue.setMostHeldBack((parts & SEARCH_LIMIT) == 0 ? 0 : in.readLong());
+        if ((parts & LEDGER) != 0) {
+            queue.setSettings(queue.settings().withKeepDone(in.readLong()));
+            queue.restoreLedger(in);
+        }
     }
 
     static QueueTable.Header read(
@@ -208,8 +223,15 @@ record QueueSnapshot(
             QueueLimits limits = new QueueLimits(in.readInt(), in.readLong(), in.readLong());
             RecordFormat format = new RecordFormat(level, store);
             QueueTable.Header header = format.hasRecords()
-                    ? new QueueTable.Header(limits, in.readInt(), in.readLong(), IdEra.Stored.read(in), in.readLong())
-                    : new QueueTable.Header(limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0);
+                    ? new QueueTable.Header(
+                            limits,
+                            in.readInt(),
+                            in.readLong(),
+                            IdEra.Stored.read(in),
+                            in.readLong(),
+                            format.hasIndex() ? BatchFormat.read(in) : BatchTable.EMPTY)
+                    : new QueueTable.Header(
+                            limits, in.readInt(), TimeOfDay.UNKNOWN, IdEra.Stored.FIRST, 0, BatchTable.EMPTY);
             int count = format.hasRecords()
                     ? ScheduleFormat.readUpToQueues(sqs.read(in), in, schedules)
                     : SnapshotFormat.readCount(in, "queues", Integer.MAX_VALUE);

@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -22,6 +23,7 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
@@ -34,10 +36,12 @@ import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine;
+import org.ftqueue.statemachine.queue.command.Batches;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.Deliveries;
 import org.ftqueue.statemachine.queue.command.Expiries;
 import org.ftqueue.statemachine.queue.command.Failures;
+import org.ftqueue.statemachine.queue.command.FollowUps;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Handlers;
 import org.ftqueue.statemachine.queue.command.ItemCommands;
@@ -59,6 +63,7 @@ import org.ftqueue.statemachine.queue.sqs.SqsSends;
 import org.ftqueue.statemachine.queue.sqs.SqsTasks;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
+import org.ftqueue.statemachine.queue.state.EndWatcher;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -98,12 +103,16 @@ public final class QueueStateMachine implements StateMachine {
     private final Expiries expiries;
     private final Pushes pushes;
     private final ScheduledPushes scheduled;
+    private final FollowUps followUps;
     private final Spills spills;
     private final Backlog backlog;
     private final StaleTops staleTops;
 
     /** Replicated time of the last entry. */
     private long nowNanos;
+
+    /** Returns what the creator of a batch may do now. */
+    private Function<Identity, Permissions> creators = creator -> Permissions.ALL;
 
     /** The queues at one moment. */
     public interface FrozenQueues extends Frozen {
@@ -129,7 +138,9 @@ public final class QueueStateMachine implements StateMachine {
         DeadLetters deadLetters = new DeadLetters(queues);
         this.deliveries = new Deliveries(queues, bookkeeping, deadLetters);
         this.expiries = new Expiries(bookkeeping, deadLetters, new Failures(queues));
-        this.pushes = new Pushes(queues, store, bookkeeping);
+        Batches batches = new Batches(queues);
+        this.pushes = new Pushes(queues, store, bookkeeping, batches);
+        this.followUps = new FollowUps(queues, bookkeeping, pushes);
         this.scheduled = new ScheduledPushes(queues, handlers);
         this.tasks = new SqsTasks(queues, bookkeeping, pushes, sqs);
         Takes takes = new Takes(queues, bookkeeping.heads());
@@ -149,7 +160,8 @@ public final class QueueStateMachine implements StateMachine {
                 new Pops(queues, pushes, bookkeeping.heads()).handlers(),
                 new ItemCommands(queues, pushes).handlers(),
                 new LostChunks(queues).handlers(),
-                new Transactions(queues, handlers).handlers(),
+                new Transactions(queues, handlers, batches).handlers(),
+                batches.handlers(),
                 new Management(queues).handlers(),
                 new Queries(queues, scheduled, store, chunks, traffic).handlers()));
     }
@@ -157,6 +169,11 @@ public final class QueueStateMachine implements StateMachine {
     /** See {@link org.ftqueue.statemachine.Replica#limitGroupReferences}. */
     public void limitGroupReferences(long bytes) {
         queues.setMostReferenceBytes(bytes);
+    }
+
+    /** Sets who hears that items leave and batches end. */
+    public void watchEnds(EndWatcher watcher) {
+        queues.setWatcher(watcher);
     }
 
     /** To be called when the level is raised, and before {@link #restore}. */
@@ -209,12 +226,14 @@ public final class QueueStateMachine implements StateMachine {
     }
 
     /**
-     * Advances the move tasks and retention periods of SQS programs; to be called after {@link #timePasses(long, ToLongFunction)}.
+     * Advances SQS move tasks and retention periods, and ends batches; to be called after {@link #timePasses(long, ToLongFunction)}.
      *
-     * @param rights returns what the creator of a task may do now
+     * @param rights returns what the creator of a task or a batch may do now
      */
     public void runTasks(Function<Identity, Permissions> rights) {
+        creators = rights;
         tasks.timePasses(nowNanos, rights);
+        followUps.pushDue(nowNanos, rights);
     }
 
     /** The time at which the next item may become ready or expire; the largest number if none does by itself. */
@@ -242,7 +261,12 @@ public final class QueueStateMachine implements StateMachine {
         } catch (WireException e) {
             return Outcome.rejected(at, Reason.MALFORMED, e.getMessage());
         }
-        return outcome(at, handlers.execute(handlers.of(command), new Handler.Call(stampNanos, caller), decoded));
+        Outcome outcome =
+                outcome(at, handlers.execute(handlers.of(command), new Handler.Call(stampNanos, caller), decoded));
+        if (outcome instanceof Outcome.Applied) {
+            followUps.pushDue(stampNanos, creators);
+        }
+        return outcome;
     }
 
     /** Null if the caller may do that; bytes that are no command are refused elsewhere. */
@@ -359,7 +383,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Returns a computation for any thread, which ranks the queues as they are now. */
     public Supplier<LargestQueues> largestQueues() {
-        Collection<QueueView> frozen = queues.freeze().values();
+        NavigableMap<Integer, QueueView> frozen = queues.freezeWithDone();
         return () -> SpaceRanking.of(frozen);
     }
 
@@ -372,23 +396,25 @@ public final class QueueStateMachine implements StateMachine {
     public Reading read(Position at, byte[] query, Permissions caller) {
         Query decoded;
         try {
-            decoded = QueueOps.decodeQuery(query);
+            decoded = QueueOps.decodeQuery(query, queues.level());
         } catch (WireException e) {
             return new Reading.Now(Outcome.rejected(at, Reason.MALFORMED, e.getMessage()));
         }
         Result result = handlers.answer(handlers.of(query), new Handler.Call(nowNanos, caller), decoded);
         if (result instanceof Result.Scan scan) {
-            ReplicatedStateMachine.Scan evaluation = () -> evaluate(at, scan);
+            ReplicatedStateMachine.Scan evaluation = () -> evaluate(at, scan.reply());
             return new Reading.Later(evaluation);
         }
         return result instanceof Result.Later later
-                ? new Reading.Later(() -> new Outcome.Applied(at, later.reply().get()))
+                ? new Reading.Later(() -> evaluate(at, later.reply()))
                 : new Reading.Now(outcome(at, result));
     }
 
-    private static Outcome evaluate(Position at, Result.Scan scan) {
+    private static Outcome evaluate(Position at, Supplier<byte[]> reply) {
         try {
-            return new Outcome.Applied(at, scan.reply().get());
+            return new Outcome.Applied(at, reply.get());
+        } catch (RejectedException refusal) {
+            return Outcome.rejected(at, refusal.reason(), refusal.getMessage());
         } catch (ColdReader.Unavailable unavailable) {
             return Outcome.rejected(Reason.BUSY, unavailable.getMessage());
         }
@@ -456,7 +482,11 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */
     public long heldBytes() {
-        return queues.heldBytes() + bookkeeping.heldBytes() + scheduled.heldBytes() + sqs.heldBytes();
+        return queues.heldBytes()
+                + bookkeeping.heldBytes()
+                + scheduled.heldBytes()
+                + queues.batches().heldBytes()
+                + sqs.heldBytes();
     }
 
     /** Returns the part of {@link #heldBytes} that remembers SQS requests. */
@@ -504,7 +534,7 @@ public final class QueueStateMachine implements StateMachine {
                 queues.header(),
                 sqs.freeze(),
                 scheduled.all(),
-                queues.freeze().values());
+                queues.freezeWithDone().values());
     }
 
     @Override

@@ -4,10 +4,13 @@ import java.util.List;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
+import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.TakeItems;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsOps;
 
@@ -15,11 +18,12 @@ import org.ftqueue.wire.queue.SqsOps;
 public final class FailureReasons {
     private FailureReasons() {}
 
-    /** Returns the request without its reasons and names of workers. The fingerprint stays, so a retry finds the first answer. */
+    /** Returns the request without its reasons, results and names of workers. The fingerprint stays, so a retry finds the first answer. */
     public static Envelope without(Envelope request) {
         byte[] bytes = request.command();
         if (request.machine() != Machine.QUEUE
                 || !(QueueOps.GIVE_BACK.begins(bytes)
+                        || JobOps.ACK_WITH.begins(bytes)
                         || QueueOps.TAKE_ITEMS.begins(bytes)
                         || SqsOps.RECEIVE.begins(bytes)
                         || QueueOps.TRANSACTION.begins(bytes))) {
@@ -33,6 +37,7 @@ public final class FailureReasons {
         }
         if (steps.stream()
                 .noneMatch(step -> step instanceof GiveBack
+                        || step instanceof AcknowledgeWith
                         || step instanceof TakeItems
                         || step instanceof SqsCommands.SqsReceive)) {
             return request;
@@ -43,7 +48,9 @@ public final class FailureReasons {
     }
 
     private static QueueCommand without(QueueCommand step) {
-        if (step instanceof TakeItems take) {
+        if (step instanceof AcknowledgeWith ack) {
+            return new AcknowledgeUnkept(ack.lease());
+        } else if (step instanceof TakeItems take) {
             return new TakeItems(take.take(), "");
         } else if (step instanceof SqsCommands.SqsReceive receive) {
             return new SqsCommands.SqsReceive(

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Rate;
@@ -75,6 +76,12 @@ class BookkeepingTest {
                         QueueCommand.Configure.pace(JOBS, new Rate(1, 60_000), 0),
                         push(PushOptions.NONE),
                         new QueueCommand.Pop(JOBS, 1, false));
+            case DONE ->
+                List.of(
+                        QueueCommand.Configure.keepDone(JOBS, 1_000),
+                        push(PushOptions.NONE),
+                        PagedQueue.taking(1),
+                        new QueueCommand.Acknowledge(new Lease(1, 0, 1)));
             case SQS ->
                 List.of(new SqsCommands.SqsSetQueue(
                         Label.of("jobs"),

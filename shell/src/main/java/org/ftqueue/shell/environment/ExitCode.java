@@ -81,6 +81,11 @@ public enum ExitCode {
                     NO_ADMIN,
                     NO_SUCH_GRANT,
                     NO_SUCH_SCHEDULE,
+                    NO_SUCH_ITEM,
+                    ITEM_GONE,
+                    NO_SUCH_BATCH,
+                    BATCH_CONFLICT,
+                    BATCH_CLOSED,
                     SCHEDULE_EXISTS -> REJECTED;
         };
     }

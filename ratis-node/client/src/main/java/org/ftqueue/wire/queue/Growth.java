@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param answerItems most items in its answer, which the session remembers
  * @param itemRecords most records for items that are leased, delayed, moved or pushed with a key
  * @param records     most other new records, such as queues
- * @param otherBytes  most bytes of attributes and reasons that it stores, and of item records in its answer
+ * @param otherBytes  most bytes of attributes, reasons and results that it stores, and of item records in its answer
  * @param addedBytes  the length of the data that it adds; 0 if it only creates a queue
  * @param lease       the lease that it settles, or null
  * @param ids         the items that it names

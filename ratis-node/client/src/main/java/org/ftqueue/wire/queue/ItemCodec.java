@@ -15,6 +15,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Pushed;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.AcknowledgeWith;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.QueueFields;
@@ -39,6 +40,12 @@ public final class ItemCodec {
     private static final int HOLDER = 4;
     private static final int FAILURE = 5;
     private static final int GROUP = 6;
+    private static final int BATCH = 7;
+    private static final int DONE_AT = 8;
+
+    /** The result itself is too long for a tag, and precedes the attributes. */
+    private static final int RESULT_BYTES = 9;
+
     private static final int NOT_FOUND = 0;
 
     private ItemCodec() {}
@@ -144,6 +151,19 @@ public final class ItemCodec {
             return endHead(writeFieldsTo(out), attributeBytes, bodyBytes);
         }
 
+        /** As {@link #writeTo}, for a member of a batch. */
+        public WireWriter writeAsMember(WireWriter out, int bodyBytes, Label batch) {
+            Tags.putNonEmpty(writeFieldsTo(out), BATCH, batch.utf8());
+            return endHead(out, attributeBytes, bodyBytes);
+        }
+
+        /** As {@link #writeTo}, for an item that is done. */
+        public WireWriter writeAsDone(WireWriter out, int bodyBytes, long doneAtMillis, Optional<byte[]> result) {
+            Tags.putNonZero(writeFieldsTo(out), DONE_AT, doneAtMillis);
+            result.ifPresent(bytes -> out.u8(RESULT_BYTES).u16(Integer.BYTES).u32(bytes.length));
+            return endHead(out, attributeBytes, bodyBytes).raw(result.orElse(new byte[0]));
+        }
+
         /** Writes it up to its last tagged field, which those of {@link SqsItemFields} may follow. */
         public WireWriter writeFieldsTo(WireWriter out) {
             ItemCodec.id(out, id)
@@ -167,18 +187,22 @@ public final class ItemCodec {
     }
 
     static QueuedItem item(WireReader in) {
-        return item(in, GROUP, (item, tags) -> item);
+        return item(in, RESULT_BYTES, (item, tags) -> item);
     }
 
     static <T> T item(WireReader in, int lastKnownTag, BiFunction<QueuedItem, Tags, T> result) {
         ItemId id = id(in);
         Label queue = QueueFields.label(in);
-        ItemState state = state(in.u8("state"));
+        ItemState state = state(in.u8("state"), ItemState.DONE);
         int deliveries = in.i32("deliveries");
         int length = in.count32("length", Item.MAX_BYTES);
         Tags tags = Tags.ofReply(in, lastKnownTag);
         int attributeBytes = in.u16("attribute bytes");
         int bodyBytes = in.count32("body bytes", length);
+        Optional<byte[]> itsResult = tags.get(
+                RESULT_BYTES,
+                "result",
+                field -> in.raw(field.count32("result bytes", AcknowledgeWith.MAX_RESULT_BYTES), "result"));
         QueuedItem item = new QueuedItem(
                 id,
                 queue,
@@ -192,12 +216,17 @@ public final class ItemCodec {
                 tags.get(GROUP, "group", name -> Label.ofUtf8(name.rest())),
                 attributes(new WireReader(in.raw(attributeBytes, "attributes"))),
                 length,
-                in.raw(bodyBytes, "body"));
+                in.raw(bodyBytes, "body"),
+                tags.get(BATCH, "batch", name -> Label.ofUtf8(name.rest())),
+                time(tags.nonZero(DONE_AT, "done at")),
+                itsResult);
         return result.apply(item, tags);
     }
 
-    static ItemState state(int code) {
-        return ItemState.ofCode(code).orElseThrow(() -> new WireException("state is " + code + ", 1 to 4 is allowed"));
+    private static ItemState state(int code, ItemState last) {
+        return ItemState.ofCode(code)
+                .filter(state -> code <= last.code())
+                .orElseThrow(() -> new WireException("state is " + code + ", 1 to " + last.code() + " is allowed"));
     }
 
     /**
@@ -237,6 +266,16 @@ public final class ItemCodec {
                         "items",
                         in -> in.list(
                                 in.u16("item count"), each -> new TakenItem(QueueFields.lease(each), item(each))));
+    }
+
+    /** Decodes the reply of {@link JobOps#STATUS}: the count 1, and the item. */
+    public static QueuedItem decodeStatus(byte[] reply) {
+        return new WireReader(reply).whole("status", in -> {
+            if (in.u16("item count") != 1) {
+                throw new WireException("a status has one item");
+            }
+            return item(in);
+        });
     }
 
     // ---- pages
@@ -314,11 +353,12 @@ public final class ItemCodec {
 
     /** Decodes what {@link #states} returned. */
     public static List<Optional<ItemState>> decodeStates(byte[] reply) {
-        return new WireReader(reply).whole("states", in -> in.list(in.u16("id count"), ItemCodec::optionalState));
+        return new WireReader(reply)
+                .whole("states", in -> in.list(in.u16("id count"), each -> optionalState(each, ItemState.DEAD)));
     }
 
-    static Optional<ItemState> optionalState(WireReader in) {
+    static Optional<ItemState> optionalState(WireReader in, ItemState last) {
         int code = in.u8("state");
-        return code == NOT_FOUND ? Optional.empty() : Optional.of(state(code));
+        return code == NOT_FOUND ? Optional.empty() : Optional.of(state(code, last));
     }
 }

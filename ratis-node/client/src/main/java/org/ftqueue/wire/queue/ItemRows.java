@@ -11,6 +11,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Take;
@@ -27,6 +28,7 @@ final class ItemRows {
     // The tags of a listing.
     private static final int MATCH = 1;
     private static final int ID = 2;
+    private static final int FAILED = 3;
 
     private ItemRows() {}
 
@@ -116,19 +118,31 @@ final class ItemRows {
         filter.id()
                 .ifPresent(id -> Tags.putNonEmpty(
                         out, ID, ItemCodec.id(new WireWriter(16), id).toByteArray()));
+        if (filter.failed()) {
+            Tags.put(out, FAILED, OptionRow.Kind.SWITCH, true);
+        }
         Tags.end(out);
     }
 
-    static Query.Items readItems(WireReader in) {
+    static Query.Items readItems(WireReader in, Level level) {
         QueueRef queue = QueueFields.ref(in);
         int count = in.u16("count");
         int bodyBytes = in.i32("body bytes");
         Optional<ItemPage.Cursor> from = ItemCodec.cursor(in);
-        Optional<ItemState> state = ItemCodec.optionalState(in);
-        Tags tags = Tags.ofCommand(in, ID);
+        Optional<ItemState> state =
+                ItemCodec.optionalState(in, level.isAtLeast(Level.FOURTH) ? ItemState.DONE : ItemState.DEAD);
+        Tags tags = Tags.ofCommand(in, level.isAtLeast(Level.FOURTH) ? FAILED : ID);
+        Optional<Boolean> failed = tags.get(FAILED, "failed", field -> field.flag("failed"));
+        if (!failed.orElse(true)) {
+            throw new WireException("failed is 0; leave it out");
+        }
         String match =
                 tags.get(MATCH, "match", text -> text.restAsText("match")).orElse("");
         return new Query.Items(
-                queue, new ItemFilter(state, match, tags.get(ID, "id", ItemCodec::id)), from, count, bodyBytes);
+                queue,
+                new ItemFilter(state, match, tags.get(ID, "id", ItemCodec::id), failed.isPresent()),
+                from,
+                count,
+                bodyBytes);
     }
 }

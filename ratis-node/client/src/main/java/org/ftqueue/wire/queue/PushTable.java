@@ -71,6 +71,25 @@ public final class PushTable {
             OptionRow.of(7, THIRD, "group", "group", Kind.KEY)
                     .flag("--group", "FIFO group: items with this key are leased one at a time, in push order."));
 
+    private static final OptionRow UNIQUE = value(
+            options -> options.unique().orElse(null),
+            OptionRow.of(8, Level.FOURTH, "unique", "unique key", Kind.KEY)
+                    .flag(
+                            "--unique",
+                            "Unique job: push nothing while an item with this key waits for its first delivery."));
+
+    private static final OptionRow REPLACE = value(
+            options -> options.replace() ? true : null,
+            OptionRow.of(9, Level.FOURTH, "replace", "replace", Kind.SWITCH)
+                    .flag(
+                            "--replace",
+                            "With --unique, the waiting item gets the new body and attributes, and keeps its time."));
+
+    private static final OptionRow BATCH = value(
+            options -> options.batch().orElse(null),
+            OptionRow.of(10, Level.FOURTH, "batch", "batch", Kind.KEY)
+                    .flag("--batch", "Add the items to this batch ('ftq batch open')."));
+
     private PushTable() {}
 
     /** Returns the options with these values; throws {@link IllegalArgumentException} if they are out of bounds or exclude each other. */
@@ -82,21 +101,32 @@ public final class PushTable {
                 given.value(ATTRIBUTES, Attributes.class).orElse(Attributes.NONE),
                 given.value(DUE_AT, Instant.class),
                 given.numberOrZero(TTL),
-                given.value(GROUP, Label.class));
+                given.value(GROUP, Label.class),
+                given.value(UNIQUE, Label.class),
+                given.value(REPLACE, Boolean.class).orElse(false),
+                given.value(BATCH, Label.class));
     }
 
     static Growth growth(Push push) {
         PushOptions options = push.options();
         int count = push.items().size();
-        boolean tracked = options.delayMillis() > 0 || options.dueAt().isPresent() || options.ttlMillis() > 0;
-        int records = (options.key().isPresent() ? 1 : 0)
-                + (options.attributes().isEmpty() && options.group().isEmpty() ? 0 : 1);
+        boolean tracked = options.delayMillis() > 0
+                || options.dueAt().isPresent()
+                || options.ttlMillis() > 0
+                || options.unique().isPresent();
+        int keys = (options.key().isPresent() ? 1 : 0) + (options.unique().isPresent() ? 1 : 0);
+        int records = keys
+                + (options.attributes().isEmpty()
+                                && options.group().isEmpty()
+                                && options.batch().isEmpty()
+                        ? 0
+                        : 1);
         int attributeBytes = count * options.attributes().storedBytes();
         long bytes = attributeBytes;
         for (int i = 0; i < count; i++) {
             bytes += Math.max(1, push.items().get(i).length);
         }
-        int itemRecords = (tracked ? count : 0) + (options.key().isPresent() ? 1 : 0);
+        int itemRecords = (tracked ? count : 0) + keys;
         return Growth.adds(push.queue(), bytes, itemRecords, records, attributeBytes);
     }
 
@@ -109,6 +139,11 @@ public final class PushTable {
                 + options.group()
                         .map(group -> ", in " + (payload ? "group '" + group + "'" : "a group"))
                         .orElse("")
+                + options.unique()
+                        .map(key -> (options.replace() ? ", replacing by " : ", unique by ")
+                                + (payload ? "'" + key + "'" : "a key"))
+                        .orElse("")
+                + options.batch().map(batch -> ", in batch '" + batch + "'").orElse("")
                 + (attributes.isEmpty() ? "" : ", with attributes" + (payload ? " " + attributes.values() : ""));
     }
 
@@ -139,21 +174,32 @@ public final class PushTable {
     }
 
     static void write(WireWriter out, Push push) {
-        QueueFields.ref(out, push.queue());
+        QueueFields.items(writeOptions(QueueFields.ref(out, push.queue()), push.options()), push.items());
+    }
+
+    static WireWriter writeOptions(WireWriter out, PushOptions options) {
         for (int i = 0; i < ROWS.size(); i++) {
-            ROWS.get(i).write().accept(out, push.options());
+            ROWS.get(i).write().accept(out, options);
         }
-        QueueFields.items(Tags.end(out), push.items());
+        return Tags.end(out);
     }
 
     static Push read(WireReader in, Level level) {
         QueueRef queue = QueueFields.ref(in);
+        PushOptions options = readOptions(in, level);
+        return new Push(queue, QueueFields.items(in), options);
+    }
+
+    static PushOptions readOptions(WireReader in, Level level) {
         int last = ROWS.size() - 1;
         while (!ROWS.get(last).option().isKnownAt(level)) {
             last--;
         }
-        PushOptions options = options(Tags.ofCommand(in, ROWS.get(last).option().tag()));
-        return new Push(queue, QueueFields.items(in), options);
+        Tags tags = Tags.ofCommand(in, ROWS.get(last).option().tag());
+        if (!tags.value(REPLACE, Boolean.class).orElse(true)) {
+            throw new WireException("replace is 0; leave it out");
+        }
+        return options(tags);
     }
 
     /** Each push has one spelling, so that a retry has the same bytes. */

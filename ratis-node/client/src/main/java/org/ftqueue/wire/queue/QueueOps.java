@@ -316,14 +316,14 @@ public final class QueueOps {
             always(KEEPS, 0),
             (change, payload) -> SettingTable.text(change)));
 
-    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = command(
+    public static final Op<QueueCommand.AddSchedule, Long> ADD_SCHEDULE = add(new Op<>(
             new Op.Id(0x20, "add-schedule", THIRD),
             QueueCommand.AddSchedule.class,
             ScheduleCodec::write,
             ScheduleCodec::readAdd,
             NUMBER,
             always(ADDS, 1),
-            ScheduleCodec::text);
+            ScheduleCodec::text));
 
     public static final Op<QueueCommand.RemoveSchedule, Void> REMOVE_SCHEDULE = command(
             new Op.Id(0x21, "remove-schedule", THIRD),
@@ -399,12 +399,14 @@ public final class QueueOps {
             in -> new Query.Describe(ref(in)),
             QueueReplies::decodeDescription);
 
-    public static final Op<Query.Items, ItemPage> ITEMS = query(
+    public static final Op<Query.Items, ItemPage> ITEMS = add(new Op<>(
             new Op.Id(0x4a, "items", THIRD),
             Query.Items.class,
             ItemRows::write,
             ItemRows::readItems,
-            ItemCodec::decodePage);
+            ItemCodec::decodePage,
+            always(KEEPS, 0),
+            (list, payload) -> ""));
 
     public static final Op<Query.ListSchedules, ScheduleInfo.Page> LIST_SCHEDULES = query(
             new Op.Id(0x4d, "schedules", THIRD),
@@ -415,6 +417,7 @@ public final class QueueOps {
 
     static {
         SqsOps.ALL.forEach(QueueOps::add);
+        JobOps.ALL.forEach(QueueOps::add);
     }
 
     private QueueOps() {}
@@ -545,7 +548,12 @@ public final class QueueOps {
      * @throws WireException if the bytes are none
      */
     public static Query decodeQuery(byte[] bytes) {
-        return new WireReader(bytes).whole("queue query", in -> (Query) read(in, true, Level.NEWEST));
+        return decodeQuery(bytes, Level.NEWEST);
+    }
+
+    /** Decodes a query as every replica of a cluster at this level does. */
+    public static Query decodeQuery(byte[] bytes, Level level) {
+        return new WireReader(bytes).whole("queue query", in -> (Query) read(in, true, level));
     }
 
     private static Object read(WireReader in, boolean query, Level level) {

@@ -13,8 +13,6 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.api.QueueRef;
-import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireException;
@@ -247,22 +245,11 @@ public final class QueueReplies {
     }
 
     private static WireWriter description(WireWriter out, QueueDetails queue) {
-        return SettingTable.writeDescribed(details(out, queue), queue.settings());
+        return SettingTable.writeDescribed(details(out, queue), queue.settings(), queue.outcomes());
     }
 
     private static QueueDetails description(WireReader in) {
-        QueueDetails queue = details(in);
-        QueueSettings settings =
-                SettingTable.readDescribed(in, QueueRef.of(queue.summary().label()));
-        return new QueueDetails(
-                queue.summary(),
-                queue.leased(),
-                queue.delayed(),
-                queue.dead(),
-                queue.oldestReadyMillis(),
-                queue.options(),
-                queue.traffic(),
-                settings);
+        return SettingTable.readDescribed(in, details(in));
     }
 
     private static WireWriter details(WireWriter out, QueueDetails queue) {

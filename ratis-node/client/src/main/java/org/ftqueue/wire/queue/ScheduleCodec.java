@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
@@ -23,6 +25,7 @@ public final class ScheduleCodec {
     private static final int CRON = 1;
     private static final int ZONE = 2;
     private static final int EVERY = 3;
+    private static final int OPTIONS = 4;
 
     // The tags of the last result.
     private static final int LAST_DUE = 1;
@@ -35,9 +38,9 @@ public final class ScheduleCodec {
         write(out.flag(add.replace()), add.schedule());
     }
 
-    static AddSchedule readAdd(WireReader in) {
+    static AddSchedule readAdd(WireReader in, Level level) {
         boolean replace = in.flag("replace");
-        return new AddSchedule(definition(in, true), replace);
+        return new AddSchedule(definition(in, true, level.isAtLeast(Level.FOURTH) ? OPTIONS : EVERY), replace);
     }
 
     static String text(AddSchedule add, boolean payload) {
@@ -54,14 +57,20 @@ public final class ScheduleCodec {
         } else {
             Tags.put(out, EVERY, ((Timetable.Every) schedule.timetable()).millis());
         }
+        if (!schedule.options().equals(PushOptions.NONE)) {
+            Tags.putNonEmpty(
+                    out,
+                    OPTIONS,
+                    PushTable.writeOptions(new WireWriter(), schedule.options()).toByteArray());
+        }
         Tags.end(out);
     }
 
-    private static ScheduleDefinition definition(WireReader in, boolean ofCommand) {
+    private static ScheduleDefinition definition(WireReader in, boolean ofCommand, int lastTag) {
         String name = in.text8("name");
         Label queue = QueueFields.label(in);
         byte[] item = in.bytes32("item", Item.MAX_BYTES);
-        Tags tags = ofCommand ? Tags.ofCommand(in, EVERY) : Tags.ofReply(in, EVERY);
+        Tags tags = ofCommand ? Tags.ofCommand(in, lastTag) : Tags.ofReply(in, lastTag);
         Optional<String> cron = getText(tags, CRON, "cron expression");
         Optional<String> zone = getText(tags, ZONE, "zone");
         OptionalLong every = tags.number(EVERY, "interval");
@@ -70,7 +79,12 @@ public final class ScheduleCodec {
         }
         Timetable timetable =
                 every.isPresent() ? new Timetable.Every(every.getAsLong()) : new Timetable.Cron(cron.get(), zone.get());
-        return new ScheduleDefinition(name, timetable, queue, item);
+        Optional<PushOptions> options =
+                tags.get(OPTIONS, "options", field -> PushTable.readOptions(field, Level.FOURTH));
+        if (options.equals(Optional.of(PushOptions.NONE))) {
+            throw new WireException("the options of a schedule are empty; leave them out");
+        }
+        return new ScheduleDefinition(name, timetable, queue, item, options.orElse(PushOptions.NONE));
     }
 
     /** Returns the reply to a listing. */
@@ -110,7 +124,7 @@ public final class ScheduleCodec {
     }
 
     private static ScheduleInfo info(WireReader in) {
-        ScheduleDefinition definition = definition(in, false);
+        ScheduleDefinition definition = definition(in, false, OPTIONS);
         String creator = in.text8("creator");
         long pushes = in.count64("pushes");
         long failures = in.count64("failures");

@@ -12,7 +12,9 @@ import java.util.function.Predicate;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Configure;
+import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
@@ -78,6 +80,18 @@ public final class SettingTable {
                             "Concurrency limit: maximum number of leased items across all workers; 0 or none for no "
                                     + "limit."));
 
+    private static final OptionRow KEEP_DONE = add(
+            QueueSettings::keepDoneMillis,
+            change -> change.keepDoneMillis().isPresent(),
+            OptionRow.of(7, Level.FOURTH, "keepDoneMillis", "keep done", Kind.MILLIS)
+                    .flag(
+                            "--keep-done",
+                            "Keep acknowledged items and their results for this long, such as 24h; 0 or none "
+                                    + "deletes them (default: none)."));
+
+    /** The tag of the {@link QueueOutcomes} in a description, after those of all settings. */
+    private static final int OUTCOMES = 32;
+
     private SettingTable() {}
 
     /** Returns the command that changes the given values; throws {@link IllegalArgumentException} if one is out of bounds. */
@@ -89,7 +103,8 @@ public final class SettingTable {
                 given.number(MAX_ITEMS),
                 given.number(MAX_BYTES),
                 given.value(RATE, Rate.class),
-                given.smallNumber(MAX_LEASED));
+                given.smallNumber(MAX_LEASED),
+                given.number(KEEP_DONE));
     }
 
     // ---- what follows from the rows
@@ -167,7 +182,7 @@ public final class SettingTable {
     }
 
     /** Writes the end of a description: two flags, then those later settings that are set, with tags from 1 on. */
-    static WireWriter writeDescribed(WireWriter out, QueueSettings settings) {
+    static WireWriter writeDescribed(WireWriter out, QueueSettings settings, QueueOutcomes outcomes) {
         out.flag(settings.paused()).flag(settings.dropExpired());
         for (Setting setting : SETTINGS) {
             int tag = setting.row().tag() - DROP_EXPIRED.tag();
@@ -175,12 +190,41 @@ public final class SettingTable {
                 Tags.put(out, tag, setting.row().kind(), setting.in(settings));
             }
         }
+        if (!outcomes.equals(QueueOutcomes.NONE)) {
+            WireWriter counts = new WireWriter(48).u64(outcomes.acknowledged()).u64(outcomes.failed());
+            counts.u64(outcomes.deadLettered())
+                    .u64(outcomes.dropped())
+                    .u64(outcomes.done())
+                    .u64(outcomes.doneEvicted());
+            Tags.putNonEmpty(out, OUTCOMES, counts.toByteArray());
+        }
         return Tags.end(out);
     }
 
-    static QueueSettings readDescribed(WireReader in, QueueRef queue) {
+    /** Returns the queue with the settings and outcomes that follow it. */
+    static QueueDetails readDescribed(WireReader in, QueueDetails queue) {
         QueueSettings flags = new QueueSettings(in.flag("paused"), in.flag("drop expired"), 0, 0, Rate.NONE, 0);
-        Tags tags = Tags.ofReply(in, SETTINGS.get(SETTINGS.size() - 1).row(), DROP_EXPIRED.tag());
-        return change(queue, Optional.empty(), tags).appliedTo(flags);
+        Tags tags = Tags.ofReply(in, OUTCOMES, DROP_EXPIRED.tag());
+        return new QueueDetails(
+                queue.summary(),
+                queue.leased(),
+                queue.delayed(),
+                queue.dead(),
+                queue.oldestReadyMillis(),
+                queue.options(),
+                queue.traffic(),
+                change(QueueRef.of(queue.summary().label()), Optional.empty(), tags)
+                        .appliedTo(flags),
+                tags.get(OUTCOMES, "outcomes", SettingTable::outcomes).orElse(QueueOutcomes.NONE));
+    }
+
+    private static QueueOutcomes outcomes(WireReader in) {
+        return new QueueOutcomes(
+                in.count64("acknowledged"),
+                in.count64("failed"),
+                in.count64("dead-lettered"),
+                in.count64("dropped"),
+                in.count64("done"),
+                in.count64("evicted"));
     }
 }

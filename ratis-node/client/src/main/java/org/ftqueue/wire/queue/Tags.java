@@ -79,8 +79,8 @@ final class Tags implements OptionRow.Values {
     }
 
     /** As {@link #ofReply(WireReader, int)}, for a reply whose tags are lower than those of its rows by {@code rowOffset}. */
-    static Tags ofReply(WireReader in, OptionRow last, int rowOffset) {
-        Tags tags = ofReply(in, last.tag() - rowOffset);
+    static Tags ofReply(WireReader in, int lastKnown, int rowOffset) {
+        Tags tags = ofReply(in, lastKnown);
         tags.rowOffset = rowOffset;
         return tags;
     }
@@ -109,7 +109,9 @@ final class Tags implements OptionRow.Values {
 
     /** Returns what {@code read} makes of the whole value of a field, if the field is there. */
     <T> Optional<T> get(int tag, String field, Function<WireReader, T> read) {
-        return values[tag] == null ? Optional.empty() : Optional.of(new WireReader(values[tag]).whole(field, read));
+        return tag >= values.length || values[tag] == null
+                ? Optional.empty()
+                : Optional.of(new WireReader(values[tag]).whole(field, read));
     }
 
     /** Reads what {@link #putNonZero} wrote. */

@@ -14,8 +14,10 @@ import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.store.ColdBody;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
 /** Moves items to the dead-letter queues of their queues, and says which items there belong to which queue. */
@@ -80,7 +82,10 @@ public final class DeadLetters {
             StoredFailure failure = failed.extras().failure();
             StoredFailure here = failure == null ? Failures.unknown(queue) : failure;
             here = here.in(queue.label(), item.counted());
-            dead.arrive(failed.with(failed.extras().withFailure(here).moved(queue.idOf(item), true)), stampNanos);
+            ItemExtras extras = failed.extras().withFailure(here).moved(queue.idOf(item), true);
+            dead.arrive(
+                    failed.with(extras.withTies(extras.ties() | (queues.isAt(Level.FOURTH) ? Ties.DEAD_LETTER : 0))),
+                    stampNanos);
         } else {
             dead.arrive(item, stampNanos);
         }

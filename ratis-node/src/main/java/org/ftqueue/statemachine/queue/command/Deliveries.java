@@ -19,7 +19,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
-import org.ftqueue.statemachine.queue.state.Departure;
+import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.NextItem;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -28,6 +28,7 @@ import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -43,17 +44,29 @@ public final class Deliveries {
     private final Bookkeeping bookkeeping;
     private final DeadLetters deadLetters;
     private final Failures failures;
+    private final DoneItems done;
 
     public Deliveries(QueueTable queues, Bookkeeping bookkeeping, DeadLetters deadLetters) {
         this.queues = queues;
         this.bookkeeping = bookkeeping;
         this.deadLetters = deadLetters;
         this.failures = new Failures(queues);
+        this.done = new DoneItems(queues);
     }
 
     public List<Handler<?>> handlers() {
         return List.of(
-                settlement(QueueOps.ACK, (ack, queue, item, stampNanos) -> queue.remove(item, Departure.ACKNOWLEDGED)),
+                settlement(
+                        QueueOps.ACK,
+                        (ack, queue, item, stampNanos) -> done.acknowledge(queue, item, Optional.empty(), stampNanos)),
+                new Handler<>(
+                        JobOps.ACK_WITH,
+                        Deliveries::needsTake,
+                        (call, ack) -> acknowledge(ack.lease(), Optional.of(ack.result()), call.stampNanos())),
+                new Handler<>(
+                        JobOps.ACK_UNKEPT,
+                        Deliveries::needsTake,
+                        (call, ack) -> acknowledge(ack.lease(), Optional.empty(), call.stampNanos())),
                 new Handler<>(
                         QueueOps.EXTEND, Deliveries::needsTake, (call, extend) -> extend(extend, call.stampNanos())),
                 settlement(
@@ -82,6 +95,7 @@ public final class Deliveries {
                 endLease(queue, stampNanos, item, excused, 0, false);
                 return;
             }
+            countFailure(queue, item);
             expire(queue, stampNanos, item, Failure.LEASE_EXPIRED);
         });
         bookkeeping.runDue(Timer.TIME_OF_DAY, queues.timeOfDay().nanos(), queue -> {
@@ -102,6 +116,10 @@ public final class Deliveries {
 
     /** Returns an item as released. Unlike a release, it leaves the lease valid until the item is delivered again. */
     public Result expireNow(Lease lease, long stampNanos) {
+        StoredItem before = held(lease);
+        if (before != null && queues.isAt(Level.FOURTH)) {
+            countFailure(queues.write(lease.queueId()), before);
+        }
         Result result = extend(new Extend(lease, 1), stampNanos - TimeUnit.MILLISECONDS.toNanos(1));
         // Below level 4 the next entry expires it.
         if (!Result.isRejected(result) && queues.isAt(Level.FOURTH)) {
@@ -144,6 +162,25 @@ public final class Deliveries {
             effect.apply(settlement, queues.write(lease.queueId()), item, call.stampNanos());
             return Result.DONE;
         });
+    }
+
+    /** Answers whether the result is kept; it is empty if the leader had no space for it. */
+    private Result acknowledge(Lease lease, Optional<byte[]> result, long stampNanos) {
+        StoredItem item = held(lease);
+        if (item == null) {
+            return lost(lease);
+        } else if (result.isEmpty()) {
+            done.acknowledgeUnkept(queues.write(lease.queueId()), item);
+            return Result.number(0);
+        }
+        return Result.number(done.acknowledge(queues.write(lease.queueId()), item, result, stampNanos) ? 1 : 0);
+    }
+
+    /** An attempt whose lease has expired was counted then, and is not counted again if its worker gives the item back. */
+    private static void countFailure(Queue queue, StoredItem item) {
+        if (item.leaseHolds() && queue.tracked().stateOf(item) == ItemState.LEASED) {
+            queue.countFailure();
+        }
     }
 
     private static String needsTake(QueueAccess access, Settlement settlement) {
@@ -222,6 +259,9 @@ public final class Deliveries {
                         ? item.withoutLastDelivery()
                         : failures.failed(queue, item.withoutLastDelivery(), back.reason(), "");
         };
+        if (back.how() != GiveBack.How.UNCOUNTED) {
+            countFailure(queue, item);
+        }
         boolean dead =
                 back.how() == GiveBack.How.REJECT || (back.how() == GiveBack.How.RELEASE && isExhausted(queue, item));
         return endLease(queue, stampNanos, item, after, back.delayMillis(), dead);

@@ -4,11 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
+import org.ftqueue.statemachine.queue.state.Batch;
+import org.ftqueue.statemachine.queue.state.BatchTable;
+import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.DoneNote;
 import org.ftqueue.statemachine.queue.store.StoredFailure;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 import org.ftqueue.wire.WireWriter;
@@ -20,20 +25,21 @@ public final class ItemReply {
     private final long stampNanos;
     private final long dayMillis;
     private final int bodyBytes;
+    private final BatchTable batches;
     private final List<byte[]> heads = new ArrayList<>();
     private final List<Body> stored = new ArrayList<>();
     private long bytes;
 
     /**
-     * Begins an empty reply.
+     * Begins an empty reply, which any thread may fill. It keeps the time of day and the batches as they are now.
      *
      * @param stampNanos replicated time of the request
-     * @param dayMillis  its time of day
      * @param bodyBytes  most bytes of each body
      */
-    public ItemReply(long stampNanos, long dayMillis, int bodyBytes) {
+    public ItemReply(QueueTable queues, long stampNanos, int bodyBytes) {
         this.stampNanos = stampNanos;
-        this.dayMillis = dayMillis;
+        this.dayMillis = queues.timeOfDay().millis();
+        this.batches = queues.batches();
         this.bodyBytes = bodyBytes;
     }
 
@@ -48,10 +54,27 @@ public final class ItemReply {
         Body visible = item.body().after(item.extras().largeBytes());
         ItemCodec.Head fields = headOf(queue, item, state, shown);
         int sent = Math.min(fields.length(), bodyBytes);
+        Batch batch = batches.running(item.extras().batchId());
         return addIfItFits(
-                fields.writeTo(head, sent),
+                batch == null ? fields.writeTo(head, sent) : fields.writeAsMember(head, sent, batch.name()),
                 visible.before(fields.attributeBytes() + sent),
                 item.extras().largeBytes());
+    }
+
+    /** As {@link #add}, for an item that is done. The result is whole, and the body gives way to it. */
+    public boolean addDone(QueueView queue, StoredItem item, DoneNote note) {
+        ItemCodec.Head fields = headOf(queue, item, ItemState.READY, ItemState.DONE);
+        int resultBytes = note.result().map(result -> result.length).orElse(0);
+        int sent = Math.min(fields.length(), Math.min(bodyBytes, Item.MAX_BYTES - resultBytes));
+        return addIfItFits(
+                fields.writeAsDone(new WireWriter(128), sent, note.dayMillis(), note.result()),
+                item.body().after(item.extras().largeBytes()).before(fields.attributeBytes() + sent),
+                0);
+    }
+
+    /** Returns the replicated time of the request. */
+    public long stampNanos() {
+        return stampNanos;
     }
 
     /** As {@link #add}, for a leased item with its whole body and the {@link SqsItemFields}. */

@@ -73,7 +73,7 @@ public final class LostChunks {
 
     /** An item keeps its body on disk when it moves to another queue, so there may be several. */
     private List<Integer> queuesWith(ChunkName chunk) {
-        return queues.freeze().values().stream()
+        return queues.freezeWithDone().values().stream()
                 .filter(queue -> needs(queue, chunk))
                 .map(QueueView::id)
                 .toList();
@@ -84,7 +84,7 @@ public final class LostChunks {
         ChunkName chunk = lostChunk(skip.queue());
         return lacking != null || chunk == null
                 ? lacking
-                : access.each(queuesWith(chunk), (same, id) -> access.needs(Right.MANAGE, QueueRef.of(id)));
+                : access.each(queuesWith(chunk), (same, id) -> access.needs(Right.MANAGE, QueueRef.of(Math.abs(id))));
     }
 
     private Result skip(QueueRef ref) {

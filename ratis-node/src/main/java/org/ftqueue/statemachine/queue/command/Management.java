@@ -13,7 +13,9 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Departure;
+import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -135,11 +137,13 @@ public final class Management {
         Queue queue = queues.write(change.queue());
         if (queue == null) {
             return Result.noSuchQueue(change.queue());
+        } else if (change.keepDoneMillis().orElse(0) > 0 && queues.timeOfDay().millis() == TimeOfDay.UNKNOWN) {
+            return new Result.Rejected(Reason.NOT_YET, "only a Raft cluster keeps done items, since they go to disk");
         }
-
         change.options().ifPresent(queue::setOptions);
         queue.setSettings(change.appliedTo(queue.settings()));
         change.rate().ifPresent(rate -> queue.setPace(queue.pace().changedTo(rate, stampNanos)));
+        change.keepDoneMillis().ifPresent(millis -> new DoneItems(queues).follow(queue));
         return Result.DONE;
     }
 

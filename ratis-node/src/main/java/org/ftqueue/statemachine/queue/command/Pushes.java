@@ -25,6 +25,7 @@ import org.ftqueue.statemachine.queue.state.Timer;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.SqsItemFields;
@@ -42,8 +43,10 @@ public final class Pushes {
     private final QueueTable queues;
     private final ItemStore store;
     private final Bookkeeping bookkeeping;
+    private final Batches batches;
 
-    public Pushes(QueueTable queues, ItemStore store, Bookkeeping bookkeeping) {
+    public Pushes(QueueTable queues, ItemStore store, Bookkeeping bookkeeping, Batches batches) {
+        this.batches = batches;
         this.queues = queues;
         this.store = store;
         this.bookkeeping = bookkeeping;
@@ -73,6 +76,14 @@ public final class Pushes {
         return push(call, new Push(queue, List.of(message.body()), options), large, false);
     }
 
+    /** Pushes the follow-up of a batch as a member of its parent, or of none for 0, and answers its id. The rights were checked. */
+    Result pushFollowUp(Handler.Call call, Push push, long parentId) {
+        Queue queue = queues.write(push.queue());
+        return queue == null
+                ? Result.noSuchQueue(push.queue())
+                : store(queue, call.stampNanos(), push, NO_LARGE_ATTRIBUTES, true, parentId);
+    }
+
     private Result push(Handler.Call call, Push push, byte[] large, boolean answersIds) {
         long stampNanos = call.stampNanos();
         Queue queue = queues.write(push.queue());
@@ -80,11 +91,48 @@ public final class Pushes {
             return Result.noSuchQueue(push.queue());
         }
         PushOptions options = push.options();
-        Label key = options.key().orElse(null);
-        boolean storedBefore = key != null && queue.keys().holds(key, stampNanos);
-        if (storedBefore && queues.isAt(Level.THIRD)) {
-            return storedBefore(answersIds);
+        if (isStoredBefore(queue, options, stampNanos) && queues.isAt(Level.THIRD)) {
+            return storedBefore(answersIds, Optional.empty());
         }
+        Label batch = options.batch().orElse(null);
+        Result refusal = batch == null ? null : batches.refusalOfMembers(call, batch);
+        if (refusal != null) {
+            return refusal;
+        }
+        long batchId = batch == null ? 0 : batches.idOf(batch);
+        StoredItem waiting = UniquePushes.waiting(queue, options, stampNanos);
+        if (waiting == null) {
+            return store(queue, stampNanos, push, large, answersIds, batchId);
+        }
+        refusal = limitRefusal(queue, push);
+        refusal = refusal != null
+                ? refusal
+                : new UniquePushes(queues, store)
+                        .merge(
+                                queue,
+                                waiting,
+                                options,
+                                withAttributes(push, large).get(0),
+                                batchId);
+        if (refusal != null) {
+            return refusal;
+        }
+        rememberKey(queue, options, stampNanos);
+        return storedBefore(answersIds, Optional.of(queue.idOf(waiting)));
+    }
+
+    private static boolean isStoredBefore(QueueView queue, PushOptions options, long stampNanos) {
+        return options.key().isPresent() && queue.keys().holds(options.key().get(), stampNanos);
+    }
+
+    private static void rememberKey(Queue queue, PushOptions options, long stampNanos) {
+        if (options.key().isPresent()) {
+            queue.rememberKey(options.key().get(), stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
+        }
+    }
+
+    private Result store(Queue queue, long stampNanos, Push push, byte[] large, boolean answersIds, long batchId) {
+        PushOptions options = push.options();
         int count = push.items().size();
         Result refusal = Capacity.refusal(
                 queues,
@@ -95,23 +143,22 @@ public final class Pushes {
         if (refusal != null) {
             return refusal;
         }
-        if (key != null && !queues.isAt(Level.THIRD)) {
+        if (options.key().isPresent() && !queues.isAt(Level.THIRD)) {
             while (queue.keys().firstEndNanos() <= stampNanos) {
                 queue.forgetFirstKey();
             }
-        }
-        if (storedBefore) {
-            return storedBefore(answersIds);
+            if (isStoredBefore(queue, options, stampNanos)) {
+                return storedBefore(answersIds, Optional.empty());
+            }
         }
         refusal = limitRefusal(queue, push);
+        refusal = refusal == null && options.unique().isPresent() ? UniquePushes.limitRefusal(queue) : refusal;
         if (refusal != null) {
             return refusal;
         }
         long first = queue.pushed();
-        add(queue, stampNanos, push, large);
-        if (key != null) {
-            queue.rememberKey(key, stampNanos + TimeUnit.MILLISECONDS.toNanos(options.keyMillis()));
-        }
+        add(queue, stampNanos, push, large, batchId);
+        rememberKey(queue, options, stampNanos);
         return answersIds
                 ? new Result.Bytes(ItemCodec.pushed(
                         queue.readyCount(),
@@ -120,9 +167,9 @@ public final class Pushes {
                 : Result.number(queue.readyCount());
     }
 
-    private static Result storedBefore(boolean answersIds) {
+    private static Result storedBefore(boolean answersIds, Optional<ItemId> waiting) {
         return answersIds
-                ? new Result.Bytes(ItemCodec.pushed(QueueCommand.STORED_BEFORE, Optional.empty(), 0))
+                ? new Result.Bytes(ItemCodec.pushed(QueueCommand.STORED_BEFORE, waiting, 1))
                 : Result.number(QueueCommand.STORED_BEFORE);
     }
 
@@ -189,7 +236,8 @@ public final class Pushes {
                                 > queues.timeOfDay().millis());
     }
 
-    private void add(Queue queue, long stampNanos, Push push, byte[] large) {
+    private void add(Queue queue, long stampNanos, Push push, byte[] large, long batchId) {
+        Label unique = push.options().unique().orElse(null);
         PushOptions options = push.options();
         int attributeBytes = large.length + options.attributes().storedBytes();
         ItemExtras extras = ItemExtras.of(
@@ -198,11 +246,13 @@ public final class Pushes {
                         ItemExtras.NO_TTL,
                         null,
                         options.group().orElse(null))
-                .withLarge(large.length);
+                .withLarge(large.length)
+                .withTies(Ties.toBatch(batchId) | (unique == null ? 0 : Ties.UNIQUE));
         List<byte[]> stored = attributeBytes == 0 ? push.items() : withAttributes(push, large);
         boolean delayed = isDelayed(options);
-        if (delayed || options.ttlMillis() > 0) {
-            stored.forEach(item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed));
+        if (delayed || options.ttlMillis() > 0 || unique != null) {
+            stored.forEach(
+                    item -> queue.pushTracked(tracked(queue, stampNanos, item, extras, options), !delayed, unique));
         } else {
             queue.push(stored, extras, stampNanos);
         }

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Identity;
-import org.ftqueue.api.ItemId;
 import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.Pushed;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.PushForIds;
@@ -24,6 +25,7 @@ import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.TextSize;
+import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.QueueOps;
@@ -37,6 +39,7 @@ public final class ScheduledPushes {
 
     private static final int SPAN_BYTES = 36;
     private static final int RUN_BYTES = 112;
+    private static final int OPTIONS_BYTES = 200;
 
     private static final Result NO_TIME_OF_DAY =
             new Result.Rejected(Reason.NOT_YET, "only a Raft cluster at level 3 has a time of day, and so schedules");
@@ -178,16 +181,16 @@ public final class ScheduledPushes {
                     schedule.last().filter(last -> last.item().isEmpty()).isPresent();
             return Result.number(failedBefore ? 0 : refusal.reason().code());
         }
-        ItemId id = QueueOps.PUSH_FOR_IDS
-                .decodeReply(((Result.Bytes) result).bytes())
-                .ids()
-                .get(0);
-        put(schedule.after(step, Optional.of(new ScheduleInfo.Run(due, Optional.of(id), ""))));
+        Pushed pushed = QueueOps.PUSH_FOR_IDS.decodeReply(((Result.Bytes) result).bytes());
+        ScheduleInfo.Run run =
+                new ScheduleInfo.Run(due, Optional.of(pushed.ids().get(0)), "");
+        put(schedule.after(step, pushed.ready() == QueueCommand.STORED_BEFORE ? Optional.empty() : Optional.of(run)));
         return Result.number(0);
     }
 
     private Result push(ScheduleDefinition definition, Instant due, Handler.Call call) {
-        PushOptions options = PushOptions.NONE
+        PushOptions options = definition
+                .options()
                 .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, definition.name())
                 .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
         PushForIds push =
@@ -227,6 +230,7 @@ public final class ScheduledPushes {
         ScheduleDefinition definition = schedule.definition();
         String creator = schedule.creator().name();
         return RECORDS_BYTES
+                + heldBytes(definition.options())
                 + TextSize.of(definition.name())
                 + HeapSize.bytes(definition.queue().utf8().length)
                 + HeapSize.bytes(definition.item().length)
@@ -238,5 +242,17 @@ public final class ScheduledPushes {
                 + schedule.last()
                         .map(run -> RUN_BYTES + TextSize.of(run.failure()))
                         .orElse(0L);
+    }
+
+    private static long heldBytes(PushOptions options) {
+        return options.equals(PushOptions.NONE)
+                ? 0
+                : OPTIONS_BYTES
+                        + Group.heldBytes(options.group().orElse(null))
+                        + Group.heldBytes(options.unique().orElse(null))
+                        + options.attributes().values().entrySet().stream()
+                                .mapToLong(each ->
+                                        HeapSize.TREE_NODE + TextSize.of(each.getKey()) + TextSize.of(each.getValue()))
+                                .sum();
     }
 }

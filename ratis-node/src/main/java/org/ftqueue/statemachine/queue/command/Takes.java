@@ -198,7 +198,7 @@ public final class Takes {
         private final ItemReply reply;
 
         Records(long stampNanos) {
-            reply = new ItemReply(stampNanos, queues.timeOfDay().millis(), Item.MAX_BYTES);
+            reply = new ItemReply(queues, stampNanos, Item.MAX_BYTES);
         }
 
         @Override

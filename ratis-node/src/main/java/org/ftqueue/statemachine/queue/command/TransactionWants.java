@@ -19,6 +19,8 @@ import org.ftqueue.statemachine.queue.state.ReadyOnDisk;
 import org.ftqueue.statemachine.queue.state.Wants;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.queue.Growth;
+import org.ftqueue.wire.queue.QueueOps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +123,7 @@ final class TransactionWants {
         Map<ColdBody, GivenBack> found = new LinkedHashMap<>();
         for (QueueCommand step : steps) {
             if (step instanceof Settlement settlement
-                    && !(step instanceof QueueCommand.Acknowledge || step instanceof QueueCommand.Extend)) {
+                    && !(QueueOps.growth(step).kind() == Growth.Kind.FREES || step instanceof QueueCommand.Extend)) {
                 Lease lease = settlement.lease();
                 QueueView queue = queues.read(lease.queueId());
                 StoredItem item = queue == null ? null : queue.tracked().get(lease.item());

@@ -19,8 +19,10 @@ public final class Transactions {
 
     private final QueueTable queues;
     private final Handlers handlers;
+    private final Batches batches;
 
-    public Transactions(QueueTable queues, Handlers handlers) {
+    public Transactions(QueueTable queues, Handlers handlers, Batches batches) {
+        this.batches = batches;
         this.queues = queues;
         this.handlers = handlers;
     }
@@ -36,7 +38,9 @@ public final class Transactions {
 
     private Result allOrNothing(Handler.Call call, List<QueueCommand> steps) {
         TransactionWants wants = new TransactionWants(queues, call.stampNanos(), steps);
+        batches.beginTransaction(steps);
         Result result = queues.allOrNothing(Result::isRejected, () -> apply(call, steps, wants));
+        batches.endTransaction();
         if (waits(result)) {
             wants.undone();
         }

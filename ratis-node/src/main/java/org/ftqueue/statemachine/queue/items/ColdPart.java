@@ -28,13 +28,17 @@ public record ColdPart(
         int longestBytes,
         long sinceNanos,
         MovedIds moved,
-        ColdGroups groups) {
+        ColdGroups groups,
+        ColdTies ties) {
 
     /** The record, the name and its place in a map. */
     static final long HEAP_BYTES = 64 + 32 + HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
 
     /** Set in the stored size if the groups follow. */
     private static final int HAS_GROUPS = 1 << 30;
+
+    /** Likewise for the ties. */
+    private static final int HAS_TIES = 1 << 29;
 
     /** What a run of items with a group takes in the heap once it is loaded, about. */
     private static final int LOADED_RUN_BYTES = 200;
@@ -64,7 +68,8 @@ public record ColdPart(
                 longestBytes,
                 items.get(0).time().stampNanos(),
                 MovedIds.of(items),
-                ColdGroups.of(items, withGaps));
+                ColdGroups.of(items, withGaps),
+                ColdTies.of(items));
     }
 
     /** Returns whether this number is in its range; the item may be elsewhere or gone all the same. */
@@ -110,14 +115,14 @@ public record ColdPart(
 
     /** Returns the bytes of heap that this reference takes. */
     public long heldBytes() {
-        return HEAP_BYTES + moved.heldBytes() + groups.heldBytes();
+        return HEAP_BYTES + moved.heldBytes() + groups.heldBytes() + ties.heldBytes();
     }
 
     public void writeTo(DataOutputStream out) throws IOException {
         chunk.writeTo(out);
         out.writeLong(first);
         out.writeLong(last);
-        out.writeInt(groups.isEmpty() ? size : size | HAS_GROUPS);
+        out.writeInt(size | (groups.isEmpty() ? 0 : HAS_GROUPS) | (ties.isEmpty() ? 0 : HAS_TIES));
         out.writeInt(bytes);
         out.writeInt(packedBytes);
         out.writeInt(longestBytes);
@@ -125,6 +130,9 @@ public record ColdPart(
         moved.writeTo(out);
         if (!groups.isEmpty()) {
             groups.writeTo(out);
+        }
+        if (!ties.isEmpty()) {
+            ties.writeTo(out);
         }
     }
 
@@ -137,12 +145,13 @@ public record ColdPart(
                 chunk,
                 first,
                 last,
-                size & ~HAS_GROUPS,
+                size & ~(HAS_GROUPS | HAS_TIES),
                 in.readInt(),
                 in.readInt(),
                 in.readInt(),
                 in.readLong(),
                 MovedIds.read(in),
-                (size & HAS_GROUPS) == 0 ? ColdGroups.NONE : ColdGroups.read(in));
+                (size & HAS_GROUPS) == 0 ? ColdGroups.NONE : ColdGroups.read(in),
+                (size & HAS_TIES) == 0 ? ColdTies.NONE : ColdTies.read(in));
     }
 }

@@ -46,7 +46,8 @@ final class IndexEntry {
     private static final int LEASE_MILLIS = 17;
     private static final int LARGE_BYTES = 18;
     private static final int ORIGIN = 19;
-    private static final int NUMBERS = 20;
+    private static final int TIES = 20;
+    private static final int NUMBERS = 21;
 
     // The texts. The flag with the same number says whether each is there.
     private static final int GROUP = 0;
@@ -124,6 +125,7 @@ final class IndexEntry {
         numbers[LARGE_BYTES] = extras.largeBytes();
         numbers[TIME_TO_LIVE] = extras.ttlNanos();
         numbers[FIRST_RECEIVED] = extras.firstReceivedMillis();
+        numbers[TIES] = extras.ties();
         Label group = extras.group();
         texts[GROUP] = group == null ? Row.NO_TEXT : group.utf8();
         ItemId id = extras.id();
@@ -177,7 +179,8 @@ final class IndexEntry {
         Label group = has(row, 1 << GROUP) ? Label.ofUtf8(text(row, GROUP)) : null;
         return ItemExtras.of(id, (int) numbers[ATTRIBUTE_BYTES], numbers[TIME_TO_LIVE], failureOf(row), group)
                 .withLarge((int) numbers[LARGE_BYTES])
-                .receivedAt(numbers[FIRST_RECEIVED]);
+                .receivedAt(numbers[FIRST_RECEIVED])
+                .withTies(numbers[TIES]);
     }
 
     private static @Nullable StoredFailure failureOf(Row row) {

@@ -30,6 +30,7 @@ public final class RecordFormat {
     private static final int GROUP = 16;
     private static final int FIRST_RECEIVED = 32;
     private static final int LARGE_ATTRIBUTES = 64;
+    private static final int TIES = 128;
 
     private final boolean hasRecords;
     private final boolean hasIndex;
@@ -162,7 +163,8 @@ public final class RecordFormat {
                 | (failure == null ? 0 : FAILURE)
                 | (group == null ? 0 : GROUP)
                 | (extras.firstReceivedMillis() == 0 ? 0 : FIRST_RECEIVED)
-                | (extras.largeBytes() == 0 ? 0 : LARGE_ATTRIBUTES));
+                | (extras.largeBytes() == 0 ? 0 : LARGE_ATTRIBUTES)
+                | (extras.ties() == 0 ? 0 : TIES));
         if (id != null) {
             out.writeInt(id.queueId());
             out.writeLong(id.number());
@@ -191,13 +193,14 @@ public final class RecordFormat {
         if (extras.firstReceivedMillis() != 0) {
             out.writeLong(extras.firstReceivedMillis());
         }
+        if (extras.ties() != 0) {
+            out.writeLong(extras.ties());
+        }
     }
 
     ItemExtras readExtras(DataInputStream in) throws IOException {
         int parts = in.readUnsignedByte();
-        if (parts > (ID | ATTRIBUTES | TIME_TO_LIVE | FAILURE | GROUP | FIRST_RECEIVED | LARGE_ATTRIBUTES)) {
-            throw new IOException("snapshot is damaged: the parts of a record are " + parts);
-        }
+
         ItemId id = (parts & ID) == 0 ? null : new ItemId(in.readInt(), in.readLong(), in.readInt());
         boolean hasLarge = (parts & LARGE_ATTRIBUTES) != 0;
         int mostBytes = Attributes.MAX_STORED_BYTES + (hasLarge ? Item.MAX_BYTES : 0);
@@ -213,7 +216,8 @@ public final class RecordFormat {
                                 ? null
                                 : Label.ofUtf8(SnapshotFormat.readBytes(in, "group", Label.MAX_BYTES)))
                 .withLarge(largeBytes)
-                .receivedAt((parts & FIRST_RECEIVED) == 0 ? 0 : in.readLong());
+                .receivedAt((parts & FIRST_RECEIVED) == 0 ? 0 : in.readLong())
+                .withTies((parts & TIES) == 0 ? 0 : in.readLong());
     }
 
     private StoredFailure readFailure(DataInputStream in) throws IOException {

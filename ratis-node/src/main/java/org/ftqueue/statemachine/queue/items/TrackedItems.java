@@ -11,6 +11,7 @@ import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
 
 /**
  * The items of one queue that have a state of their own. One with a {@link ColdBody} is in the {@link ItemIndex}, and any other is in
@@ -20,7 +21,7 @@ import org.ftqueue.statemachine.queue.store.StoredItem;
  */
 public final class TrackedItems implements TrackedItemsView {
     // What the end of a lease or of a time to live adds to an item: a failure, and as a dead letter an id.
-    private static final int GROWTH_OF_RECORD = 160;
+    private static final int GROWTH_OF_RECORD = 168;
     private static final int GROWTH_OF_INDEX_ENTRY = 16;
 
     /** What an index entry can grow by when its time becomes one of another kind, far from those of its neighbours. */
@@ -109,7 +110,10 @@ public final class TrackedItems implements TrackedItemsView {
     }
 
     private static boolean canWait(StoredItem item) {
-        return item.deliveries() == 0 && !item.extras().expires() && !item.isOnDisk();
+        return item.deliveries() == 0
+                && !item.extras().expires()
+                && !item.isOnDisk()
+                && !item.extras().has(Ties.UNIQUE);
     }
 
     @Override

@@ -190,6 +190,9 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         int stalledQueues = 0;
         List<String> stalled = new ArrayList<>();
         for (QueueView queue : queues.values()) {
+            if (queue.holdsDone()) {
+                continue;
+            }
             items += queue.fresh().coldItems()
                     + queue.groups().partItems()
                     + queue.tracked().onDisk().size();

@@ -36,6 +36,11 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, Lo
     @Override
     public View view() {
         Moment now = new Moment(stampNanos.getAsLong(), queues.timeOfDay().nanos(), queues.isAt(Level.FOURTH));
-        return new BacklogView(queues.freeze(), now, store, chunks, queues.mostReferenceBytes());
+        return new BacklogView(queues.freezeWithDone(), now, store, chunks, queues.mostReferenceBytes());
+    }
+
+    @Override
+    public History history() {
+        return new EvictionPlan(queues.freezeDone().values(), queues.batches(), store);
     }
 }

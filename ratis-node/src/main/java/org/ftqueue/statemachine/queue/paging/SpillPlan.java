@@ -59,7 +59,8 @@ final class SpillPlan {
             FreshItemsView tail = queue.fresh().tail();
             long tailBytes = tail.size() == 0 ? 0 : tail.heldBytes();
             // These items wait behind chunks anyway, and every snapshot would write them again.
-            boolean goesAnyway = (!queue.fresh().cold().isEmpty() && tailBytes >= Math.max(chunkBytes, LEAST_BYTES))
+            boolean goesAnyway = ((queue.holdsDone() || !queue.fresh().cold().isEmpty())
+                            && tailBytes >= Math.max(chunkBytes, LEAST_BYTES))
                     || isLongBlockedRun(queue);
             if (goesAnyway) {
                 addParts(queue, FreshList.TAIL_KEY, tailBytes);

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.sqs;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
@@ -16,7 +17,7 @@ import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.state.ColdIds;
-import org.ftqueue.statemachine.queue.state.Departure;
+import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -50,13 +51,13 @@ public final class SqsDeletes {
     }
 
     /** Deletes a message that has not been moved since its delivery, and whose queue exists. Needs nothing from disk. */
-    Result inPlace(Lease lease) {
+    Result inPlace(Lease lease, long stampNanos) {
         QueueView queue = queues.existing(QueueRef.of(lease.queueId()));
         StoredItem item = queue.tracked().get(lease.item());
         if (item == null || item.deliveries() < lease.delivery() || !keepsOrder(queue, item, lease)) {
             return NOT_DELETED;
         }
-        queues.write(queue).remove(item, Departure.ACKNOWLEDGED);
+        new DoneItems(queues).acknowledge(queues.write(queue), item, Optional.empty(), stampNanos);
         return Result.DONE;
     }
 
@@ -97,7 +98,9 @@ public final class SqsDeletes {
             if (isForeign(source, handle)) {
                 statuses.add(Status.FOREIGN_LEASE);
             } else {
-                Result result = isInPlace(handle.lease()) ? inPlace(handle.lease()) : elsewhere(call, handle, places);
+                Result result = isInPlace(handle.lease())
+                        ? inPlace(handle.lease(), call.stampNanos())
+                        : elsewhere(call, handle, places);
                 statuses.add(Result.isRejected(result) ? Status.LEASE_LOST : Status.DONE);
             }
         }
@@ -150,7 +153,7 @@ public final class SqsDeletes {
             StoredItem item = findMoved(queue, id);
             if (item != null && mayDeleteMoved(call, handle.lease(), queue, item)) {
                 Queue changed = queues.write(queue);
-                changed.remove(item, Departure.ACKNOWLEDGED);
+                new DoneItems(queues).acknowledge(changed, item, Optional.empty(), call.stampNanos());
                 changed.compact();
                 return Result.DONE;
             } else if (item != null || !partsWithMoved(queue, List.of(id)).isEmpty()) {

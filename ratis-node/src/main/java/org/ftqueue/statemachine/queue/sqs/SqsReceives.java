@@ -216,7 +216,7 @@ public final class SqsReceives {
         return switch (change.seconds()) {
             case Change.DELETE ->
                 queues.isAt(Level.FOURTH)
-                        ? deletes.inPlace(lease)
+                        ? deletes.inPlace(lease, call.stampNanos())
                         : handlers.apply(call, new QueueCommand.Acknowledge(lease));
             case Change.UNDO ->
                 handlers.apply(call, new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.UNCOUNTED, 0, ""));
@@ -239,7 +239,7 @@ public final class SqsReceives {
         Batch(long stampNanos, boolean staysVisible) {
             this.stampNanos = stampNanos;
             this.staysVisible = staysVisible;
-            this.reply = new ItemReply(stampNanos, queues.timeOfDay().millis(), Item.MAX_BYTES);
+            this.reply = new ItemReply(queues, stampNanos, Item.MAX_BYTES);
         }
 
         @Override

@@ -39,6 +39,7 @@ public sealed interface BacklogCommand {
     int SPILL_GROUP = 6;
     int RELIST = 7;
     int LIMIT_SEARCH = 8;
+    int EVICT = 9;
 
     int queueId();
 
@@ -80,6 +81,12 @@ public sealed interface BacklogCommand {
 
     /** Stops the search among groups while so many items are held back; 0 for no limit. From level 4 on. */
     record LimitSearch(int queueId, long mostHeldBack) implements BacklogCommand {}
+
+    /**
+     * Removes the oldest items of a queue of done items, until the others have so many bytes. With the id 0, it removes finished batches
+     * until so many are left. From level 4 on.
+     */
+    record Evict(int queueId, long kept) implements BacklogCommand {}
 
     /** Returns the bytes of this command. */
     default byte[] encode(ItemStore store) {
@@ -129,6 +136,9 @@ public sealed interface BacklogCommand {
         } else if (this instanceof LimitSearch limit) {
             out.writeByte(LIMIT_SEARCH);
             out.writeLong(limit.mostHeldBack());
+        } else if (this instanceof Evict evict) {
+            out.writeByte(EVICT);
+            out.writeLong(evict.kept());
         } else {
             out.writeByte(STALL);
             ((Stall) this).chunk().writeTo(out);
@@ -166,6 +176,7 @@ public sealed interface BacklogCommand {
             case SPILL_GROUP ->
                 new SpillGroup(queueId, format.readLabel(in), in.readLong(), in.readLong(), in.readInt());
             case RELIST -> new Relist(queueId, in.readLong(), in.readLong());
+            case EVICT -> new Evict(queueId, in.readLong());
             case LIMIT_SEARCH -> new LimitSearch(queueId, in.readLong());
             default -> throw new IOException("opcode " + opcode + " is no command for the backlog");
         };

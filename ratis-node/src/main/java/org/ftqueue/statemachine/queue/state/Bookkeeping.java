@@ -86,8 +86,9 @@ public final class Bookkeeping {
         }
     }
 
-    /** Ends the passing of time with which an entry begins: rates allow deliveries again, and searches go on. */
+    /** Ends the passing of time with which an entry begins: old done items go, rates allow deliveries again, and searches go on. */
     public void afterTimePassed(long stampNanos) {
+        runDue(Timer.DONE, stampNanos, DoneItems::removeOldest);
         runDue(Timer.PACE, stampNanos, queue -> queue.setPace(queue.pace().woken()));
         beginCommand();
         heads.resumeSearches();

@@ -33,4 +33,9 @@ public enum Departure {
     boolean countsAsPopped() {
         return countsAsPopped;
     }
+
+    /** Returns whether the figure {@code dropped} includes the item: it is gone unprocessed, and nobody chose to delete it. */
+    public boolean countsAsDropped() {
+        return this == EXPIRED || this == LOST;
+    }
 }

@@ -17,7 +17,9 @@ final class MoveTargets {
 
     /** Must be called when an item is moved to this queue. */
     void add(int queueId) {
-        ids.add(queueId);
+        if (queueId > 0) {
+            ids.add(queueId);
+        }
     }
 
     /** Must be called for a queue that was read from a snapshot. */

@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.ftqueue.api.Label;
@@ -10,7 +12,6 @@ import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
 import org.ftqueue.statemachine.queue.items.ColdPart;
-import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.FreshList;
@@ -51,6 +52,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     private FreshList fresh;
     private TrackedItems tracked;
     private final PushKeys keys;
+    private final Ledger ledger;
     private QueueOptions options;
     private QueueSettings settings = QueueSettings.DEFAULT;
     private ItemIds ids = ItemIds.FIRST;
@@ -71,10 +73,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** The number of the next item. */
     private long pushed;
-
-    private long popped;
-
-    private long unacknowledged;
 
     /** Creates an empty queue. */
     public Queue(int id, Label label, QueueOptions options, QueueContext context) {
@@ -113,7 +111,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         this.tracked = content.tracked();
         this.keys = content.keys();
         this.pushed = pushed;
-        this.popped = popped;
+        this.ledger = new Ledger(context, id, popped);
     }
 
     private static FreshList emptyList(QueueContext context, long pushed) {
@@ -127,11 +125,11 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     private Queue copyIn(QueueContext other) {
         Content content = new Content(fresh.copy(), tracked.copy(), keys.copy());
-        Queue queue = new Queue(id, label, options, other, content, pushed, popped);
+        Queue queue = new Queue(id, label, options, other, content, pushed, popped());
         queue.settings = settings;
         queue.ids = ids;
         queue.pace = pace;
-        queue.unacknowledged = unacknowledged;
+        queue.ledger.set(ledger);
         queue.sqs = sqs;
         queue.setAsideBytes = setAsideBytes;
         queue.mostHeldBack = mostHeldBack;
@@ -160,6 +158,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
             count(item.length);
         }
         if (!extras.isEmpty()) {
+            ledger.pushed(extras, added.size());
             fresh.tail().noteRun(new Runs.Run(first, pushed - 1, TimeOfDay.UNKNOWN, extras));
         }
     }
@@ -167,6 +166,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Adds an item of another queue as a ready one with no deliveries. From level 3 on, its extras have its id. */
     public void arrive(StoredItem item, long stampNanos) {
         context.moveTargets.add(id);
+        ledger.arrived(item.extras());
         if (!item.extras().expires()) {
             noteArrival(stampNanos);
         }
@@ -183,10 +183,21 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         count(item.body().length());
     }
 
-    /** Adds a new item that is delayed or has a time to live. Its number is {@link #pushed}. */
-    public void pushTracked(StoredItem item, boolean ready) {
+    /** Adds a new item that is delayed, or has a time to live or a unique key. Its number is {@link #pushed}. */
+    public void pushTracked(StoredItem item, boolean ready, @Nullable Label uniqueKey) {
         ids = ids.from(pushed, context.idEra.tag());
+        ledger.pushed(item.extras(), 1);
+        if (uniqueKey != null) {
+            ledger.holdKey(uniqueKey, pushed);
+        }
         addTracked(item, ready);
+    }
+
+    /** Gives an item with a unique key another body or batch. It keeps its place and its time. */
+    public void replace(StoredItem item, StoredItem after) {
+        tracked.relocate(item, after);
+        ledger.joined(item.extras(), after.extras());
+        ledger.totals().noteLength(after.body().length());
     }
 
     private void addTracked(StoredItem item, boolean ready) {
@@ -200,9 +211,9 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     private void count(int itemBytes) {
-        context.totals.noteLength(itemBytes);
+        ledger.totals().noteLength(itemBytes);
         pushed++;
-        context.totals.pushed(1);
+        ledger.totals().pushed(1);
     }
 
     /** Notes when the next fresh items come, to know their age. */
@@ -228,22 +239,6 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     // ---- ready items
-
-    @Override
-    public boolean delivers(long stampNanos) {
-        return !settings.paused()
-                && NextItem.exists(this)
-                && NextItem.allowed(this, stampNanos) > 0
-                && !firstIsOverdue(stampNanos)
-                && !isStalled();
-    }
-
-    @Override
-    public boolean firstIsOverdue(long stampNanos) {
-        return tracked.nextNanos(Due.EXPIRY) <= stampNanos
-                && !firstIsFresh()
-                && firstTracked().expiresAtNanos() <= stampNanos;
-    }
 
     @Override
     public @Nullable ChunkName missingChunk() {
@@ -375,7 +370,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Delivers a ready item under a lease, which counts towards the queue's rate. */
     public void lease(StoredItem item, StoredItem leased, long stampNanos) {
-        unacknowledged++;
+        ledger.leased(item);
         holdUntilDue(item, leased);
         GroupLeases.endAfter(this, item, context.level);
         pace = pace.delivered(settings.rate(), stampNanos);
@@ -393,15 +388,24 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         tracked.addReady(after);
     }
 
+    /** Counts an attempt that has failed. */
+    public void countFailure() {
+        ledger.attemptFailed();
+    }
+
     // ---- departures
 
     /** Delivers the first ready item, which must be in the heap, without a lease. Returns its body, and makes no record. */
     public Body pop(long stampNanos) {
         pace = pace.delivered(settings.rate(), stampNanos);
         if (firstIsFresh()) {
+            if (ledger.hasTies() || context.watcher.watchesItems()) {
+                depart(firstReady(), Departure.POPPED);
+            } else {
+                ledger.depart(Departure.POPPED, 1);
+            }
             long before = fresh.bytes();
             Body content = fresh.removeFirst();
-            depart(Departure.POPPED, 1);
             context.totals.countUnsent(before - fresh.bytes() - content.length());
             return content;
         }
@@ -415,16 +419,17 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     /** Removes an item whose record is in the heap. */
     public void remove(StoredItem item, Departure cause) {
         unlink(item);
-        depart(cause, 1);
+        depart(item, cause);
     }
 
     /** Removes the items of one of {@link #parts}, without reading its chunk. */
     public void remove(ColdPart part, Departure cause) {
         unlink(part);
-        depart(cause, part.size());
+        ledger.depart(cause, part);
+        context.watcher.itemsLeft(id);
     }
 
-    /** Removes all items, also those on disk, in constant time. Returns how many they were. */
+    /** Removes all items, also those on disk, without looking at one. Returns how many they were. */
     public long removeAll(Departure cause) {
         long count = itemCount();
         fresh = emptyList(context, pushed);
@@ -432,15 +437,16 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         sqs = sqs.isUsed() ? sqs.purged(pushed) : sqs;
         endSearch();
         countGroups();
-        depart(cause, count);
+        ledger.departAll(cause, count);
+        context.watcher.itemsLeft(id);
         return count;
     }
 
-    /** Every item that leaves the queue passes here exactly once, in whichever form it was stored. */
-    private void depart(Departure cause, long count) {
-        popped += cause.countsAsPopped() ? count : 0;
-        unacknowledged -= cause == Departure.ACKNOWLEDGED ? count : 0;
-        context.totals.depart(cause, count);
+    private void depart(StoredItem item, Departure cause) {
+        ledger.depart(cause, item);
+        if (context.watcher.watchesItems() && !holdsDone()) {
+            context.watcher.itemLeft(id, idOf(item));
+        }
     }
 
     private void unlink(StoredItem item) {
@@ -479,7 +485,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
         return EMPTY_BYTES
                 + HeapSize.bytes(label.utf8().length)
                 + (named == null ? 0 : 24 + 2 * HeapSize.WRAPPER + HeapSize.bytes(named.utf8().length))
-                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 40)
+                + (settings.equals(QueueSettings.DEFAULT) ? 0 : 48)
+                + ledger.heldBytes()
                 + (settings.rate().limits() ? 56 : 0)
                 + ids.heldBytes()
                 + sqs.heldBytes()
@@ -491,15 +498,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Adds its part to the totals, after it was read from a snapshot. */
     void joinTotals() {
-        context.totals.restore(itemCount());
+        ledger.totals().restore(itemCount(), fresh, tracked);
         countGroups();
-        fresh.forEachLength(context.totals::noteLength);
-        groups().parts().values().forEach(part -> context.totals.noteLength(part.longestBytes()));
-        for (Standing standing : Standing.values()) {
-            tracked.from(standing, 0)
-                    .forEachRemaining(
-                            item -> context.totals.noteLength(item.body().length()));
-        }
     }
 
     @Override
@@ -508,13 +508,13 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     }
 
     @Override
-    public long popped() {
-        return popped;
+    public Ledger ledger() {
+        return ledger;
     }
 
-    @Override
-    public long unacknowledged() {
-        return unacknowledged;
+    /** For a queue that is read from a snapshot. */
+    public void restoreLedger(DataInputStream in) throws IOException {
+        ledger.restore(in);
     }
 
     @Override

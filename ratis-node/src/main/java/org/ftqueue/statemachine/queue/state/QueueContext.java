@@ -12,6 +12,12 @@ public final class QueueContext {
     final IdEra idEra = new IdEra();
     final MoveTargets moveTargets = new MoveTargets();
 
+    /** Keeps done items out of {@link #totals}. Nobody reads it. */
+    final Totals totalsOfDone = new Totals();
+
+    BatchTable batches = BatchTable.EMPTY;
+    EndWatcher watcher = EndWatcher.NONE;
+
     /** Any thread may read it. */
     volatile Level level = Level.FIRST;
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueLimits;
@@ -48,11 +49,18 @@ public final class QueueTable {
             TreePMap<Integer, Queue> queues,
             TreePMap<Label, Integer> ids,
             int lastId,
+            BatchTable batches,
             long heldBytes,
             long movableBytes) {}
 
-    /** What a snapshot has before the queues; the last three from level 3 on. */
-    public record Header(QueueLimits limits, int lastId, long dayMillis, IdEra.Stored idEra, long lastChunkNumber) {}
+    /** What a snapshot has before the queues; time of day, era and chunks from level 3 on, and batches from level 4 on. */
+    public record Header(
+            QueueLimits limits,
+            int lastId,
+            long dayMillis,
+            IdEra.Stored idEra,
+            long lastChunkNumber,
+            BatchTable batches) {}
 
     public QueueTable(ItemStore store) {
         this.context = new QueueContext(store);
@@ -92,7 +100,9 @@ public final class QueueTable {
         return Objects.requireNonNull(writeById(id));
     }
 
-    private @Nullable Queue writeById(Integer id) {
+    /** Returns the queue to change, also one of done items; null if there is none. */
+    @Nullable
+    Queue writeById(Integer id) {
         Queue queue = queues.write(id);
         if (queue != null) {
             written.add(id);
@@ -114,7 +124,11 @@ public final class QueueTable {
     }
 
     private @Nullable Integer id(QueueRef ref) {
-        return ref instanceof QueueRef.ById byId ? (Integer) byId.id() : ids.get(((QueueRef.ByLabel) ref).label());
+        if (ref instanceof QueueRef.ById byId) {
+            // No request can name the queues of done items.
+            return byId.id() > 0 ? byId.id() : null;
+        }
+        return ids.get(((QueueRef.ByLabel) ref).label());
     }
 
     /** Returns the ids of all queues by their labels; later changes do not show. */
@@ -124,7 +138,44 @@ public final class QueueTable {
 
     /** Returns all queues by id. They never change, nor does a view that is read before the next write: any thread may keep them. */
     public NavigableMap<Integer, QueueView> freeze() {
+        return queues.size() == ids.size() ? freezeWithDone() : freezeWithDone().tailMap(0, true);
+    }
+
+    /** As {@link #freeze}, with the queues of done items before the others. */
+    public NavigableMap<Integer, QueueView> freezeWithDone() {
         return Collections.unmodifiableNavigableMap(queues.freeze());
+    }
+
+    /** Returns the queues of done items, frozen. It freezes nothing if there is none. */
+    public NavigableMap<Integer, QueueView> freezeDone() {
+        return queues.size() == ids.size()
+                ? Collections.emptyNavigableMap()
+                : freezeWithDone().headMap(0, false);
+    }
+
+    public BatchTable batches() {
+        return context.batches;
+    }
+
+    public void setBatches(BatchTable batches) {
+        context.batches = batches;
+    }
+
+    public EndWatcher watcher() {
+        return context.watcher;
+    }
+
+    public void setWatcher(EndWatcher watcher) {
+        context.watcher = watcher;
+    }
+
+    /** Returns false if it is certain that no item ever had this id. */
+    public boolean mayHaveGiven(ItemId id) {
+        QueueView origin = read(id.queueId());
+        return origin == null
+                ? id.queueId() <= lastId
+                : id.number() < origin.pushed()
+                        && origin.ids().of(origin.id(), id.number()).equals(id);
     }
 
     /** Returns what a queue that is read from a snapshot shares with the others. */
@@ -138,7 +189,7 @@ public final class QueueTable {
     }
 
     public int size() {
-        return queues.size();
+        return ids.size();
     }
 
     /** Returns the heap for references to the parts of groups, of all queues together, beyond which level 3 sets nothing aside. */
@@ -215,7 +266,7 @@ public final class QueueTable {
 
     /** A new queue; empty if there are as many as may be. */
     public Optional<Queue> create(Label label, QueueOptions options) {
-        if (queues.size() >= limits.maxQueues() || lastId == Integer.MAX_VALUE) {
+        if (size() >= limits.maxQueues() || lastId == Integer.MAX_VALUE) {
             return Optional.empty();
         }
         Queue queue = new Queue(++lastId, label, options, context);
@@ -225,10 +276,29 @@ public final class QueueTable {
         return Optional.of(queue);
     }
 
-    /** Removes a queue with its items. */
+    /** Returns the queue for the done items of another, to change it; it is created if there is none. */
+    Queue writeDone(QueueView queue) {
+        Queue done = writeById(-queue.id());
+        if (done == null) {
+            done = new Queue(-queue.id(), queue.label(), QueueOptions.DEFAULT, context);
+            queues.put(done.id(), done);
+            written.addCreated(done.id());
+        }
+        return done;
+    }
+
+    /** Removes the done items of a queue, if it has any. */
+    void destroyDone(QueueView queue) {
+        if (writeById(-queue.id()) != null) {
+            queues.remove(-queue.id());
+        }
+    }
+
+    /** Removes a queue with its items, also those that are done. */
     public void destroy(QueueView queue) {
         write(queue).removeAll(Departure.DESTROYED);
         queues.remove(queue.id());
+        destroyDone(queue);
         context.moveTargets.remove(queue.id());
         ids = ids.minus(queue.label());
     }
@@ -260,7 +330,8 @@ public final class QueueTable {
         changed.clear();
         noteChanges = true;
         savedTotals.set(context.totals);
-        Savepoint savepoint = new Savepoint(queues.freeze(), ids, lastId, queues.heldBytes(), queues.movableBytes());
+        Savepoint savepoint =
+                new Savepoint(queues.freeze(), ids, lastId, context.batches, queues.heldBytes(), queues.movableBytes());
         R result = change.get();
         noteChanges = false;
         if (rejected.test(result)) {
@@ -273,6 +344,7 @@ public final class QueueTable {
         queues.returnTo(savepoint.queues(), savepoint.heldBytes(), savepoint.movableBytes());
         ids = savepoint.ids();
         lastId = savepoint.lastId();
+        context.batches = savepoint.batches();
         context.totals.set(savedTotals);
         for (int id : changed) {
             Queue queue = queues.read(id);
@@ -294,18 +366,20 @@ public final class QueueTable {
     /** Adds a queue that was read from a snapshot. */
     public void restore(Queue queue) {
         queues.put(queue.id(), queue);
-        ids = ids.plus(queue.label(), queue.id());
+        ids = queue.holdsDone() ? ids : ids.plus(queue.label(), queue.id());
         queue.joinTotals();
         context.moveTargets.restore(queue);
     }
 
     public Header header() {
-        return new Header(limits, lastId, context.timeOfDay.millis(), context.idEra.freeze(), lastChunkNumber);
+        return new Header(
+                limits, lastId, context.timeOfDay.millis(), context.idEra.freeze(), lastChunkNumber, context.batches);
     }
 
     public void restore(Header header) {
         limits = header.limits();
         lastId = header.lastId();
+        context.batches = header.batches();
         lastChunkNumber = header.lastChunkNumber();
         context.timeOfDay.restore(header.dayMillis());
         context.idEra.restore(header.idEra());

@@ -9,6 +9,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.FreshListView;
 import org.ftqueue.statemachine.queue.items.Groups;
 import org.ftqueue.statemachine.queue.items.ItemIds;
@@ -31,10 +32,20 @@ public interface QueueView {
 
     /**
      * Returns whether a take or a pop gets an item now. */
-    boolean delivers(long stampNanos);
+    default boolean delivers(long stampNanos) {
+        return !settings().paused()
+                && NextItem.exists(this)
+                && NextItem.allowed(this, stampNanos) > 0
+                && !firstIsOverdue(stampNanos)
+                && !isStalled();
+    }
 
     /** Returns whether the first ready item has expired, because more did at once than one entry removes. */
-    boolean firstIsOverdue(long stampNanos);
+    default boolean firstIsOverdue(long stampNanos) {
+        return tracked().nextNanos(Due.EXPIRY) <= stampNanos
+                && !firstIsFresh()
+                && firstReady().expiresAtNanos() <= stampNanos;
+    }
 
     /** Returns whether the cluster is at level 4 or above by now, so that any tracked item can go to disk. */
     boolean indexes();
@@ -159,10 +170,21 @@ public interface QueueView {
     long pushed();
 
     /** Items ever popped, acknowledged or moved away; those purged or deleted are not among them. */
-    long popped();
+    default long popped() {
+        return ledger().popped();
+    }
 
     /** Returns its leases minus its acknowledgements since this node loaded it. No part of the state. */
-    long unacknowledged();
+    default long unacknowledged() {
+        return ledger().unacknowledged();
+    }
+
+    Ledger ledger();
+
+    /** Returns whether this is no queue of users, but holds the {@link DoneItems} of the queue with the negated id. */
+    default boolean holdsDone() {
+        return id() < 0;
+    }
 
     /** Returns the bytes of heap that it takes. */
     long heldBytes();

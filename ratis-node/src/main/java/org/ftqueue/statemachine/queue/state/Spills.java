@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
@@ -22,9 +21,10 @@ import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@link BacklogCommand}s. None changes which items a queue has, their order or their records. The leader wrote each from an
+ * Applies {@link BacklogCommand}s. None changes which items wait in a queue, their order or their records. The leader wrote each from an
  * earlier state, so whatever no longer fits is left out.
  */
 public final class Spills {
@@ -46,8 +46,11 @@ public final class Spills {
      */
     public void apply(byte[] bytes) throws IOException {
         BacklogCommand command = BacklogCommand.decode(bytes, store);
-        Queue queue = queues.write(QueueRef.of(command.queueId()));
-        if (queue == null) {
+        Queue queue = queues.writeById(command.queueId());
+        if (command instanceof BacklogCommand.Evict evict) {
+            evict(queue, evict);
+            return;
+        } else if (queue == null) {
             return;
         }
         if (command instanceof BacklogCommand.Spill spill) {
@@ -68,6 +71,14 @@ public final class Spills {
             new Relisting(queue.freshToPage(), queue.trackedToPage(), relist).apply(store);
         } else {
             queue.setMostHeldBack(((BacklogCommand.LimitSearch) command).mostHeldBack());
+        }
+    }
+
+    private void evict(@Nullable Queue queue, BacklogCommand.Evict evict) {
+        if (evict.queueId() == 0) {
+            queues.setBatches(queues.batches().withFinishedAtMost(evict.kept()));
+        } else if (queue != null && queue.holdsDone()) {
+            new DoneItems(queues).evict(queue, evict.kept());
         }
     }
 

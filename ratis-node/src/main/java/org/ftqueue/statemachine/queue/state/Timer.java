@@ -16,7 +16,9 @@ public enum Timer {
     /** The queue's rate allows a delivery again. */
     PACE,
     /** An SQS move task or retention period has its next step. */
-    SQS;
+    SQS,
+    /** The oldest done items have been kept for their time. */
+    DONE;
 
     /** Returns when the next thing of this kind is due in the queue, or {@link Deadline#NEVER}. */
     long dueNanos(QueueView queue) {
@@ -26,6 +28,7 @@ public enum Timer {
             case EXPIRY -> queue.tracked().nextNanos(Due.EXPIRY);
             case KEY -> queue.keys().firstEndNanos();
             case PACE -> queue.pace().wakeAtNanos();
+            case DONE -> DoneItems.dueNanos(queue);
             case SQS -> queue.sqs().dueNanos();
         };
     }
@@ -35,6 +38,7 @@ public enum Timer {
         return queue.tracked().size() > 0
                 || queue.keys().size() > 0
                 || queue.pace().wakeAtNanos() != Deadline.NEVER
-                || queue.sqs().isUsed();
+                || queue.sqs().isUsed()
+                || queue.holdsDone();
     }
 }

@@ -51,6 +51,8 @@ final class Timers {
         long next = Math.min(
                 Math.min(of(Timer.UNREADY).nextNanos(), of(Timer.EXPIRY).nextNanos()),
                 Math.min(of(Timer.PACE).nextNanos(), of(Timer.SQS).nextNanos()));
+        next = Math.min(
+                next, Math.min(of(Timer.DONE).nextNanos(), queues.batches().nextNanos()));
         return dayNanos == Deadline.NEVER
                 ? next
                 : Math.min(next, nowNanos + (dayNanos - queues.timeOfDay().nanos()));

@@ -1,8 +1,12 @@
 package org.ftqueue.statemachine.queue.state;
 
 import java.util.Arrays;
+import org.ftqueue.api.QueueOutcomes;
+import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.Groups;
+import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.items.TrackedItems;
+import org.ftqueue.statemachine.queue.items.TrackedItemsView;
 
 /** What all queues hold together, kept while they change. */
 public final class Totals {
@@ -11,9 +15,11 @@ public final class Totals {
     /** No item is longer. No part of the state: it falls only when all queues are empty. */
     private int longestBytes;
 
-    /** These two count what happened since {@link #countAnew}, and are no part of the state. */
+    /** These four count what happened since {@link #countAnew}, and are no part of the state. */
     private long pushed;
 
+    private long failedAttempts;
+    private long evicted;
     private final long[] departed = new long[Departure.values().length];
 
     /** No part of the state either; only differences matter. */
@@ -57,8 +63,14 @@ public final class Totals {
     }
 
     /** Adds the items of a queue from a snapshot. */
-    void restore(long count) {
+    void restore(long count, FreshList fresh, TrackedItemsView tracked) {
         items += count;
+        fresh.forEachLength(this::noteLength);
+        tracked.groups().parts().values().forEach(part -> noteLength(part.longestBytes()));
+        for (Standing standing : Standing.values()) {
+            tracked.from(standing, 0)
+                    .forEachRemaining(item -> noteLength(item.body().length()));
+        }
     }
 
     public void pushed(int count) {
@@ -86,7 +98,32 @@ public final class Totals {
         return departed[cause.ordinal()];
     }
 
+    void attemptFailed() {
+        failedAttempts++;
+    }
+
+    void evicted(long count) {
+        evicted += count;
+    }
+
+    /** Returns the outcomes in all queues since {@link #countAnew}, at any level, with this number of done items. */
+    public QueueOutcomes outcomes(long done) {
+        long dropped = Arrays.stream(Departure.values())
+                .filter(Departure::countsAsDropped)
+                .mapToLong(this::departed)
+                .sum();
+        return new QueueOutcomes(
+                departed(Departure.ACKNOWLEDGED),
+                failedAttempts,
+                departed(Departure.DEAD_LETTERED),
+                dropped,
+                done,
+                evicted);
+    }
+
     public void countAnew() {
+        failedAttempts = 0;
+        evicted = 0;
         pushed = 0;
         Arrays.fill(departed, 0);
     }
@@ -115,6 +152,8 @@ public final class Totals {
         referenceBytes = other.referenceBytes;
         longestBytes = other.longestBytes;
         pushed = other.pushed;
+        failedAttempts = other.failedAttempts;
+        evicted = other.evicted;
         System.arraycopy(other.departed, 0, departed, 0, departed.length);
     }
 

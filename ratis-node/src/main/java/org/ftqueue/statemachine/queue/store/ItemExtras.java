@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure        null if no attempt has failed
  * @param group          null if it is in none
  * @param firstReceivedMillis time of day at which an SQS program first received it; 0 if none has
+ * @param ties           see {@link Ties}
  */
 public record ItemExtras(
         @Nullable ItemId id,
@@ -22,14 +23,15 @@ public record ItemExtras(
         long ttlNanos,
         @Nullable StoredFailure failure,
         @Nullable Label group,
-        long firstReceivedMillis) {
+        long firstReceivedMillis,
+        long ties) {
     /** The item never expires. */
     public static final long NO_TTL = -1;
 
     /** Shared by all items without extras. */
-    public static final ItemExtras NONE = new ItemExtras(null, 0, 0, NO_TTL, null, null, 0);
+    public static final ItemExtras NONE = new ItemExtras(null, 0, 0, NO_TTL, null, null, 0, 0);
 
-    private static final int OBJECT_BYTES = 48;
+    private static final int OBJECT_BYTES = 56;
     private static final int ID_BYTES = 32;
 
     /** Returns these extras; {@link #NONE} itself if there are none. */
@@ -39,7 +41,7 @@ public record ItemExtras(
             long ttlNanos,
             @Nullable StoredFailure failure,
             @Nullable Label group) {
-        ItemExtras extras = new ItemExtras(id, attributeBytes, 0, ttlNanos, failure, group, 0);
+        ItemExtras extras = new ItemExtras(id, attributeBytes, 0, ttlNanos, failure, group, 0, 0);
         return extras.isEmpty() ? NONE : extras;
     }
 
@@ -50,7 +52,8 @@ public record ItemExtras(
                 && ttlNanos == NO_TTL
                 && failure == null
                 && group == null
-                && firstReceivedMillis == 0;
+                && firstReceivedMillis == 0
+                && ties == 0;
     }
 
     /** Returns whether the item has a time to live. */
@@ -79,31 +82,54 @@ public record ItemExtras(
                 ? this
                 : of(id, attributeBytes, nanos, failure, group)
                         .withLarge(largeBytes)
-                        .receivedAt(firstReceivedMillis);
+                        .receivedAt(firstReceivedMillis)
+                        .withTies(ties);
     }
 
     /** Returns them with this time of the first receive, unless they have one. */
     public ItemExtras receivedAt(long millis) {
         return firstReceivedMillis != 0 || millis == 0
                 ? this
-                : new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, group, millis);
+                : new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, group, millis, ties);
     }
 
     /** Returns them with so many of the bytes of attributes as large ones. */
     public ItemExtras withLarge(int bytes) {
         return bytes == largeBytes
                 ? this
-                : new ItemExtras(id, attributeBytes, bytes, ttlNanos, failure, group, firstReceivedMillis);
+                : new ItemExtras(id, attributeBytes, bytes, ttlNanos, failure, group, firstReceivedMillis, ties);
+    }
+
+    /** Returns them with other {@link Ties}. */
+    public ItemExtras withTies(long others) {
+        return others == ties
+                ? this
+                : new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, group, firstReceivedMillis, others);
+    }
+
+    /** Returns whether a flag of {@link Ties} is set. */
+    public boolean has(long flag) {
+        return (ties & flag) != 0;
+    }
+
+    /** Returns the id of the item's batch, which may have ended; 0 if it has none. */
+    public long batchId() {
+        return Ties.batchOf(ties);
+    }
+
+    /** Returns the queue whose dead letter the item is counted as, or null. */
+    public @Nullable Label countedOrigin() {
+        return failure != null && has(Ties.DEAD_LETTER) ? failure.queue() : null;
     }
 
     /** Returns them with another last failure. */
     public ItemExtras withFailure(StoredFailure last) {
-        return new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, last, group, firstReceivedMillis);
+        return new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, last, group, firstReceivedMillis, ties);
     }
 
     /** Returns them with this object for the name of their group, so that items share it. */
     public ItemExtras withGroup(Label name) {
-        return new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, name, firstReceivedMillis);
+        return new ItemExtras(id, attributeBytes, largeBytes, ttlNanos, failure, name, firstReceivedMillis, ties);
     }
 
     /** Returns them for an item that leaves its queue, keeps this id, and is a dead letter where it arrives or not. */
@@ -115,7 +141,8 @@ public record ItemExtras(
                 dead || !expires() ? NO_TTL : ttlNanos,
                 failure == null ? null : failure.asDead(dead),
                 group,
-                dead ? firstReceivedMillis : 0);
+                dead ? firstReceivedMillis : 0,
+                Ties.toBatch(batchId()));
     }
 
     /** Returns those of the item so many places later in a run of equal items with consecutive ids. */
@@ -123,7 +150,14 @@ public record ItemExtras(
         return id == null || places == 0
                 ? this
                 : new ItemExtras(
-                        id.plus(places), attributeBytes, largeBytes, ttlNanos, failure, group, firstReceivedMillis);
+                        id.plus(places),
+                        attributeBytes,
+                        largeBytes,
+                        ttlNanos,
+                        failure,
+                        group,
+                        firstReceivedMillis,
+                        ties);
     }
 
     /** Returns the bytes of heap that they take if no other item shares them, without the name of the group. */

@@ -62,8 +62,8 @@ public final class Claims {
                 return schedules
                         .definitionOf(Step.decode(bytes).name())
                         .map(schedule -> {
-                            QueueCommand push =
-                                    new QueueCommand.Push(QueueRef.of(schedule.queue()), List.of(schedule.item()));
+                            QueueCommand push = new QueueCommand.Push(
+                                    QueueRef.of(schedule.queue()), List.of(schedule.item()), schedule.options());
                             return new Claims(queues, nowNanos, List.of(push), schedule.item().length).all();
                         })
                         .orElse(List.of());
@@ -112,7 +112,7 @@ public final class Claims {
 
     private void claim(Growth growth) {
         switch (growth.kind()) {
-            case CLEARS, FREES -> {}
+            case CLEARS -> {}
             case ADDS -> claimAddition(growth);
             case MOVES -> existing(growth).forEach(queue -> charge(Purpose.REWRITE, queue, 0));
             case DELETES ->
@@ -121,10 +121,10 @@ public final class Claims {
                                 .allMatch(id -> isTracked(queue, id) || isTracked(deadLettersOf(queue), id)))
                         .forEach(queue -> charge(Purpose.GAPS, queue, 0));
             case LEASES -> claimLeases(growth);
-            case KEEPS -> {
+            case KEEPS, FREES -> {
                 Lease lease = growth.lease();
                 QueueView queue = lease == null ? null : queues.read(lease.queueId());
-                if (queue != null) {
+                if (queue != null && (growth.kind() == Growth.Kind.KEEPS || growth.otherBytes() > 0)) {
                     charge(Purpose.TEXT, queue, 0);
                 }
             }

@@ -28,6 +28,7 @@ import org.ftqueue.statemachine.queue.store.ColdBody;
 import org.ftqueue.statemachine.queue.store.FailureNote;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
 import org.jspecify.annotations.Nullable;
 
 /** Reads items of frozen queues for one listing, also from chunks. It blocks, so apply must never use it. For one thread. */
@@ -80,7 +81,8 @@ public final class ColdReader {
     StoredItem find(QueueView queue, ItemId id) {
         for (ColdPart part : ColdIds.partsWith(queue, List.of(id)).values()) {
             for (ItemPack.Entry entry : itemsOf(part)) {
-                if (queue.idOf(entry.item()).equals(id)) {
+                if (!entry.item().extras().has(Ties.BODY_OF_DONE)
+                        && queue.idOf(entry.item()).equals(id)) {
                     return entry.item();
                 }
             }

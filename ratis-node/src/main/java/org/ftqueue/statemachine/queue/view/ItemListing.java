@@ -52,7 +52,13 @@ final class ItemListing {
         this.search = new TextSearch(store, query.filter().match());
     }
 
-    /** Returns the bytes of the reply. */
+    /** Returns the bytes of the reply for a listing of done items; {@code done} is their queue, or null if none are kept. */
+    byte[] pageOfDone(@Nullable QueueView done) {
+        boolean lists = query.from().stream().allMatch(from -> from.queueId() == queue.id());
+        return encode(done != null && lists ? list(done, query.from()) : Optional.empty());
+    }
+
+    /** Returns the bytes of the reply for any other listing. */
     byte[] page() {
         Optional<Cursor> from = query.from();
         Optional<Cursor> next = Optional.empty();
@@ -66,12 +72,20 @@ final class ItemListing {
                 && (from.isEmpty() || from.get().queueId() == deadLetters.id())) {
             next = list(deadLetters, from);
         }
+        return encode(next);
+    }
+
+    private byte[] encode(Optional<Cursor> next) {
         return reply.result(ItemCodec.cursor(new WireWriter(32), next).toByteArray())
                 .encode(store);
     }
 
     private boolean wants(ItemState state) {
         return query.filter().state().orElse(state) == state;
+    }
+
+    private boolean lacksFailure(StoredItem item) {
+        return query.filter().failed() && item.extras().failure() == null;
     }
 
     /** Adds items of one queue; returns where to go on in it, if the page ends before the queue does. */
@@ -90,7 +104,7 @@ final class ItemListing {
                             && examined > 1
                             && query.filter().id().isEmpty());
             if (full || !addIfWanted(source, item)) {
-                return Optional.of(new Cursor(source.id(), item.number(), end));
+                return Optional.of(new Cursor(Math.abs(source.id()), item.number(), end));
             }
         }
         return Optional.empty();
@@ -112,10 +126,18 @@ final class ItemListing {
 
     /** Returns false if the item is wanted and does not fit. */
     private boolean addIfWanted(QueueView source, StoredItem item) {
+        if (source.holdsDone()) {
+            DoneItem done = DoneItem.read(source, item, reader, store, reply.stampNanos());
+            return done == null
+                    || lacksFailure(done.item())
+                    || !(search.matches(done.item(), false)
+                            || done.note().result().filter(search::matches).isPresent())
+                    || reply.addDone(queue, done.item(), done.note());
+        }
         boolean dead = source.id() != queue.id();
         ItemState state = source.tracked().stateOf(item);
         ItemState shown = dead ? ItemState.DEAD : state;
-        if (!wants(shown) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
+        if (!wants(shown) || lacksFailure(item) || (dead && !DeadLetters.belongsTo(queue, source, item))) {
             return true;
         }
         StoredItem whole = reader.withBody(item);

@@ -3,6 +3,7 @@ package org.ftqueue.statemachine.queue.view;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
@@ -10,15 +11,20 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.queue.command.Batches;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.ItemReply;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
 import org.ftqueue.statemachine.queue.command.Result;
 import org.ftqueue.statemachine.queue.command.ScheduledPushes;
+import org.ftqueue.statemachine.queue.state.Batch;
+import org.ftqueue.statemachine.queue.state.BatchTable;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.wire.queue.BatchCodec;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +65,15 @@ public final class Queries {
                         (call, show) -> details(call, show.queue(), QueueReplies::description)),
                 new Handler<>(QueueOps.DESCRIBE_ALL, (access, list) -> null, this::describeAll),
                 new Handler<>(QueueOps.ITEMS, this::lacking, this::items),
+                new Handler<>(
+                        JobOps.STATUS,
+                        (access, status) -> access.needs(Right.READ, status.queue()),
+                        (call, status) -> ItemStatus.of(queues, status, call, store, chunks)),
+                new Handler<>(
+                        JobOps.SHOW_BATCH,
+                        (access, show) -> Batches.needs(access, Right.READ, show.name()),
+                        this::showBatch),
+                new Handler<>(JobOps.LIST_BATCHES, (access, list) -> null, this::listBatches),
                 new Handler<>(QueueOps.LIST, (access, list) -> null, this::list),
                 new Handler<>(QueueOps.LIST_DETAILS, (access, list) -> null, this::listDetails),
                 new Handler<>(QueueOps.LIST_SCHEDULES, (access, list) -> null, this::listSchedules),
@@ -103,15 +118,13 @@ public final class Queries {
         }
         QueueView dead = deadLettersOf(queue);
         QueueView visible = dead != null && call.caller().has(Right.READ, dead.label()) ? dead : null;
-        long dayMillis = queues.timeOfDay().millis();
-        return new Result.Scan(() -> new ItemListing(
-                        store,
-                        chunks,
-                        list,
-                        queue,
-                        visible,
-                        new ItemReply(call.stampNanos(), dayMillis, list.bodyBytes()))
-                .page());
+        ItemListing listing = new ItemListing(
+                store, chunks, list, queue, visible, new ItemReply(queues, call.stampNanos(), list.bodyBytes()));
+        QueueView done = queues.read(-queue.id());
+        return new Result.Scan(
+                list.filter().state().equals(Optional.of(ItemState.DONE))
+                        ? () -> listing.pageOfDone(done)
+                        : listing::page);
     }
 
     private @Nullable QueueView deadLettersOf(QueueView queue) {
@@ -136,6 +149,27 @@ public final class Queries {
     private Result listSchedules(Handler.Call call, Query.ListSchedules list) {
         long dayMillis = queues.timeOfDay().millis();
         return scheduled.listAfter(list.after(), rest -> new ScheduleListing(rest, call.caller(), dayMillis).page());
+    }
+
+    private Result showBatch(Handler.Call call, Query.ShowBatch show) {
+        Batch batch = queues.batches().get(show.name());
+        return batch == null
+                ? Batches.unknown(show.name())
+                : new Result.Later(() -> BatchCodec.info(batch.info(call.stampNanos())));
+    }
+
+    private Result listBatches(Handler.Call call, Query.ListBatches list) {
+        BatchTable batches = queues.batches();
+        int most = BatchInfo.Page.MAX_BATCHES;
+        return new Result.Later(() -> {
+            List<BatchInfo> visible = batches.after(list.after())
+                    .filter(batch -> call.caller().has(Right.READ, batch.queue()))
+                    .limit(most + 1L)
+                    .map(batch -> batch.info(call.stampNanos()))
+                    .toList();
+            return BatchCodec.page(
+                    new BatchInfo.Page(visible.stream().limit(most).toList(), visible.size() > most));
+        });
     }
 
     private QueueListing listing(Handler.Call call) {

@@ -13,6 +13,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.Right;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.Glob;
+import org.ftqueue.statemachine.queue.state.DoneItems;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
 import org.pcollections.TreePMap;
@@ -20,6 +21,7 @@ import org.pcollections.TreePMap;
 /** Lists queues of a frozen state, a page at a time. */
 public record QueueListing(
         NavigableMap<Integer, QueueView> queues,
+        NavigableMap<Integer, QueueView> done,
         TreePMap<Label, Integer> ids,
         long stampNanos,
         Traffic traffic,
@@ -29,7 +31,7 @@ public record QueueListing(
 
     /** Returns all queues as they are now, for a caller who gets pages with what it may read; later changes do not show. */
     public static QueueListing of(QueueTable queues, long stampNanos, Traffic traffic, Permissions caller) {
-        return new QueueListing(queues.freeze(), queues.ids(), stampNanos, traffic, caller);
+        return new QueueListing(queues.freeze(), queues.freezeDone(), queues.ids(), stampNanos, traffic, caller);
     }
 
     QueuePage page(ListQueues list) {
@@ -80,15 +82,17 @@ public record QueueListing(
                 readyMillis(queue.readySinceNanos()),
                 queue.options(),
                 traffic.of(queue.id(), queue.pushed(), queue.popped()),
-                queue.settings());
+                queue.settings(),
+                queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))));
     }
 
-    /** Items in its dead-letter queue. */
+    /** Items in its dead-letter queue, without those that are known to come from other queues. */
     long dead(QueueView queue) {
         return queue.deadLetters()
                 .filter(label -> !label.equals(queue.label()))
                 .map(ids::get)
-                .map(id -> queues.get(id).itemCount())
+                .map(queues::get)
+                .map(dead -> dead.itemCount() - dead.ledger().deadOfOthersThan(queue.label()))
                 .orElse(0L);
     }
 

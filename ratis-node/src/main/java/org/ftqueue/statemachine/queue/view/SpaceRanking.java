@@ -1,8 +1,8 @@
 package org.ftqueue.statemachine.queue.view;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.LargestQueues;
@@ -15,12 +15,16 @@ public final class SpaceRanking {
 
     private SpaceRanking() {}
 
-    /** Ranks frozen queues, on any thread. */
-    public static LargestQueues of(Collection<QueueView> queues) {
+    /** Ranks frozen queues with their done items, on any thread. */
+    public static LargestQueues of(NavigableMap<Integer, QueueView> queues) {
         Largest byHeap = new Largest(QueueSpace::heapBytes);
         Largest byDisk = new Largest(QueueSpace::diskBytes);
-        for (QueueView queue : queues) {
-            QueueSpace space = new QueueSpace(queue.label(), queue.heldBytes(), queue.diskBytes());
+        for (QueueView queue : queues.tailMap(0).values()) {
+            QueueView done = queues.get(-queue.id());
+            QueueSpace space = new QueueSpace(
+                    queue.label(),
+                    queue.heldBytes() + (done == null ? 0 : done.heldBytes()),
+                    queue.diskBytes() + (done == null ? 0 : done.diskBytes()));
             byHeap.offer(space);
             byDisk.offer(space);
         }

@@ -63,6 +63,11 @@ final class TextSearch {
                 || (leased && item.holder().length > 0 && isInHolder(item.holder()));
     }
 
+    /** Returns whether the text is in a result. */
+    boolean matches(byte[] result) {
+        return isIn(result, 0, result.length);
+    }
+
     /** Names and values are searched one by one: their lengths are no text. */
     private boolean isInAttributes(int largeBytes, int attributeBytes) {
         int at = largeBytes;

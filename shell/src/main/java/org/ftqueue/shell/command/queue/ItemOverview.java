@@ -88,7 +88,7 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
             case READY -> "age";
             case LEASED -> "held";
             case DELAYED -> "due in";
-            case DEAD -> "failed";
+            case DEAD, DONE -> "failed";
         };
     }
 
@@ -97,7 +97,8 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
             case READY -> item.pushedAt().map(pushed -> ItemWords.span(pushed, now));
             case LEASED -> item.holder().flatMap(QueuedItem.Holder::since).map(since -> ItemWords.span(since, now));
             case DELAYED -> item.dueAt().map(due -> ItemWords.span(now, due));
-            case DEAD -> item.failure().flatMap(QueuedItem.Failure::at).map(at -> ItemWords.span(at, now) + " ago");
+            case DEAD, DONE ->
+                item.failure().flatMap(QueuedItem.Failure::at).map(at -> ItemWords.span(at, now) + " ago");
         };
     }
 

@@ -227,6 +227,7 @@ final class QueueItems extends ShellCommand implements DashedWords {
             case LEASED -> queue.leased();
             case DELAYED -> queue.delayed();
             case DEAD -> queue.dead();
+            case DONE -> queue.outcomes().done();
         };
         return items > 0;
     }

@@ -1,0 +1,90 @@
+package org.ftqueue.api;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The progress of a batch. The counts no longer change once it is blocked or finished.
+ *
+ * @param queue      of the follow-up
+ * @param parent     the batch of which the follow-up is a member
+ * @param leftMillis until the follow-up comes anyway; 0 unless it is open or closed
+ * @param timedOut   whether it ended at its time limit
+ * @param followUp   the id of the follow-up, once that is pushed
+ * @param failure    why the follow-up cannot be pushed; empty unless it is blocked
+ */
+public record BatchInfo(
+        Label name,
+        State state,
+        long pending,
+        long done,
+        long failed,
+        Label queue,
+        Optional<Label> parent,
+        long leftMillis,
+        boolean timedOut,
+        Optional<ItemId> followUp,
+        String failure) {
+
+    /** Where a batch stands. It never returns to an earlier state. */
+    public enum State {
+        /** Members can be added. */
+        OPEN(1),
+        /** Members are pending, and only their workers can add more. */
+        CLOSED(2),
+        /** It has ended, but its follow-up was rejected. The cluster keeps trying. */
+        BLOCKED(3),
+        /** Its follow-up was pushed. */
+        FINISHED(4);
+
+        private final int code;
+
+        State(int code) {
+            this.code = code;
+        }
+
+        /** Returns its number in the binary protocol, which never changes. */
+        public int code() {
+            return code;
+        }
+
+        /** Returns its name in commands and JSON, such as {@code open}. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Returns the state with this {@link #code}, or throws {@link IllegalArgumentException}. */
+        public static State ofCode(int code) {
+            return Arrays.stream(values())
+                    .filter(state -> state.code == code)
+                    .findFirst()
+                    .orElseThrow(() ->
+                            new IllegalArgumentException("the state of a batch is " + code + ", 1 to 4 is allowed"));
+        }
+    }
+
+    /**
+     * One page of batches in the order of their names.
+     *
+     * @param more whether there are batches after the last of these
+     */
+    public record Page(List<BatchInfo> batches, boolean more) {
+        /** Most batches of one page. */
+        public static final int MAX_BATCHES = 500;
+
+        /** Copies the list. */
+        public Page {
+            batches = List.copyOf(batches);
+        }
+
+        /** Returns the query for the next page; empty after the last. */
+        public Optional<QueueCommand.Query.ListBatches> next() {
+            return more && !batches.isEmpty()
+                    ? Optional.of(new QueueCommand.Query.ListBatches(
+                            Optional.of(batches.get(batches.size() - 1).name())))
+                    : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package org.ftqueue.api;
+
+/**
+ * What became of the items of one queue, since it was created or the cluster reached level 4.
+ *
+ * @param failed      attempts that ended with a counted release, a rejection or an expired lease
+ * @param dropped     items that were deleted at the end of their time to live or retention period, or with a lost chunk
+ * @param done        acknowledged items that are stored now; unlike the others, it can fall
+ * @param doneEvicted acknowledged items that were not kept for their whole time, because space was short
+ */
+public record QueueOutcomes(
+        long acknowledged, long failed, long deadLettered, long dropped, long done, long doneEvicted) {
+    /** Of a new queue, and of every queue below level 4. */
+    public static final QueueOutcomes NONE = new QueueOutcomes(0, 0, 0, 0, 0, 0);
+}

@@ -1,0 +1,100 @@
+package org.ftqueue.wire.queue;
+
+import static org.ftqueue.api.Level.FOURTH;
+import static org.ftqueue.wire.QueueFields.label;
+import static org.ftqueue.wire.QueueFields.lease;
+import static org.ftqueue.wire.QueueFields.ref;
+
+import java.util.List;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.QueueCommand.AcknowledgeUnkept;
+import org.ftqueue.api.QueueCommand.AcknowledgeWith;
+import org.ftqueue.api.QueueCommand.CloseBatch;
+import org.ftqueue.api.QueueCommand.OpenBatch;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueCommand.RemoveBatch;
+import org.ftqueue.api.QueuedItem;
+import org.ftqueue.wire.QueueFields;
+
+/** The rows of {@link QueueOps} for results, the status of an item, and batches. Thread-safe. */
+public final class JobOps {
+    public static final Op<AcknowledgeWith, Long> ACK_WITH = new Op<>(
+            new Op.Id(0x1a, "ack", " with a result", FOURTH),
+            AcknowledgeWith.class,
+            (out, ack) -> lease(out, ack.lease()).bytes32(ack.result()),
+            in -> new AcknowledgeWith(lease(in), in.bytes32("result", Envelope.MAX_COMMAND_BYTES)),
+            QueueReplies::decodeNumber,
+            ack -> Growth.settles(Growth.Kind.FREES, ack.lease(), ack.result().length),
+            (ack, payload) -> ack.lease() + (payload ? ": " + Item.text(ack.result()) : ", with a result"));
+
+    public static final Op<AcknowledgeUnkept, Long> ACK_UNKEPT = new Op<>(
+            new Op.Id(0x1b, "ack", " that keeps nothing", FOURTH),
+            AcknowledgeUnkept.class,
+            (out, ack) -> lease(out, ack.lease()),
+            in -> new AcknowledgeUnkept(lease(in)),
+            QueueReplies::decodeNumber,
+            ack -> Growth.settles(Growth.Kind.FREES, ack.lease(), 0),
+            (ack, payload) -> ack.lease() + ", not kept");
+
+    public static final Op<OpenBatch, Long> OPEN_BATCH = new Op<>(
+            new Op.Id(0x22, "open-batch", FOURTH),
+            OpenBatch.class,
+            (out, open) -> BatchCodec.definition(out, open.batch()),
+            in -> new OpenBatch(BatchCodec.definition(in)),
+            QueueReplies::decodeNumber,
+            Growth.always(Growth.Kind.ADDS, 2),
+            (open, payload) ->
+                    open.batch() + (payload ? ": " + Item.text(open.batch().item()) : ""));
+
+    public static final Op<CloseBatch, Long> CLOSE_BATCH = new Op<>(
+            new Op.Id(0x23, "close-batch", FOURTH),
+            CloseBatch.class,
+            (out, close) -> out.bytes8(close.name().utf8()),
+            in -> new CloseBatch(label(in)),
+            QueueReplies::decodeNumber,
+            close -> Growth.NONE,
+            (close, payload) -> "'" + close.name() + "'");
+
+    public static final Op<RemoveBatch, Void> REMOVE_BATCH = new Op<>(
+            new Op.Id(0x24, "remove-batch", FOURTH),
+            RemoveBatch.class,
+            (out, remove) -> out.bytes8(remove.name().utf8()),
+            in -> new RemoveBatch(label(in)),
+            reply -> null,
+            remove -> Growth.NONE,
+            (remove, payload) -> "'" + remove.name() + "'");
+
+    public static final Op<Query.Status, QueuedItem> STATUS = new Op<>(
+            new Op.Id(0x4b, "item-status", FOURTH),
+            Query.Status.class,
+            (out, status) -> ItemCodec.id(ref(out, status.queue()), status.id()),
+            in -> new Query.Status(ref(in), ItemCodec.id(in)),
+            ItemCodec::decodeStatus,
+            status -> Growth.NONE,
+            (status, payload) -> "");
+
+    public static final Op<Query.ShowBatch, BatchInfo> SHOW_BATCH = new Op<>(
+            new Op.Id(0x4e, "show-batch", FOURTH),
+            Query.ShowBatch.class,
+            (out, show) -> out.bytes8(show.name().utf8()),
+            in -> new Query.ShowBatch(label(in)),
+            BatchCodec::decodeInfo,
+            show -> Growth.NONE,
+            (show, payload) -> "");
+
+    public static final Op<Query.ListBatches, BatchInfo.Page> LIST_BATCHES = new Op<>(
+            new Op.Id(0x4f, "batches", FOURTH),
+            Query.ListBatches.class,
+            (out, list) -> QueueFields.optionalLabel(out, list.after()),
+            in -> new Query.ListBatches(QueueFields.optionalLabel(in)),
+            BatchCodec::decodePage,
+            list -> Growth.NONE,
+            (list, payload) -> "");
+
+    static final List<Op<?, ?>> ALL =
+            List.of(ACK_WITH, ACK_UNKEPT, OPEN_BATCH, CLOSE_BATCH, REMOVE_BATCH, STATUS, SHOW_BATCH, LIST_BATCHES);
+
+    private JobOps() {}
+}

@@ -1,0 +1,56 @@
+package org.ftqueue.edge;
+
+import java.util.List;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.Machine;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.queue.Op;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises a known operation with an option that begins above the cluster's level. Replicas would only call it malformed. */
+final class LaterOptions {
+    private static final List<Op<?, ?>> WITH_OPTIONS = List.of(
+            QueueOps.PUSH_TAGGED,
+            QueueOps.PUSH_FOR_IDS,
+            QueueOps.TRANSACTION,
+            QueueOps.CONFIGURE,
+            QueueOps.ADD_SCHEDULE,
+            QueueOps.ITEMS);
+
+    private LaterOptions() {}
+
+    /** Returns null unless the request has such an option. Any thread. */
+    static @Nullable Outcome refusal(Envelope request, Level level) {
+        Op<?, ?> op = Level.NEWEST.isAbove(level) && request.machine() == Machine.QUEUE
+                ? QueueOps.find(request.command())
+                : null;
+        if (op == null
+                || !WITH_OPTIONS.contains(op)
+                || decodes(op, request, level)
+                || !decodes(op, request, Level.NEWEST)) {
+            return null;
+        }
+        return Outcome.rejected(
+                Reason.NOT_YET,
+                "an option of this '" + op.name() + "' needs level " + Level.NEWEST.number()
+                        + ", and this cluster is at level " + level.number() + "; once all its nodes run FTQueue "
+                        + Level.NEWEST.since() + ", 'ftq cluster upgrade' raises it");
+    }
+
+    private static boolean decodes(Op<?, ?> op, Envelope request, Level level) {
+        try {
+            if (op.isQuery()) {
+                QueueOps.decodeQuery(request.command(), level);
+            } else {
+                QueueOps.decodeCommand(request.command(), level);
+            }
+            return true;
+        } catch (WireException malformed) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package org.ftqueue.ordering.leader;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.ftqueue.api.Envelope;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ReplicatedStateMachine;
+
+/**
+ * While this node leads, orders that done items and finished batches go before a push is refused for their sake. This is policy, as that
+ * of the {@link Pager}. For one thread.
+ *
+ * <p>Evicted chunks free the disk only two snapshots later. So a nearly full disk sets a limit, which is lowered again only after a pause.
+ */
+final class Evictions {
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long PAUSE_WHEN_FULL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** This part of a reserve always stays, so that small queues still return results while another queue fills the cluster. */
+    private static final int KEPT_SHARE = 16;
+
+    private final ReplicatedStateMachine state;
+    private final AdmissionControl admission;
+    private final BiConsumer<Envelope, Consumer<Outcome>> submission;
+    private final Clock clock;
+    private final AtomicInteger inFlight = new AtomicInteger();
+    private long limitBytes = Long.MAX_VALUE;
+    private long loweredNanos;
+
+    /** {@code submission} orders an envelope before those of clients. */
+    Evictions(
+            ReplicatedStateMachine state,
+            AdmissionControl admission,
+            BiConsumer<Envelope, Consumer<Outcome>> submission,
+            Clock clock) {
+        this.state = state;
+        this.admission = admission;
+        this.submission = submission;
+        this.clock = clock;
+    }
+
+    /** Must be called several times a second while this node accepts requests. */
+    void look() {
+        if (inFlight.get() > 0) {
+            return;
+        }
+        Backlog.History history = state.backlog().history();
+        long diskBytes = history.diskBytes();
+        if (diskBytes == 0) {
+            limitBytes = Long.MAX_VALUE;
+            return;
+        }
+        followDisk(diskBytes);
+        if (diskBytes > limitBytes) {
+            order(history.shrinkDisk(limitBytes - limitBytes / 16));
+        } else if (isHeapShort() && history.heapBytes() > admission.heap().reserveBytes() / KEPT_SHARE) {
+            order(history.shrinkHeap(history.heapBytes() * 3 / 4));
+        }
+    }
+
+    private void followDisk(long keptBytes) {
+        long pushable = admission.pushableDiskBytes();
+        long wanted = admission.diskReserveBytes() + keptBytes / 8;
+        long nowNanos = clock.monotonicNanos();
+        if (pushable >= wanted) {
+            limitBytes = Long.MAX_VALUE;
+        } else if (limitBytes == Long.MAX_VALUE
+                || nowNanos - loweredNanos >= (pushable < wanted / 2 ? PAUSE_WHEN_FULL_NANOS : PAUSE_NANOS)) {
+            limitBytes = Math.max(
+                    admission.diskReserveBytes() / KEPT_SHARE, Math.min(limitBytes, keptBytes) - (wanted - pushable));
+            loweredNanos = nowNanos;
+        }
+    }
+
+    /** Items that are on their way to disk do not count. */
+    private boolean isHeapShort() {
+        long movable = admission.isMakingRoom() ? state.backlog().memory().movableBytes() : 0;
+        return state.heldBytes() - movable > admission.heap().firstLimitBytes() * 7 / 8;
+    }
+
+    private void order(List<byte[]> commands) {
+        inFlight.addAndGet(commands.size());
+        commands.forEach(
+                command -> submission.accept(Envelope.backlog(command), outcome -> inFlight.decrementAndGet()));
+    }
+}

@@ -1,0 +1,85 @@
+package org.ftqueue.statemachine.queue;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.Optional;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Identity;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.state.Batch;
+import org.ftqueue.statemachine.queue.state.BatchTable;
+import org.ftqueue.wire.WireException;
+import org.ftqueue.wire.WireReader;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.BatchCodec;
+
+/** Batches in a snapshot of level 4. {@code docs/storage.md} has the layout. */
+final class BatchFormat {
+    private BatchFormat() {}
+
+    static void write(DataOutputStream out, BatchTable batches) throws IOException {
+        out.writeLong(batches.lastId());
+        out.writeInt(batches.unfinishedCount() + batches.finishedCount());
+        for (Iterator<Batch> each = batches.after(Optional.empty()).iterator(); each.hasNext(); ) {
+            Batch batch = each.next();
+            SnapshotFormat.writeIdentity(out, Optional.of(batch.creator()));
+            SnapshotFormat.writeBytes(out, bytesOf(batch));
+        }
+    }
+
+    private static byte[] bytesOf(Batch batch) {
+        Batch.Plan plan = batch.plan();
+        WireWriter out = BatchCodec.definition(new WireWriter(256).u64(plan.id()), plan.definition());
+        out.u32(plan.itemCrc()).u64(plan.parentId()).flag(batch.closed());
+        out.u64(batch.pending()).u64(batch.done()).u64(batch.failed()).u64(batch.endNanos());
+        Batch.Ending ending = batch.ending();
+        out.flag(ending != null);
+        if (ending != null) {
+            ItemId id = ending.followUp();
+            out.flag(id != null);
+            if (id != null) {
+                out.u32(id.queueId()).u64(id.number()).u32(id.era());
+            }
+            out.text16(ending.failure());
+        }
+        return out.toByteArray();
+    }
+
+    static BatchTable read(DataInputStream in) throws IOException {
+        BatchTable batches = new BatchTable(in.readLong());
+        try {
+            for (int left = SnapshotFormat.readCount(in, "batches", 2 * BatchDefinition.MAX_BATCHES);
+                    left > 0;
+                    left--) {
+                Identity creator =
+                        SnapshotFormat.readIdentity(in).orElseThrow(() -> new WireException("a batch has no creator"));
+                byte[] bytes = SnapshotFormat.readBytes(in, "batch", 2 * BatchDefinition.MAX_ITEM_BYTES);
+                batches = batches.with(new WireReader(bytes).whole("batch", fields -> batch(fields, creator)));
+            }
+        } catch (WireException e) {
+            throw new IOException("snapshot is damaged: " + e.getMessage(), e);
+        }
+        return batches;
+    }
+
+    private static Batch batch(WireReader in, Identity creator) {
+        return new Batch(
+                new Batch.Plan(in.count64("id"), BatchCodec.definition(in), in.i32("checksum"), in.count64("parent")),
+                creator,
+                in.flag("closed"),
+                in.count64("pending"),
+                in.count64("done"),
+                in.count64("failed"),
+                in.i64("end"),
+                in.flag("ended") ? ending(in) : null);
+    }
+
+    private static Batch.Ending ending(WireReader in) {
+        return new Batch.Ending(
+                in.flag("pushed") ? new ItemId(in.i32("queue"), in.i64("number"), in.i32("era")) : null,
+                in.text16("failure"));
+    }
+}

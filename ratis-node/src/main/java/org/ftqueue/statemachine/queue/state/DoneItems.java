@@ -1,0 +1,138 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.QueueSettings;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Deadline;
+import org.ftqueue.statemachine.queue.items.FreshItemsView;
+import org.ftqueue.statemachine.queue.items.FreshListView;
+import org.ftqueue.statemachine.queue.store.Body;
+import org.ftqueue.statemachine.queue.store.DoneNote;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredFailure;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps acknowledged items. They move to a second queue as dead letters do, and so go to disk and are found by their ids in the same way.
+ * That queue has the negated id of the first, exists while the first keeps done items, and cannot be named by a request.
+ */
+public record DoneItems(QueueTable queues) {
+    /** Most items or parts that one eviction removes singly. */
+    private static final int MOST_STEPS = 20_000;
+
+    /** The list knows the time of an item to a second. */
+    private static final long RESOLUTION_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Must be called when the settings of a queue have changed. */
+    public void follow(QueueView queue) {
+        long millis = queue.settings().keepDoneMillis();
+        if (millis == 0) {
+            queues.destroyDone(queue);
+        } else {
+            queues.writeDone(queue).setSettings(QueueSettings.DEFAULT.withKeepDone(millis));
+        }
+    }
+
+    /** Removes an item that its worker has finished, and returns whether it is kept. */
+    public boolean acknowledge(Queue queue, StoredItem item, Optional<byte[]> result, long stampNanos) {
+        queue.remove(item, Departure.ACKNOWLEDGED);
+        if (queue.settings().keepDoneMillis() == 0) {
+            return false;
+        }
+        ItemStore store = queues.context().store;
+        boolean apart = item.isOnDisk()
+                || item.body().length() + result.map(bytes -> bytes.length).orElse(0)
+                        > Item.MAX_BYTES - DoneNote.MOST_BYTES;
+        DoneNote note = new DoneNote(
+                apart,
+                TimeUnit.NANOSECONDS.toMillis(stampNanos),
+                queues.timeOfDay().millis(),
+                item.counted(),
+                Optional.ofNullable(item.extras().group()),
+                result);
+        Body stored = store.add(note.after(apart ? null : item.body(), store));
+        Queue done = queues.writeDone(queue);
+        done.arrive(
+                item.with(stored).with(kept(apart ? ItemExtras.NONE : item.extras(), queue.idOf(item))), stampNanos);
+        if (apart) {
+            done.arrive(item.with(kept(item.extras(), null).withTies(Ties.BODY_OF_DONE)), stampNanos);
+        }
+        done.ledger().noteDone(stampNanos);
+        return true;
+    }
+
+    /** Leaves out all that would make the item wait for a time, a group or a batch. */
+    private static ItemExtras kept(ItemExtras extras, @Nullable ItemId id) {
+        StoredFailure failure = extras.failure();
+        return ItemExtras.of(
+                        id,
+                        extras.attributeBytes(),
+                        ItemExtras.NO_TTL,
+                        failure == null ? null : failure.asDead(false),
+                        null)
+                .withLarge(extras.largeBytes());
+    }
+
+    /** Removes an item that its worker has finished, and for whose result there is no space. */
+    public void acknowledgeUnkept(Queue queue, StoredItem item) {
+        queue.remove(item, Departure.ACKNOWLEDGED);
+        queue.ledger().evicted(queue.settings().keepDoneMillis() == 0 ? 0 : 1);
+    }
+
+    /** Removes the oldest of these done items until the others have at most so many bytes, as far as one command may. */
+    void evict(Queue done, long keptBytes) {
+        long before = countIn(done);
+        if (keptBytes <= 0) {
+            done.removeAll(Departure.PURGED);
+        }
+        for (int steps = 0; steps < MOST_STEPS && done.bytes() > Math.max(0, keptBytes); steps++) {
+            removeOldest(done);
+        }
+        queues.write(-done.id()).ledger().evicted(before - countIn(done));
+    }
+
+    /** Returns how many done items their queue has; 0 for null. */
+    public static long countIn(@Nullable QueueView done) {
+        return done == null ? 0 : done.itemCount() - done.ledger().countOf(Ties.BODY_OF_DONE);
+    }
+
+    /** Removes the oldest item, or the part on disk that begins with it. */
+    static void removeOldest(Queue done) {
+        ColdPart part = done.firstIsFresh() ? done.fresh().coldHead() : null;
+        if (part == null) {
+            done.remove(done.firstReady(), Departure.DELETED);
+        } else {
+            done.remove(part, Departure.DELETED);
+        }
+    }
+
+    /** Returns when all that {@link #removeOldest} would remove has been kept for its time, or {@link Deadline#NEVER}. */
+    static long dueNanos(QueueView done) {
+        if (!done.holdsDone() || done.itemCount() == 0) {
+            return Deadline.NEVER;
+        }
+        long sinceNanos =
+                done.firstIsFresh() ? newestOfHead(done) : done.firstReady().readyAtNanos();
+        return sinceNanos
+                + RESOLUTION_NANOS
+                + TimeUnit.MILLISECONDS.toNanos(done.settings().keepDoneMillis());
+    }
+
+    /** A part knows the time of its first item only, so the next item stands in for its last. */
+    private static long newestOfHead(QueueView done) {
+        FreshListView list = done.fresh();
+        ColdPart head = list.coldHead();
+        Map.Entry<Long, ColdPart> next = head == null ? null : list.cold().higherEntry(head.last());
+        FreshItemsView inHeap = list.firstInHeap();
+        return Math.min(
+                inHeap.size() == 0 ? done.ledger().lastDoneNanos() : inHeap.firstSinceNanos(),
+                next == null ? Long.MAX_VALUE : next.getValue().sinceNanos());
+    }
+}

@@ -1,0 +1,295 @@
+package org.ftqueue.statemachine.queue.state;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueOutcomes;
+import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.SnapshotFormat;
+import org.ftqueue.statemachine.queue.items.ColdPart;
+import org.ftqueue.statemachine.queue.items.Group;
+import org.ftqueue.statemachine.queue.items.UniqueKeys;
+import org.ftqueue.statemachine.queue.store.ItemExtras;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.statemachine.queue.store.Ties;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+/**
+ * Counts the items that come to one queue and leave it: its outcomes, its members of each batch, its dead letters by their origin, and
+ * its unique keys. So a purge can account for items without reading them. A copy costs nothing.
+ */
+public final class Ledger {
+    private static final long OBJECT_BYTES = 112;
+    private static final long BYTES_PER_COUNT = HeapSize.TREE_NODE + 2 * HeapSize.BOXED_LONG;
+
+    private final QueueContext context;
+
+    /** Those of the cluster, unless the queue holds done items. */
+    private final Totals totals;
+
+    private long popped;
+    private long unacknowledged;
+
+    // From level 4 on.
+    private long acknowledged;
+    private long failed;
+    private long deadLettered;
+    private long dropped;
+    private long evicted;
+
+    /** In a queue of done items, the replicated time at which the last one came. */
+    private long lastDoneNanos;
+
+    /** How many items have which {@link Ties}, without the flag {@link Ties#UNIQUE}. */
+    private TreePMap<Long, Long> tied = TreePMap.empty();
+
+    private TreePMap<Label, Long> byOrigin = TreePMap.empty();
+    private long withOrigin;
+    private long countBytes;
+    private UniqueKeys uniqueKeys = UniqueKeys.NONE;
+
+    Ledger(QueueContext context, int queueId, long popped) {
+        this.context = context;
+        this.totals = queueId < 0 ? context.totalsOfDone : context.totals;
+        this.popped = popped;
+    }
+
+    /** Takes over the counts of another. */
+    void set(Ledger other) {
+        unacknowledged = other.unacknowledged;
+        acknowledged = other.acknowledged;
+        failed = other.failed;
+        deadLettered = other.deadLettered;
+        dropped = other.dropped;
+        evicted = other.evicted;
+        lastDoneNanos = other.lastDoneNanos;
+        tied = other.tied;
+        byOrigin = other.byOrigin;
+        withOrigin = other.withOrigin;
+        countBytes = other.countBytes;
+        uniqueKeys = other.uniqueKeys;
+    }
+
+    // ---- arrivals
+
+    /** Counts new items as members of their batch. */
+    void pushed(ItemExtras extras, int count) {
+        if (extras.batchId() != 0) {
+            tally(extras.ties(), null, count);
+            context.batches = context.batches.plus(extras.batchId(), count, 0, 0);
+        }
+    }
+
+    /** Counts an item from another queue, whose batch knows it already. */
+    void arrived(ItemExtras extras) {
+        tally(extras.ties(), extras.countedOrigin(), 1);
+    }
+
+    /** Counts a waiting item for another batch. The one that it had must have ended. */
+    void joined(ItemExtras before, ItemExtras after) {
+        if (before.ties() != after.ties()) {
+            tally(before.ties(), null, -1);
+            pushed(after, 1);
+        }
+    }
+
+    void holdKey(Label key, long number) {
+        uniqueKeys = uniqueKeys.plus(key, number);
+    }
+
+    void noteDone(long stampNanos) {
+        lastDoneNanos = stampNanos;
+    }
+
+    // ---- attempts
+
+    void leased(StoredItem item) {
+        unacknowledged++;
+        releaseKey(item);
+    }
+
+    private void releaseKey(StoredItem item) {
+        if (item.extras().has(Ties.UNIQUE)) {
+            uniqueKeys = uniqueKeys.minus(item.number());
+        }
+    }
+
+    void attemptFailed() {
+        failed += context.level.isAtLeast(Level.FOURTH) ? 1 : 0;
+        totals.attemptFailed();
+    }
+
+    void evicted(long count) {
+        evicted += count;
+        totals.evicted(count);
+    }
+
+    // ---- departures
+
+    /** Returns whether an item may have ties, so that none can depart without its record. */
+    boolean hasTies() {
+        return !tied.isEmpty();
+    }
+
+    void depart(Departure cause, StoredItem item) {
+        releaseKey(item);
+        untie(cause, item.extras().ties(), item.extras().countedOrigin(), 1);
+        depart(cause, 1);
+    }
+
+    void depart(Departure cause, ColdPart part) {
+        part.ties().forEach((ties, origin, count) -> untie(cause, ties, origin, count));
+        depart(cause, part.size());
+    }
+
+    /** Every item that leaves the queue passes here exactly once, in whichever form it was stored. */
+    void depart(Departure cause, long count) {
+        popped += cause.countsAsPopped() ? count : 0;
+        unacknowledged -= cause == Departure.ACKNOWLEDGED ? count : 0;
+        totals.depart(cause, count);
+        if (context.level.isAtLeast(Level.FOURTH)) {
+            acknowledged += cause == Departure.ACKNOWLEDGED ? count : 0;
+            deadLettered += cause == Departure.DEAD_LETTERED ? count : 0;
+            dropped += cause.countsAsDropped() ? count : 0;
+        }
+    }
+
+    void departAll(Departure cause, long count) {
+        tied.forEach((ties, those) -> untie(cause, ties, null, those));
+        byOrigin = TreePMap.empty();
+        withOrigin = 0;
+        countBytes = 0;
+        uniqueKeys = UniqueKeys.NONE;
+        depart(cause, count);
+    }
+
+    /** A dead letter has failed, whatever ends it. Only a move or a retry makes it pending again. */
+    private void untie(Departure cause, long ties, @Nullable Label origin, long count) {
+        if (ties == 0) {
+            return;
+        }
+        tally(ties, origin, -count);
+        long pending = (ties & Ties.DEAD_LETTER) == 0 ? count : 0;
+        long dead = count - pending;
+        long id = Ties.batchOf(ties);
+        context.batches = switch (cause) {
+            case ACKNOWLEDGED, POPPED -> context.batches.plus(id, -pending, pending, 0);
+            case MOVED, RETRIED -> context.batches.plus(id, dead, 0, -dead);
+            case DEAD_LETTERED, DELETED, EXPIRED, LOST, PURGED, DESTROYED ->
+                context.batches.plus(id, -pending, 0, pending);
+        };
+    }
+
+    private void tally(long ties, @Nullable Label origin, long count) {
+        long kind = ties & ~Ties.UNIQUE;
+        if (kind != 0) {
+            // Time can make a pending member a dead letter, which is counted in another queue.
+            tied = plus(tied, kind, count, (kind & Ties.DEAD_LETTER) == 0 ? 2 * BYTES_PER_COUNT : BYTES_PER_COUNT);
+        }
+        if (origin != null) {
+            byOrigin = plus(byOrigin, origin, count, BYTES_PER_COUNT + Group.heldBytes(origin));
+            withOrigin += count;
+        }
+    }
+
+    private <K> TreePMap<K, Long> plus(TreePMap<K, Long> counts, K key, long count, long bytesOfKey) {
+        long before = counts.getOrDefault(key, 0L);
+        long after = before + count;
+        countBytes += (after == 0 ? 0 : bytesOfKey) - (before == 0 ? 0 : bytesOfKey);
+        return after == 0 ? counts.minus(key) : counts.plus(key, after);
+    }
+
+    // ---- figures
+
+    Totals totals() {
+        return totals;
+    }
+
+    long lastDoneNanos() {
+        return lastDoneNanos;
+    }
+
+    long popped() {
+        return popped;
+    }
+
+    long unacknowledged() {
+        return unacknowledged;
+    }
+
+    /** Returns how many items have exactly these ties. */
+    long countOf(long ties) {
+        return tied.getOrDefault(ties, 0L);
+    }
+
+    /** Returns the outcomes of a queue that keeps so many done items now. */
+    public QueueOutcomes outcomes(long done) {
+        return new QueueOutcomes(acknowledged, failed, deadLettered, dropped, done, evicted);
+    }
+
+    /** Returns how many items are known to be dead letters of other queues than this one. */
+    public long deadOfOthersThan(Label origin) {
+        return withOrigin - byOrigin.getOrDefault(origin, 0L);
+    }
+
+    public UniqueKeys uniqueKeys() {
+        return uniqueKeys;
+    }
+
+    long heldBytes() {
+        return OBJECT_BYTES + countBytes + uniqueKeys.heldBytes();
+    }
+
+    // ---- snapshots
+
+    /** Returns whether {@link #writeTo} has anything to store. */
+    public boolean isUsed() {
+        return hasTies() || !uniqueKeys.keys().isEmpty() || !outcomes(0).equals(QueueOutcomes.NONE);
+    }
+
+    public void writeTo(DataOutputStream out) throws IOException {
+        for (long count : new long[] {acknowledged, failed, deadLettered, dropped, evicted, lastDoneNanos}) {
+            out.writeLong(count);
+        }
+        out.writeInt(tied.size());
+        for (Map.Entry<Long, Long> kind : tied.entrySet()) {
+            out.writeLong(kind.getKey());
+            out.writeLong(kind.getValue());
+        }
+        write(out, byOrigin);
+        write(out, uniqueKeys.numbers());
+    }
+
+    private static void write(DataOutputStream out, Map<Label, Long> numbers) throws IOException {
+        out.writeInt(numbers.size());
+        for (Map.Entry<Label, Long> each : numbers.entrySet()) {
+            SnapshotFormat.writeBytes(out, each.getKey().utf8());
+            out.writeLong(each.getValue());
+        }
+    }
+
+    void restore(DataInputStream in) throws IOException {
+        acknowledged = in.readLong();
+        failed = in.readLong();
+        deadLettered = in.readLong();
+        dropped = in.readLong();
+        evicted = in.readLong();
+        lastDoneNanos = in.readLong();
+        for (int left = SnapshotFormat.readCount(in, "kinds of ties", Integer.MAX_VALUE); left > 0; left--) {
+            tally(in.readLong(), null, in.readLong());
+        }
+        read(in, "origins", (origin, count) -> tally(0, origin, count));
+        read(in, "unique keys", this::holdKey);
+    }
+
+    private static void read(DataInputStream in, String what, ObjLongConsumer<Label> each) throws IOException {
+        for (int left = SnapshotFormat.readCount(in, what, Integer.MAX_VALUE); left > 0; left--) {
+            each.accept(Label.ofUtf8(SnapshotFormat.readBytes(in, what, Label.MAX_BYTES)), in.readLong());
+        }
+    }
+}

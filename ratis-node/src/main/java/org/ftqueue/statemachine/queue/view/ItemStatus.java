@@ -1,0 +1,110 @@
+package org.ftqueue.statemachine.queue.view;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
+import org.ftqueue.api.Right;
+import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.queue.command.DeadLetters;
+import org.ftqueue.statemachine.queue.command.Handler;
+import org.ftqueue.statemachine.queue.command.ItemReply;
+import org.ftqueue.statemachine.queue.command.Result;
+import org.ftqueue.statemachine.queue.state.QueueTable;
+import org.ftqueue.statemachine.queue.state.QueueView;
+import org.ftqueue.statemachine.queue.store.ItemStore;
+import org.ftqueue.statemachine.queue.store.StoredItem;
+import org.ftqueue.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
+
+/** Finds one item in a frozen queue, among its dead letters or among its done items. It is made while applying, and used once. */
+final class ItemStatus {
+    private final ItemId id;
+    private final QueueView queue;
+    private final @Nullable QueueView deadLetters;
+    private final @Nullable QueueView done;
+    private final Permissions caller;
+    private final ItemStore store;
+    private final ColdReader reader;
+    private final ItemReply reply;
+
+    private ItemStatus(
+            QueueTable queues, QueueView queue, ItemId id, Handler.Call call, ItemStore store, Chunks chunks) {
+        this.id = id;
+        this.queue = queue;
+        this.deadLetters = DeadLetters.of(queue, label -> queues.read(QueueRef.of(label)));
+        this.done = queues.read(-queue.id());
+        this.caller = call.caller();
+        this.store = store;
+        this.reader = new ColdReader(chunks, store);
+        this.reply = new ItemReply(queues, call.stampNanos(), Item.MAX_BYTES);
+    }
+
+    /** Answers the query. Only a search on disk is paced, so the caller of a job that has just finished does not wait. */
+    static Result of(QueueTable queues, Query.Status query, Handler.Call call, ItemStore store, Chunks chunks) {
+        queues.freezeWithDone();
+        QueueView queue = queues.read(query.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(query.queue());
+        } else if (!queues.mayHaveGiven(query.id())) {
+            return new Result.Rejected(
+                    Reason.NO_SUCH_ITEM,
+                    "this cluster has never given the id " + query.id() + "; 'ftq queue items' lists ids");
+        }
+        ItemStatus status = new ItemStatus(queues, queue, query.id(), call, store, chunks);
+        Optional<QueueView> known =
+                status.places().filter(place -> place.find(query.id()) != null).findFirst();
+        if (known.isPresent()
+                || status.places()
+                        .allMatch(place -> place.fresh().cold().isEmpty()
+                                && place.groups().parts().isEmpty())) {
+            return new Result.Later(() -> status.search(known.stream()));
+        }
+        return new Result.Scan(() -> status.search(status.places()));
+    }
+
+    /** The queue itself is last: only there a chunk may be read in vain. */
+    private Stream<QueueView> places() {
+        return Stream.of(done, deadLetters, queue).filter(Objects::nonNull);
+    }
+
+    /** Returns the reply, or throws {@link RejectedException}. Any thread; it may wait for the disk. */
+    private byte[] search(Stream<QueueView> places) {
+        for (QueueView place : places.toList()) {
+            StoredItem item = reader.find(place, id);
+            if (item != null && add(place, item)) {
+                return reply.result(new byte[0]).encode(store);
+            }
+        }
+        throw new RejectedException(
+                Reason.ITEM_GONE,
+                "item " + id + " is no longer kept in queue '" + queue.label()
+                        + "': it is done, deleted or in another queue"
+                        + (done == null ? "; with 'ftq queue set --keep-done', a queue keeps done items" : ""));
+    }
+
+    private boolean add(QueueView place, StoredItem item) {
+        if (place.holdsDone()) {
+            DoneItem kept = DoneItem.read(place, item, reader, store, reply.stampNanos());
+            return kept != null && reply.addDone(queue, kept.item(), kept.note());
+        }
+        boolean dead = place.id() != queue.id();
+        if (dead && !DeadLetters.belongsTo(queue, place, item)) {
+            return false;
+        } else if (!caller.has(Right.READ, place.label())) {
+            throw new RejectedException(
+                    Reason.ACCESS_DENIED,
+                    "item " + id + " is a dead letter; "
+                            + caller.needs("the right 'read' on queue '" + place.label() + "'"));
+        }
+        ItemState state = place.tracked().stateOf(item);
+        return reply.add(new WireWriter(128), place, reader.withBody(item), state, dead ? ItemState.DEAD : state);
+    }
+}
