@@ -70,6 +70,7 @@
           <include>org/ftqueue/client/InProcess*</include>
           <include>org/ftqueue/edge/TimetableCheck*</include>
           <include>org/ftqueue/edge/binary/ItemAwaits*</include>
+          <include>org/ftqueue/edge/binary/WaitFrames*</include>
           <include>org/ftqueue/ordering/*.class</include>
           <include>org/ftqueue/schedule/**</include>
           <include>org/ftqueue/statemachine/**</include>

@@ -47,6 +47,16 @@ public interface LocalView {
      */
     Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake);
 
+    /**
+     * Calls {@code wake} once, after the next entry in which the item may have left its queue, or the batch has ended. Earlier ends are not
+     * reported, so the caller makes a strict read afterwards.
+     *
+     * @param query an encoded item-status or show-batch
+     * @param wake  called on the thread that applies entries; must not block
+     * @throws RejectedException if it is another query, the caller may not read it, or the node has too many waits
+     */
+    Waiter awaitEnd(byte[] query, Runnable wake);
+
     /** Tickets grow, so who came first has the smaller one. */
     long nextTicket();
 
@@ -59,7 +69,7 @@ public interface LocalView {
     /** The digests taken at this index, while they are remembered. */
     Optional<Digest> digestAt(long index);
 
-    /** A registration of {@link #awaitItem}. */
+    /** A registration of {@link #awaitItem} or {@link #awaitEnd}. */
     interface Waiter {
         /** Ends the registration. An item that it was woken for and left in the queue wakes the next waiter. */
         void cancel();

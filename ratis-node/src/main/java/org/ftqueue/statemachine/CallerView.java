@@ -41,11 +41,21 @@ record CallerView(Replica replica, Identity caller) implements LocalView {
 
     @Override
     public Waiter awaitItem(QueueRef queue, long afterIndex, long ticket, Runnable wake) {
+        requireCaughtUp();
+        return replica.awaitItem(queue, afterIndex, ticket, wake, caller);
+    }
+
+    @Override
+    public Waiter awaitEnd(byte[] query, Runnable wake) {
+        requireCaughtUp();
+        return replica.awaitEnd(query, wake, caller);
+    }
+
+    private void requireCaughtUp() {
         Outcome.Rejected behind = replica.refusalWhileBehind(caller);
         if (behind != null) {
             throw new RejectedException(behind.reason(), behind.hint());
         }
-        return replica.awaitItem(queue, afterIndex, ticket, wake, caller);
     }
 
     @Override

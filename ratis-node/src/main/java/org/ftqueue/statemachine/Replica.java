@@ -57,6 +57,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
     private final Executor background;
     private final StateMachineHost host;
     private final ItemWaiters waiters;
+    private final EndWaiters ends;
     private final LoginWatchers watchers;
     private final AtomicLong tickets = new AtomicLong();
     private final Map<Long, Digest> digests = new LinkedHashMap<>();
@@ -130,6 +131,8 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         });
         this.waiters = new ItemWaiters(queues, nanos);
         this.host = new StateMachineHost(queues, chat, this::rememberDigest);
+        this.ends = new EndWaiters(queues, host, waiters, this);
+        queues.watchEnds(ends);
         this.watchers = new LoginWatchers(chat, host);
         this.backlog = new LockedBacklog(host.backlog(), this);
     }
@@ -141,6 +144,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         host.deliver(entry, answers);
         noteLevel();
         waiters.entryApplied(host.deliveredIndex());
+        ends.entryApplied();
         watchers.entryApplied(host.deliveredIndex());
     }
 
@@ -239,6 +243,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
         host.restore(snapshot);
         noteLevel();
         waiters.restored(host.deliveredIndex());
+        ends.restored();
         watchers.restored(host.deliveredIndex());
     }
 
@@ -407,6 +412,15 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
                 }
             }
         };
+    }
+
+    @Override
+    public Waiter awaitEnd(byte[] query, Runnable wake) {
+        return awaitEnd(query, wake, Identity.UNKNOWN);
+    }
+
+    synchronized Waiter awaitEnd(byte[] query, Runnable wake, Identity caller) {
+        return ends.add(query, wake, caller);
     }
 
     @Override

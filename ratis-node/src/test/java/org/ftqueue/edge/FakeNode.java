@@ -113,6 +113,11 @@ public class FakeNode extends FakeEngine implements NodeDirectory, LocalView {
     }
 
     @Override
+    public Waiter awaitEnd(byte[] query, Runnable wake) {
+        return () -> {};
+    }
+
+    @Override
     public long nextTicket() {
         return tickets.incrementAndGet();
     }

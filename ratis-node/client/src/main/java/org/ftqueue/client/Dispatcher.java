@@ -53,6 +53,7 @@ final class Dispatcher {
     private final ArrayDeque<Operation> unsentUnnumbered = new ArrayDeque<>();
     private final Map<Long, Operation> inFlight = new HashMap<>();
     private final ItemAwaits awaits;
+    private final EndReads endReads = new EndReads();
     private final InboxWatches inboxes;
     private final SessionAllowance allowance;
     private final SilenceTimeout silence;
@@ -105,6 +106,11 @@ final class Dispatcher {
     /** For use on {@link #thread()} only. */
     ItemAwaits awaits() {
         return awaits;
+    }
+
+    /** For use on {@link #thread()} only. */
+    EndReads endReads() {
+        return endReads;
     }
 
     /** For use on {@link #thread()} only. */

@@ -43,6 +43,7 @@ import org.ftqueue.api.UnavailableException;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.ChatCodec;
 import org.ftqueue.wire.ClientFrame;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -540,6 +541,26 @@ public final class FtqClient implements AutoCloseable {
     /** Changes the settings of one queue. */
     public CompletableFuture<Void> configure(QueueCommand.Configure changes) {
         return call(QueueOps.CONFIGURE, changes);
+    }
+
+    /** Returns an item, also a dead or done one; else {@link Reason#NO_SUCH_ITEM} or {@link Reason#ITEM_GONE}. From level 4 on. */
+    public CompletableFuture<QueuedItem> status(QueueRef queue, ItemId id) {
+        return query(JobOps.STATUS, new QueueCommand.Query.Status(queue, id));
+    }
+
+    /** Returns an item when it is done or dead, or as it is after {@code wait}. Cancelling the future ends the wait. */
+    public CompletableFuture<QueuedItem> status(QueueRef queue, ItemId id, Duration wait) {
+        return EndWait.decoded(statusWaiting(queue, id, wait), JobOps.STATUS);
+    }
+
+    /** As {@link #status(QueueRef, ItemId, Duration)}, with the outcome of the last read. */
+    public CompletableFuture<Answer> statusWaiting(QueueRef queue, ItemId id, Duration wait) {
+        return EndWait.ofItem(dispatcher, new QueueCommand.Query.Status(queue, id), wait);
+    }
+
+    /** Returns the operations on batches. From level 4 on. */
+    public Batches batches() {
+        return new Batches(this);
     }
 
     /** The classic blocking operations over this client. Not to be used on the client's own thread. */

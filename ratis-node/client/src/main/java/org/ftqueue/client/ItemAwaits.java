@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueRef;
@@ -31,12 +32,21 @@ final class ItemAwaits {
      * @return the correlation, to cancel with; 0 if there is no link, and then {@code ready} is not called
      */
     long await(QueueRef queue, long afterIndex, long ticket, LongConsumer ready) {
+        return start(correlation -> new ClientFrame.Await(correlation, afterIndex, ticket, queue), ready);
+    }
+
+    /** As {@link #await}, for the end of the item or batch of this encoded query. */
+    long awaitEnd(byte[] query, Runnable ready) {
+        return start(correlation -> new ClientFrame.AwaitEnd(correlation, query), ticket -> ready.run());
+    }
+
+    private long start(LongFunction<ClientFrame> frame, LongConsumer ready) {
         if (!route.isReady()) {
             return 0;
         }
         long correlation = correlations.getAsLong();
         waiting.put(correlation, ready);
-        route.send(new ClientFrame.Await(correlation, afterIndex, ticket, queue));
+        route.send(frame.apply(correlation));
         route.flush();
         return correlation;
     }

@@ -36,6 +36,11 @@ final class LoggedWork implements WorkListener {
     }
 
     @Override
+    public void resultNotKept(WorkItem item, String why) {
+        LOG.log(Level.WARNING, "the result of item " + item.id() + " was not kept: " + why);
+    }
+
+    @Override
     public void lost(WorkItem item) {
         LOG.log(Level.WARNING, "the work on item " + item.id() + " is discarded: its lease was lost");
     }

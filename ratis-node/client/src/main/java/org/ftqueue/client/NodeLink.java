@@ -147,10 +147,16 @@ final class NodeLink implements Connection.Handler {
             answer(
                     change.correlation(),
                     Outcome.rejected(Reason.NOT_YET, earlierVersion() + "; upgrade every node first"));
-        } else if (!(frame instanceof ClientFrame.CheckAwait) || levels.node().isAbove(Level.SECOND)) {
-            // For an older node a check stays unanswered, so the waiter pops or takes again.
+        } else if (isKnown(frame)) {
             FrameCodec.encode(out, frame);
         }
+    }
+
+    /** At an older node, a waiter whose check has no answer pops or takes again, and the read after an AWAIT_END is refused. */
+    private boolean isKnown(ClientFrame frame) {
+        return frame instanceof ClientFrame.AwaitEnd
+                ? levels.node().isAbove(Level.THIRD)
+                : !(frame instanceof ClientFrame.CheckAwait) || levels.node().isAbove(Level.SECOND);
     }
 
     private String earlierVersion() {

@@ -1,5 +1,6 @@
 package org.ftqueue.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LeasedItem;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
@@ -28,6 +30,9 @@ public final class WorkItem {
 
     /** Guarded by {@link #results}. */
     private boolean handled;
+
+    /** Guarded by {@link #results}. */
+    private Optional<byte[]> result = Optional.empty();
 
     WorkItem(LeasedItem leased, QueueRef queue) {
         this.leased = leased;
@@ -62,6 +67,11 @@ public final class WorkItem {
     /** Returns the key of its group; empty if it has none. No later item of the group is delivered while this one is leased or delayed. */
     public Optional<Label> group() {
         return record.flatMap(QueuedItem::group);
+    }
+
+    /** Returns the batch of which it is a member; empty if it has none, or that batch has ended. */
+    public Optional<Label> batch() {
+        return record.flatMap(QueuedItem::batch);
     }
 
     /** Returns how often it was delivered, this time included, without the deliveries that went back uncounted. */
@@ -103,14 +113,46 @@ public final class WorkItem {
      * @throws IllegalStateException if the handler has ended
      */
     public void push(QueueCommand.Push push) {
+        whileHandling("pushed", () -> results.add(push));
+    }
+
+    /**
+     * As {@link #push(String, String...)}, and the new items are members of this item's batch, even if that is closed.
+     *
+     * @throws IllegalStateException if {@link #batch} is empty, or the handler has ended
+     */
+    public void pushToBatch(String label, String... items) {
+        Label name = batch().orElseThrow(() -> new IllegalStateException(
+                "item " + id() + " is not a member of a running batch; check batch() first, or use push"));
+        push(new QueueCommand.Push(
+                QueueRef.of(Label.of(label)), Stream.of(items).map(Item::of).toList(), PushOptions.NONE.inBatch(name)));
+    }
+
+    /**
+     * Sets the result that {@link FtqClient#status} shows once the item is done, if its queue keeps done items. The last call counts. With
+     * more than 64 KiB the attempt fails. From level 4 on.
+     *
+     * @param bytes not copied
+     * @throws IllegalStateException if the handler has ended
+     */
+    public void result(byte[] bytes) {
+        whileHandling("kept", () -> result = Optional.of(bytes));
+    }
+
+    /** As {@link #result(byte[])}, in UTF-8. */
+    public void result(String text) {
+        result(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void whileHandling(String verb, Runnable change) {
         synchronized (results) {
             if (!handled) {
-                results.add(push);
+                change.run();
                 return;
             }
         }
-        String line = "a result of item " + id()
-                + " is not pushed, since its handler has ended; a handler must wait for its tasks";
+        String line = "a result of item " + id() + " is not " + verb
+                + ", since its handler has ended; a handler must wait for its tasks";
         // The task's future is rarely read.
         ClientLog.warn(line);
         throw new IllegalStateException(line);
@@ -123,10 +165,12 @@ public final class WorkItem {
         }
     }
 
-    /** @throws IllegalArgumentException if there are more results than a transaction carries */
+    /** @throws IllegalArgumentException if there are more results than a transaction carries, or the result is too large */
     QueueCommand acknowledgement() {
-        QueueCommand acknowledge = new QueueCommand.Acknowledge(leased.lease());
         synchronized (results) {
+            QueueCommand acknowledge = result.isPresent()
+                    ? new QueueCommand.AcknowledgeWith(lease(), result.get())
+                    : new QueueCommand.Acknowledge(lease());
             return results.isEmpty()
                     ? acknowledge
                     : TraceContext.passOn(

@@ -16,6 +16,15 @@ public interface WorkListener {
     default void done(WorkItem item) {}
 
     /**
+     * The item is acknowledged, but its {@link WorkItem#result} was not kept. Called before {@link #done}, for the first such item of a worker.
+     *
+     * @param why the cause and the remedy, in one line
+     */
+    default void resultNotKept(WorkItem item, String why) {
+        new LoggedWork().resultNotKept(item, why);
+    }
+
+    /**
      * The item was given back.
      *
      * @param why   what the handler threw, or why the cluster refused its results

@@ -51,6 +51,13 @@ public sealed interface ClientFrame {
      */
     record Await(long correlation, long afterIndex, long ticket, QueueRef queue) implements ClientFrame {}
 
+    /**
+     * Asks to be told when an item leaves its queue, or a batch ends. It is checked and cancelled as an {@link Await}. Since 0.4.0.
+     *
+     * @param query an encoded item-status or show-batch, which the client reads after it has sent this frame
+     */
+    record AwaitEnd(long correlation, byte[] query) implements ClientFrame {}
+
     /** Ends an {@link Await}, whether or not it was answered. */
     record CancelAwait(long correlation) implements ClientFrame {}
 

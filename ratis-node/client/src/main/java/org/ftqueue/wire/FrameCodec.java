@@ -54,6 +54,7 @@ public final class FrameCodec {
     private static final int ASK_STATUS_SQS = 0x14;
     private static final int WANT_DETAILS = 0x15;
     private static final int ASK_SPACE = 0x16;
+    private static final int AWAIT_END = 0x17;
     private static final int WELCOME = 0x81;
     private static final int ANSWER = 0x82;
     private static final int LEADER = 0x83;
@@ -95,6 +96,8 @@ public final class FrameCodec {
         } else if (frame instanceof ClientFrame.Await await) {
             header(out, AWAIT).u64(await.correlation()).u64(await.afterIndex()).u64(await.ticket());
             QueueFields.ref(out, await.queue());
+        } else if (frame instanceof ClientFrame.AwaitEnd await) {
+            header(out, AWAIT_END).u64(await.correlation()).raw(await.query());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             header(out, CANCEL_AWAIT).u64(cancel.correlation());
         } else if (frame instanceof ClientFrame.CheckAwait check) {
@@ -142,6 +145,7 @@ public final class FrameCodec {
             case HELLO -> hello(in);
             case STALE_READ -> new ClientFrame.StaleRead(in.i64("correlation"), EnvelopeCodec.machine(in), in.rest());
             case AWAIT -> await(in);
+            case AWAIT_END -> new ClientFrame.AwaitEnd(in.i64("correlation"), in.rest());
             case CANCEL_AWAIT -> new ClientFrame.CancelAwait(in.i64("correlation"));
             case CHECK_AWAIT -> new ClientFrame.CheckAwait(in.i64("correlation"));
             case WANT_DETAILS -> new ClientFrame.WantDetails();

@@ -10,6 +10,7 @@ import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.WaitState;
 import org.ftqueue.edge.ClusterChanges;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.LargeAnswers;
@@ -86,6 +87,7 @@ final class BinaryConnection implements Connection.Handler {
     private int version = FrameCodec.FIRST_VERSION;
     private boolean nodeLink;
     private boolean wantsDetails;
+    private boolean awaitsEnds;
     private boolean closing;
     private boolean leaving;
     private int outstanding;
@@ -220,8 +222,10 @@ final class BinaryConnection implements Connection.Handler {
             staleRead(read);
         } else if (frame instanceof ClientFrame.Await await) {
             await(await);
+        } else if (frame instanceof ClientFrame.AwaitEnd await) {
+            awaitEnd(await);
         } else if (frame instanceof ClientFrame.CheckAwait check) {
-            reply(check.correlation(), awaits.check(check.correlation()).answer());
+            reply(check.correlation(), check(check.correlation()).answer());
         } else if (frame instanceof ClientFrame.CancelAwait cancel) {
             awaits.cancel(cancel.correlation());
         } else if (frame instanceof ClientFrame.WantDetails) {
@@ -317,6 +321,7 @@ final class BinaryConnection implements Connection.Handler {
         boolean work = frame instanceof ClientFrame.Submit
                 || frame instanceof ClientFrame.StaleRead
                 || frame instanceof ClientFrame.Await
+                || frame instanceof ClientFrame.AwaitEnd
                 || frame instanceof ClientFrame.Watch;
         serves |= work;
         return work;
@@ -366,6 +371,17 @@ final class BinaryConnection implements Connection.Handler {
                         await,
                         ticket -> soon(() -> FrameCodec.encode(out, new NodeFrame.Ready(await.correlation(), ticket))))
                 .ifPresent(refusal -> refuse(await.correlation(), "wait", refusal));
+    }
+
+    private void awaitEnd(ClientFrame.AwaitEnd await) {
+        awaitsEnds = true;
+        awaits.start(await, () -> soon(() -> FrameCodec.encode(out, new NodeFrame.Ready(await.correlation(), 0))))
+                .ifPresent(refusal -> refuse(await.correlation(), "wait", refusal));
+    }
+
+    /** A wait for an end needs no session. Without one the log stands still, so the replica cannot tell that it is cut off. */
+    private WaitState check(long correlation) {
+        return awaitsEnds && node.leader().leader().isEmpty() ? WaitState.RETRY : awaits.check(correlation);
     }
 
     private void watch(ClientFrame.Watch watch) {

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
@@ -33,18 +34,30 @@ public final class ItemAwaits {
      * @return why it does not wait, if it does not
      */
     public Optional<Outcome> start(ClientFrame.Await await, LongConsumer ready) {
+        long ticket = await.ticket() == 0 ? local.nextTicket() : await.ticket();
+        return start(
+                await.correlation(),
+                () -> local.awaitItem(await.queue(), await.afterIndex(), ticket, () -> ready.accept(ticket)));
+    }
+
+    /** The same for the end of an item or a batch. */
+    public Optional<Outcome> start(ClientFrame.AwaitEnd await, Runnable ready) {
+        return start(await.correlation(), () -> local.awaitEnd(await.query(), ready));
+    }
+
+    private Optional<Outcome> start(long correlation, Supplier<LocalView.Waiter> registration) {
         if (waiters.size() >= MAX_AWAITS) {
             return Optional.of(Outcome.rejected(
                     Reason.BUSY, MAX_AWAITS + " requests are waiting on this connection, which is the limit"));
         }
-        long ticket = await.ticket() == 0 ? local.nextTicket() : await.ticket();
+
         LocalView.Waiter waiter;
         try {
-            waiter = local.awaitItem(await.queue(), await.afterIndex(), ticket, () -> ready.accept(ticket));
+            waiter = registration.get();
         } catch (RejectedException refusal) {
             return Optional.of(Outcome.rejected(refusal.reason(), refusal.getMessage()));
         }
-        LocalView.Waiter before = waiters.put(await.correlation(), waiter);
+        LocalView.Waiter before = waiters.put(correlation, waiter);
         if (before != null) {
             before.cancel();
         }

@@ -18,7 +18,7 @@ import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.Origin;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.ShownKey;
-import org.ftqueue.edge.binary.ItemAwaits;
+import org.ftqueue.edge.binary.WaitFrames;
 import org.ftqueue.edge.sqs.action.SqsError;
 import org.ftqueue.edge.sqs.action.SqsException;
 import org.ftqueue.env.Clock;
@@ -94,12 +94,12 @@ public final class NodeCallers implements SqsCallers {
     /** Passes the frames of one client to the router and to the node's waiters. */
     private final class Link implements InProcessNode {
         private final Origin origin;
-        private final ItemAwaits awaits;
+        private final WaitFrames awaits;
 
         Link(Identity caller) {
             // The session serves many connections, so it has no single address.
             this.origin = new Origin(caller, "the sqs port");
-            this.awaits = new ItemAwaits(node.local().forCaller(caller));
+            this.awaits = new WaitFrames(node.local().forCaller(caller));
         }
 
         @Override
@@ -109,15 +109,7 @@ public final class NodeCallers implements SqsCallers {
                         withFingerprint(submit.envelope()),
                         origin,
                         outcome -> replies.accept(new NodeFrame.Answer(submit.correlation(), outcome)));
-            } else if (frame instanceof ClientFrame.Await await) {
-                awaits.start(await, ticket -> replies.accept(new NodeFrame.Ready(await.correlation(), ticket)))
-                        .ifPresent(refusal -> replies.accept(new NodeFrame.Answer(await.correlation(), refusal)));
-            } else if (frame instanceof ClientFrame.CheckAwait check) {
-                replies.accept(new NodeFrame.Answer(
-                        check.correlation(), awaits.check(check.correlation()).answer()));
-            } else if (frame instanceof ClientFrame.CancelAwait cancel) {
-                awaits.cancel(cancel.correlation());
-            } else {
+            } else if (!awaits.handle(frame, replies)) {
                 throw new IllegalArgumentException(
                         "SQS needs no " + frame.getClass().getSimpleName());
             }

@@ -84,6 +84,7 @@ import org.ftqueue.statemachine.queue.view.Traffic;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Labelled FIFO queues. Ids are 1, 2, 3 … in order of creation and are never given twice. Decodes each operation, runs its
@@ -435,6 +436,15 @@ public final class QueueStateMachine implements StateMachine {
     public Outcome waitRefusal(Position at, QueueRef queue, Permissions caller) {
         QueueAccess access = new QueueAccess(queues, caller);
         return outcomeOrNull(at, access.denial(access.needsTakeOrRead(queue)));
+    }
+
+    /** Returns null if the caller may read this status of an item or batch, and so wait for its end. */
+    public @Nullable Outcome endRefusal(Position at, QueueCommand.Query query, Permissions caller) {
+        QueueAccess access = new QueueAccess(queues, caller);
+        String lacking = query instanceof QueueCommand.Query.Status status
+                ? access.needs(Right.READ, status.queue())
+                : Batches.needs(access, Right.READ, ((QueueCommand.Query.ShowBatch) query).name());
+        return outcomeOrNull(at, access.denial(lacking));
     }
 
     /** Returns whether the caller has the right to pop or take from the queue. */

@@ -13,7 +13,7 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.Reason;
 import org.ftqueue.client.InProcessNode;
 import org.ftqueue.edge.TimetableCheck;
-import org.ftqueue.edge.binary.ItemAwaits;
+import org.ftqueue.edge.binary.WaitFrames;
 import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.DueTimes;
@@ -29,7 +29,7 @@ import org.ftqueue.wire.NodeFrame;
 /** A replica that applies each request at once, at a time that only {@link #advance} changes. Confined to the kit's thread. */
 final class MemoryNode implements InProcessNode {
     private final Replica replica = new Replica(Runnable::run);
-    private final ItemAwaits awaits = new ItemAwaits(replica);
+    private final WaitFrames awaits = new WaitFrames(replica);
     private final Planner planner = new Planner(MemoryNode::warn);
     private final long startMillis;
     private volatile long nowMillis;
@@ -55,14 +55,7 @@ final class MemoryNode implements InProcessNode {
             submit(submit.envelope(), outcome -> replies.accept(new NodeFrame.Answer(submit.correlation(), outcome)));
         } else if (frame instanceof ClientFrame.StaleRead read) {
             replies.accept(new NodeFrame.Answer(read.correlation(), replica.staleRead(read.machine(), read.query())));
-        } else if (frame instanceof ClientFrame.Await await) {
-            awaits.start(await, ticket -> replies.accept(new NodeFrame.Ready(await.correlation(), ticket)));
-        } else if (frame instanceof ClientFrame.CheckAwait check) {
-            replies.accept(new NodeFrame.Answer(
-                    check.correlation(), awaits.check(check.correlation()).answer()));
-        } else if (frame instanceof ClientFrame.CancelAwait cancel) {
-            awaits.cancel(cancel.correlation());
-        } else {
+        } else if (!awaits.handle(frame, replies)) {
             throw new UnsupportedOperationException(
                     "the test kit has only queues; " + frame.getClass().getSimpleName() + " needs a cluster");
         }
