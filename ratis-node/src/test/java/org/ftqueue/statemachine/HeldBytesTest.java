@@ -20,6 +20,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.Envelope;
@@ -33,7 +34,10 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PasswordRecipe;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.AcknowledgeWith;
+import org.ftqueue.api.QueueCommand.CloseBatch;
 import org.ftqueue.api.QueueCommand.GiveBack;
+import org.ftqueue.api.QueueCommand.OpenBatch;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Push;
 import org.ftqueue.api.QueueCommand.Take;
@@ -169,6 +173,33 @@ class HeldBytesTest {
             test.push(JOBS, 500, 1);
             times(500, i -> test.apply(new QueueCommand.Move(JOBS, test.create(name(i, 8)), 1)));
         });
+        for (int length : new int[] {4, Label.MAX_BYTES}) {
+            all.put(
+                    "unique keys of " + length,
+                    test -> times(
+                            MANY,
+                            i -> test.apply(new Push(
+                                    JOBS, items(1, 1), PushOptions.NONE.uniqueBy(Label.of(name(i, length)))))));
+            for (boolean finished : List.of(false, true)) {
+                all.put(
+                        (finished ? "finished" : "open") + " batches named by " + length,
+                        test -> times(MANY, i -> {
+                            Label batch = Label.of(name(i, length));
+                            test.apply(new OpenBatch(new BatchDefinition(batch, Label.of("jobs"), new byte[length])));
+                            test.apply(
+                                    finished
+                                            ? new CloseBatch(batch)
+                                            : new Push(JOBS, items(1, 1), PushOptions.NONE.inBatch(batch)));
+                        }));
+            }
+            all.put("done items with results of " + length, test -> {
+                test.rig.withTimeOfDay();
+                test.apply(QueueCommand.Configure.keepDone(JOBS, HOUR));
+                test.push(JOBS, MANY, 1);
+                test.apply(new Take(List.of(JOBS), MANY, HOUR));
+                times(MANY, i -> test.apply(new AcknowledgeWith(new Lease(1, MANY - 1 - i, 1), new byte[length])));
+            });
+        }
         all.put("dead letters", test -> {
             test.push(JOBS, MANY, 100);
             test.apply(new Take(List.of(JOBS), MANY, HOUR));

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ftqueue.wire.datagram.PacketCodec;
 import org.ftqueue.wire.datagram.ReplyList;
 import org.ftqueue.wire.datagram.RequestList;
+import org.ftqueue.wire.queue.BatchCodec;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -52,13 +53,16 @@ enum Decoders {
     DESCRIPTION(
             "QueueReplies.decodeDescription",
             QueueReplies::decodeDescription,
-            Stream.of("reply-description", "reply-description-pace")),
+            Stream.of("reply-description", "reply-description-pace", "reply-description-outcomes")),
     DESCRIPTIONS("QueueReplies.decodeDescriptions", QueueReplies::decodeDescriptions, Stream.of("reply-descriptions")),
     TAKEN("ItemCodec.decodeTaken", ItemCodec::decodeTaken, Stream.of("reply-taken", "reply-taken-group")),
     ITEM_PAGE("ItemCodec.decodePage", ItemCodec::decodePage, Stream.of("reply-item-page")),
     PUSHED("ItemCodec.decodePushed", ItemCodec::decodePushed, Stream.of("reply-pushed")),
     GIVEN_BACK("ItemCodec.decodeGivenBack", ItemCodec::decodeGivenBack, Stream.of("reply-given-back")),
     STATES("ItemCodec.decodeStates", ItemCodec::decodeStates, Stream.of("reply-states")),
+    ITEM_STATUS("ItemCodec.decodeStatus", ItemCodec::decodeStatus, Stream.of("reply-item-done", "reply-item-member")),
+    BATCH("BatchCodec.decodeInfo", BatchCodec::decodeInfo, Stream.of("reply-batch")),
+    BATCHES("BatchCodec.decodePage", BatchCodec::decodePage, Stream.of("reply-batches")),
     SCHEDULES("ScheduleCodec.decodePage", ScheduleCodec::decodePage, Stream.of("reply-schedules")),
     CHAT_COMMAND("ChatCodec.decodeCommand", ChatCodec::decodeCommand, GoldenChatTest.commandNames()),
     CHAT_QUERY("ChatCodec.decodeQuery", ChatCodec::decodeQuery, GoldenChatTest.queryNames()),

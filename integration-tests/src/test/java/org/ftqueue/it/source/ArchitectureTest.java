@@ -310,9 +310,10 @@ class ArchitectureTest {
                 .accessTargetWhere(isNamed(".*[.]state[.](QueueChanges[.].*|Timers[.]note[(].*)")));
         check(noClasses()
                 .that()
-                .haveNameNotMatching(".*[.]state[.](Queue|Spills)")
+                .haveNameNotMatching(".*[.]state[.](Queue|Ledger|Spills)")
                 .should()
-                .accessTargetWhere(isNamed(".*[.]state[.](Queue[.](unlink|[a-z]+ToPage)|Totals[.]depart)[(].*")));
+                .accessTargetWhere(
+                        isNamed(".*[.]state[.](Queue[.](unlink|[a-z]+ToPage)|(Totals|Ledger)[.]depart(All)?)[(].*")));
     }
 
     private static DescribedPredicate<JavaAccess<?>> isNamed(String pattern) {

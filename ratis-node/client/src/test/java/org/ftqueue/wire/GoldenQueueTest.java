@@ -122,6 +122,7 @@ class GoldenQueueTest {
         commands.put("command-replace-schedule", new QueueCommand.AddSchedule(TICK, true));
         commands.put("command-remove-schedule", new QueueCommand.RemoveSchedule("report"));
         commands.putAll(commandsOfSqs());
+        commands.putAll(GoldenJobsTest.commands());
         return commands;
     }
 
@@ -232,6 +233,7 @@ class GoldenQueueTest {
         queries.put("query-sqs-list", new SqsCommands.SqsList("j", Optional.of(JOBS), 100, Optional.empty(), false));
         ItemFilter filter = ItemFilter.ALL.in(ItemState.DEAD).matching("boom").withId(ID);
         queries.put("query-items", new Query.Items(BY_LABEL, filter, Optional.of(CURSOR), 100, 200));
+        queries.putAll(GoldenJobsTest.queries());
         return queries;
     }
 
@@ -418,7 +420,7 @@ class GoldenQueueTest {
                 .toByteArray();
         assertThatThrownBy(() -> QueueOps.decodeCommand(unknown))
                 .isInstanceOf(WireException.class)
-                .hasMessage("tag 9 is unknown; 1 to 6 are allowed");
+                .hasMessage("tag 9 is unknown; 1 to 7 are allowed");
     }
 
     @Test

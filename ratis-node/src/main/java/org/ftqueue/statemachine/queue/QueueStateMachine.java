@@ -61,6 +61,7 @@ import org.ftqueue.statemachine.queue.sqs.SqsQueues;
 import org.ftqueue.statemachine.queue.sqs.SqsReceives;
 import org.ftqueue.statemachine.queue.sqs.SqsSends;
 import org.ftqueue.statemachine.queue.sqs.SqsTasks;
+import org.ftqueue.statemachine.queue.state.Batch;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.EndWatcher;
@@ -486,8 +487,12 @@ public final class QueueStateMachine implements StateMachine {
     /** Returns the part of {@link #heldBytes} that is only reserved for what time can add. Passes over all queues. */
     public long reservedBytes() {
         return queues.freeze().values().stream()
-                .mapToLong(queue -> queue.tracked().reservedBytes(queue.indexes()))
-                .sum();
+                        .mapToLong(queue -> queue.tracked().reservedBytes(queue.indexes()))
+                        .sum()
+                + queues.batches()
+                        .after(Optional.empty())
+                        .mapToLong(Batch::reservedBytes)
+                        .sum();
     }
 
     /** Bytes of heap that all queues take, with their items, leases and keys. */

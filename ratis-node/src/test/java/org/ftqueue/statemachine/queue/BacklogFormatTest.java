@@ -93,7 +93,16 @@ class BacklogFormatTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"spill", "spill-bodies", "load", "load-bodies", "stall", "spill-group", "relist", "limit-search"
+            strings = {
+                "spill",
+                "spill-bodies",
+                "load",
+                "load-bodies",
+                "stall",
+                "spill-group",
+                "relist",
+                "limit-search",
+                "evict"
             })
     void aCommandIsWrittenAsItIsReadAndChangesNothingIfItIsCut(String name) throws IOException {
         byte[] command = Golden.bytes("backlog-" + name);
@@ -174,7 +183,7 @@ class BacklogFormatTest {
     @Test
     void aDamagedIndexIsReadOrRefused() {
         byte[] golden = Golden.bytes("queues-snapshot-index");
-        int lastIndexBytes = 110;
+        int lastIndexBytes = 179;
         for (int bit = 0; bit < 8 * lastIndexBytes; bit++) {
             byte[] damaged = golden.clone();
             damaged[golden.length - 1 - bit / 8] ^= (byte) (1 << (bit % 8));

@@ -76,7 +76,11 @@ final class PagedQueue implements QueueChanges {
     public void queueDestroyed(int queueId) {}
 
     void raiseLevel() {
-        level = Level.NEWEST;
+        setLevel(Level.NEWEST);
+    }
+
+    void setLevel(Level other) {
+        level = other;
         machine.setLevel(level);
     }
 

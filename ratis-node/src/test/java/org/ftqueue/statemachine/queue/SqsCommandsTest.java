@@ -540,6 +540,7 @@ class SqsCommandsTest {
     /** FTQueue 0.3.0 wrote the file, so it must not change. */
     @Test
     void aStoredSnapshotWithEveryPartOpensAndGoesOn() throws IOException {
+        queue.setLevel(Level.THIRD);
         queue.machine.entryBegins(0, 1, RandomCommands.FIRST_DAY_MILLIS);
         set("MessageRetentionPeriod", "60");
         deadLetters(2);

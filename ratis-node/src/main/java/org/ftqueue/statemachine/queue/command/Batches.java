@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.command;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -28,7 +29,7 @@ public final class Batches {
     private final QueueTable queues;
 
     /** The batches of the members that the running transaction acknowledges; it may add to them. */
-    private Set<Long> ofWorker = Set.of();
+    private Set<Long> ofWorker = Collections.emptySet();
 
     public Batches(QueueTable queues) {
         this.queues = queues;
@@ -211,6 +212,6 @@ public final class Batches {
 
     /** Must be called after a transaction, whether it was applied or not. */
     void endTransaction() {
-        ofWorker = Set.of();
+        ofWorker = Collections.emptySet();
     }
 }

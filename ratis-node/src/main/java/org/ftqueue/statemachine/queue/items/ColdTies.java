@@ -26,7 +26,7 @@ public final class ColdTies {
 
     /** Gets the items of one kind. */
     @FunctionalInterface
-    public interface Visitor {
+    public interface KindConsumer {
         /** {@code origin} is as {@link ItemExtras#countedOrigin} returns it. */
         void accept(long ties, @Nullable Label origin, long count);
     }
@@ -52,9 +52,9 @@ public final class ColdTies {
     }
 
     /** Passes on each kind of item that has ties. */
-    public void forEach(Visitor visitor) {
+    public void forEach(KindConsumer each) {
         for (WireReader in = new WireReader(packed); in.remaining() > 0; ) {
-            visitor.accept(in.varint("ties"), QueueFields.optionalLabel(in).orElse(null), in.varint("count"));
+            each.accept(in.varint("ties"), QueueFields.optionalLabel(in).orElse(null), in.varint("count"));
         }
     }
 

@@ -32,7 +32,9 @@ public record Batch(
         long endNanos,
         @Nullable Ending ending) {
     /** Its records, and its places in the trees of the {@link BatchTable}. */
-    private static final int RECORDS_BYTES = 400;
+    private static final int RECORDS_BYTES = 320;
+
+    private static final int ENDING_BYTES = 80;
 
     /** Covers the attributes and the record of the follow-up, or the text of its rejection. */
     private static final int RESERVED_BYTES = 768;
@@ -154,14 +156,21 @@ public record Batch(
     /** Returns the bytes of heap that it takes, with what its end can add. */
     long heldBytes() {
         BatchDefinition definition = plan.definition();
-        long texts = Group.heldBytes(name())
-                + Group.heldBytes(queue())
-                + Group.heldBytes(definition.parent().orElse(null))
-                + TextSize.of(creator.name());
         return RECORDS_BYTES
-                + texts
-                + (state() == State.FINISHED
-                        ? 0
-                        : HeapSize.bytes(definition.item().length) + RESERVED_BYTES + 2 * texts);
+                + textBytes()
+                + Group.heldBytes(definition.parent().orElse(null))
+                + (state() == State.FINISHED ? ENDING_BYTES : HeapSize.bytes(definition.item().length))
+                + reservedBytes();
+    }
+
+    /** Returns the part of {@link #heldBytes} that is for its end. */
+    public long reservedBytes() {
+        return state() == State.FINISHED ? 0 : RESERVED_BYTES + 2 * textBytes();
+    }
+
+    private long textBytes() {
+        return Group.heldBytes(name())
+                + Group.heldBytes(queue())
+                + (creator.name().isEmpty() ? 0 : TextSize.of(creator.name()));
     }
 }
