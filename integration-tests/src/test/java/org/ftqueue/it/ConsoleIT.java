@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -28,6 +29,7 @@ import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.edge.http.ConsoleToken;
+import org.ftqueue.wire.queue.JobOps;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -177,7 +179,7 @@ class ConsoleIT {
         page.click(ids.get(8).toString());
         page.click("#item-delete", "Delete");
         page.await(OUTCOME, "Deleted 1 item.");
-        page.await("#item-news", "not in the queue");
+        page.await("#item-news", "no longer kept");
         assertThat(stateOf(emails, ids.get(8))).isEmpty();
 
         // Cancel a scheduled one.
@@ -387,7 +389,15 @@ class ConsoleIT {
         client.addSchedule(new ScheduleDefinition("failing", new Timetable.Every(1_000), label, Item.of(MARKUP)))
                 .join();
         client.addSchedule(new ScheduleDefinition(
-                        "report", Timetable.cron("0 9 1 1 *", "Europe/Berlin"), Label.of("ticks"), Item.of("x")))
+                                "report",
+                                Timetable.cron("0 9 1 1 *", "Europe/Berlin"),
+                                Label.of("ticks"),
+                                Item.of("x"),
+                                PushOptions.NONE
+                                        .inGroup(Label.of("eu"))
+                                        .expiringAfter(600_000)
+                                        .withAttribute("a", MARKUP))
+                        .unique())
                 .join();
         client.destroy(gone, false).join();
         Awaitility.await().until(() -> client.schedules().join().get(0).failures() > 0);
@@ -396,6 +406,8 @@ class ConsoleIT {
         page.click("Schedules");
         page.await("#schedules-news", "2 schedules. The last push of 1 failed.");
         assertThat(page.await("#schedules", MARKUP)).contains("every 1s", "0 9 1 1 * (Europe/Berlin)", "NO_SUCH_QUEUE");
+        assertThat(page.texts("#schedules .zero"))
+                .containsExactly("unique", "time to live 10 min", "group eu", "a=" + MARKUP);
         page.assertFitsEveryWindow("schedules");
         client.removeSchedule("failing").join();
         client.removeSchedule("report").join();
@@ -404,7 +416,125 @@ class ConsoleIT {
         page.await("#schedules-news", "No schedule");
     }
 
-    /** The page is told that the level is 2. {@code ItemPagesTest} has the node's side at that level. */
+    private PushOptions openBatch(String name, String queue) {
+        client.call(
+                        JobOps.OPEN_BATCH,
+                        new QueueCommand.OpenBatch(
+                                new BatchDefinition(Label.of(name), Label.of(queue), Item.of("end"))))
+                .join();
+        return PushOptions.NONE.inBatch(Label.of(name));
+    }
+
+    private void finish(QueueRef queue, int count, String result) {
+        take(queue, count, "w")
+                .forEach(item -> client.call(
+                                JobOps.ACK_WITH, new QueueCommand.AcknowledgeWith(item.lease(), Item.of(result)))
+                        .join());
+    }
+
+    @Test
+    void batchesShowTheirProgressAndAreClosedAndRemoved() throws Exception {
+        QueueRef rows = create("rows");
+        QueueRef lost = create("lost");
+        String name = MARKUP + "\u202e&#=+" + "W".repeat(70);
+        List<ItemId> ids = push(rows, openBatch(name, "rows"), mails(10));
+        openBatch("nightly", "lost");
+        client.destroy(lost, false).join();
+        client.call(JobOps.CLOSE_BATCH, new QueueCommand.CloseBatch(Label.of("nightly")))
+                .join();
+        finish(rows, 6, "");
+        fail(rows, 1, "w", "bad row");
+        page.open(address + token);
+
+        page.click("Batches");
+        page.await("#batches td:has([aria-valuenow='70'])", "6 done, 1 failed, 3 pending");
+        page.await("#batches .reason", "NO_SUCH_QUEUE");
+        page.assertFitsEveryWindow("batches");
+        page.click("Blocked");
+        page.await("#batches-news", "1 batch,");
+        page.click("Remove");
+        page.await("#batches-news", "No batch matches");
+
+        page.run("location.hash = 'queue=rows&item=" + ids.get(9) + "';");
+        page.click("#item-record a", name.replace("\u202e", "\\u202e"));
+        page.click("#batches button", "Close");
+        page.await("#batches td", "closed");
+        finish(rows, 3, "");
+        page.await("#batches tr", "finished9 done, 1 failed, 0 pendingpushed");
+        page.click("Remove");
+        page.await("#batches-news", "there is no batch");
+    }
+
+    @Test
+    void outcomesRetriesAndResultsAreShownAndAnIdFindsADoneItem() throws Exception {
+        QueueRef reports = create("reports");
+        List<ItemId> ids = push(reports, PushOptions.NONE, mails(4));
+        push(reports, TOMORROW, mails(1));
+        finish(reports, 1, "not kept");
+        page.open(address + token + "&queue=reports&state=done");
+        page.await("#keep-news", "keeps no done items");
+        page.enter("#keep-time", "24h");
+        page.await("#keep-news", "for 24 h");
+        finish(reports, 2, MARKUP + "\u001b" + "W".repeat(300));
+        String reason =
+                "java.io.IOException: no template\n\tat shop.Mail.render(Mail.java:7)\n\tat shop.Mail.send(Mail.java:3)";
+        client.giveBack(new GiveBack(take(reports, 1, "w").get(0).lease(), GiveBack.How.RELEASE, 3_600_000, reason))
+                .join();
+
+        page.click("Retrying");
+        page.await(LIST_NEWS, "1 retrying item,");
+        assertThat(page.texts("#items .reason, #items .frame"))
+                .containsExactly("java.io.IOException: no template", "at shop.Mail.render(Mail.java:7)");
+        page.await("#outcomes", "Acknowledged3Failed attempts1Dead-lettered0Dropped0Kept as done2");
+        page.assertFitsEveryWindow("retrying");
+        page.click(ids.get(3).toString());
+        page.await("#failure-reason", reason);
+        page.back();
+        page.click("Done");
+        page.await(LIST_NEWS, "2 done items");
+        assertThat(page.await("#items .result", MARKUP + "\\u001b")).endsWith("…");
+        page.assertFitsEveryWindow("done");
+
+        page.click("All");
+        page.enter("#search", ids.get(0).toString());
+        page.await("#id-news", "no longer kept");
+        page.enter("#search", ids.get(0).queueId() + "-999");
+        page.await("#id-news", "never given");
+        page.enter("#search", ids.get(1).toString());
+        page.click("#id-news a", ids.get(1).toString());
+        page.await("#result", MARKUP + "\\u001b" + "W".repeat(300));
+        assertThat(page.texts("#item-actions button")).isEmpty();
+        page.assertFitsEveryWindow("result");
+    }
+
+    /** Tells the page another level. {@code ItemPagesTest} has the node's side at each level. */
+    private static void pretendLevel(int level) throws Exception {
+        page.run("""
+                window.realFetch = fetch;
+                window.fetch = async (target, options) => {
+                  const answer = await realFetch(target, options);
+                  return target.startsWith('console.json') ? Response.json({ ...await answer.json(), level: %d }) : answer;
+                };
+                """.formatted(level));
+    }
+
+    @Test
+    void atLevel3ItemsAreShownAndBatchesAndDoneItemsNameTheUpgrade() throws Exception {
+        ItemId id = push(create("third"), PushOptions.NONE, mails(1)).get(0);
+        page.open(address + token + "&queue=third&state=done");
+        pretendLevel(3);
+
+        page.await(LIST_NEWS, "needs level 4");
+        page.click("All");
+        page.await("#figures", "Ready");
+        assertThat(page.texts("#states a, #outcomes, #keep-form"))
+                .containsExactly("All", "Ready", "Leased", "Delayed", "Dead");
+        page.click(id.toString());
+        page.await("#body", "user0");
+        page.click("Batches");
+        page.await("#batches-news", "Batches need level 4");
+    }
+
     @Test
     @Tag("full")
     void belowLevel3TheFirstDeadLetterIsMovedOrDeletedAndTheRestNamesTheUpgrade() throws Exception {
@@ -412,13 +542,7 @@ class ConsoleIT {
         push(old, PushOptions.NONE, List.of(Item.of(MARKUP), Item.of("second")));
         fail(old, 2, "w", "");
         page.open(address + token + "&view=workers");
-        page.run("""
-                window.realFetch = fetch;
-                window.fetch = async (target, options) => {
-                  const answer = await realFetch(target, options);
-                  return target.startsWith('console.json') ? Response.json({ ...await answer.json(), level: 2 }) : answer;
-                };
-                """);
+        pretendLevel(2);
 
         page.await("#workers-news", "ftq cluster upgrade");
         page.click("Queues");

@@ -76,6 +76,7 @@ class ConsoleJsonTest {
                         "\"queues\":[{\"id\":3,\"label\":\"<img src=x onerror=alert(1)>\",\"size\":4,\"leased\":1,\"delayed\":2,"
                                 + "\"dead\":5,\"oldestReadyMillis\":6,\"bytes\":40,\"waiting\":2,\"pushesPerSecond\":1.3,"
                                 + "\"popsPerSecond\":null,\"paused\":false,\"forDeadLetters\":false,"
+                                + "\"acknowledged\":0,\"failed\":0,\"deadLettered\":0,\"dropped\":0,\"done\":0,\"doneEvicted\":0,"
                                 + "\"deadLetters\":\"<img src=x onerror=alert(1)>.dead\",\"maxDeliveries\":20,"
                                 + "\"topCommand\":\"ftq queue top --connect h:7201 --id 3\","
                                 + "\"itemsCommand\":\"ftq queue items --connect h:7201 '<img src=x onerror=alert(1)>'\","

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueuedItem;
@@ -13,15 +14,15 @@ import org.ftqueue.api.QueuedItem;
 final class ItemJson {
     private ItemJson() {}
 
-    /** Returns a page of items. Without attributes, an item takes at most about 12 KiB beside its body. */
-    static String of(ItemPage page, boolean withAttributes) {
+    /** Returns a page of items, with so many bytes of each body and result. Without attributes, the rest of an item takes at most about 14 KiB. */
+    static String of(ItemPage page, int mostBytes, boolean withAttributes) {
         return JsonText.object(json -> {
             json.writeArrayFieldStart("items");
             for (QueuedItem item : page.items()) {
                 json.writeStartObject();
-                fields(json, item);
+                fields(json, item, mostBytes);
                 if (withAttributes) {
-                    attributes(json, item);
+                    attributes(json, item.attributes());
                 }
                 json.writeEndObject();
             }
@@ -41,7 +42,7 @@ final class ItemJson {
         });
     }
 
-    private static void fields(JsonGenerator json, QueuedItem item) throws IOException {
+    private static void fields(JsonGenerator json, QueuedItem item, int mostBytes) throws IOException {
         json.writeStringField("id", item.id().toString());
         json.writeStringField("queue", item.queue().toString());
         json.writeStringField("state", item.state().word());
@@ -60,8 +61,22 @@ final class ItemJson {
             json.writeStringField("queue", failure.queue().toString());
             json.writeEndObject();
         }
-        json.writeNumberField("length", item.length());
-        json.writeBinaryField("base64", item.body());
+        JsonText.optional(json, "batch", item.batch());
+        JsonText.optional(json, "doneAt", item.doneAt());
+        if (item.result().isPresent()) {
+            byte[] result = item.result().get();
+            json.writeObjectFieldStart("result");
+            bytes(json, result.length, result, mostBytes);
+            json.writeEndObject();
+        }
+        bytes(json, item.length(), item.body(), mostBytes);
+    }
+
+    /** Writes the whole length of a body or result, and its beginning, into an open object. */
+    static void bytes(JsonGenerator json, int length, byte[] bytes, int mostBytes) throws IOException {
+        json.writeNumberField("length", length);
+        json.writeFieldName("base64");
+        json.writeBinary(bytes, 0, Math.min(bytes.length, mostBytes));
     }
 
     private static void holder(JsonGenerator json, String name, Optional<QueuedItem.Holder> holder) throws IOException {
@@ -74,9 +89,9 @@ final class ItemJson {
         }
     }
 
-    private static void attributes(JsonGenerator json, QueuedItem item) throws IOException {
+    static void attributes(JsonGenerator json, Attributes attributes) throws IOException {
         json.writeObjectFieldStart("attributes");
-        for (Map.Entry<String, String> attribute : item.attributes().values().entrySet()) {
+        for (Map.Entry<String, String> attribute : attributes.values().entrySet()) {
             json.writeStringField(attribute.getKey(), attribute.getValue());
         }
         json.writeEndObject();

@@ -16,6 +16,8 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.text.Durations;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.Op;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -43,6 +45,12 @@ final class ItemPages {
             get("/queues", ItemPages::queues),
             get("/items", ItemPages::items),
             get("/schedules", ItemPages::schedules),
+            get("/item-status", ItemPages::status),
+            get("/batches", BatchPages::list),
+            get("/batch", BatchPages::show),
+            post("/close-batch", BatchPages::close),
+            post("/remove-batch", BatchPages::remove),
+            post("/keep-done", ItemPages::keepDone),
             post("/delete-items", ItemPages::delete),
             post("/retry-items", ItemPages::retry),
             post("/pause", call -> change(call, new QueueCommand.Pause(call.queue("queue")))),
@@ -111,7 +119,18 @@ final class ItemPages {
         }
     }
 
-    private static void change(ConsoleCall call, QueueCommand command) {
+    private static void keepDone(ConsoleCall call) {
+        String time = call.request().parameter("time");
+        long millis = time.equals("none") || time.equals("0")
+                ? 0
+                : Durations.withUnit(time)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "'" + time + "' is no time with a unit; give one such as 24h, or none"))
+                        .toMillis();
+        change(call, QueueCommand.Configure.keepDone(call.queue("queue"), millis));
+    }
+
+    static void change(ConsoleCall call, QueueCommand command) {
         call.submit(command, outcome -> call.end(outcome, reply -> Page.json("{}")));
     }
 
@@ -127,23 +146,36 @@ final class ItemPages {
     private static void items(ConsoleCall call) {
         HttpRequest request = call.request();
         Optional<ItemId> id = request.optional("id").map(ItemId::parse);
+        ItemFilter filter =
+                new ItemFilter(Optional.empty(), request.optional("match").orElse(""), id);
         Query.Items items = new Query.Items(
                 call.queue("queue"),
-                new ItemFilter(
-                        request.optional("state").map(ItemPages::state),
-                        request.optional("match").orElse(""),
-                        id),
+                request.optional("state")
+                        .map(word -> word.equals("retrying") ? filter.retrying() : filter.in(state(word)))
+                        .orElse(filter),
                 request.optional("from").map(ItemPage.Cursor::parse),
                 request.number("count", 1, MOST_ITEMS).orElse(1),
                 id.isPresent() ? MOST_BYTES : PREVIEW_BYTES);
-        read(call, QueueOps.ITEMS, items, page -> ItemJson.of(page, id.isPresent()));
+        read(call, QueueOps.ITEMS, items, page -> ItemJson.of(page, items.bodyBytes(), id.isPresent()));
+    }
+
+    /** Shows one item in any state, as a list. A rejection says whether the id was ever given. */
+    private static void status(ConsoleCall call) {
+        Query.Status status = new Query.Status(
+                call.queue("queue"), ItemId.parse(call.request().parameter("id")));
+        read(
+                call,
+                JobOps.STATUS,
+                status,
+                item -> ItemJson.of(new ItemPage(List.of(item), Optional.empty()), MOST_BYTES, true));
     }
 
     private static ItemState state(String word) {
         return Arrays.stream(ItemState.values())
                 .filter(state -> state.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("a state is ready, leased, delayed or dead"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("a state is ready, leased, delayed, retrying, dead or done"));
     }
 
     private static void delete(ConsoleCall call) {
@@ -165,7 +197,7 @@ final class ItemPages {
         call.submit(command, outcome -> call.end(outcome, reply -> Page.json(ItemJson.of(op.decodeReply(reply)))));
     }
 
-    private static <Q extends Query, R> void read(ConsoleCall call, Op<Q, R> op, Q query, Function<R, String> json) {
+    static <Q extends Query, R> void read(ConsoleCall call, Op<Q, R> op, Q query, Function<R, String> json) {
         call.read(query, outcome -> call.end(outcome, reply -> Page.json(json.apply(op.decodeReply(reply)))));
     }
 }

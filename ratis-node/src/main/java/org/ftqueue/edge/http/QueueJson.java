@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
@@ -48,11 +49,21 @@ public final class QueueJson {
         json.writeBooleanField("paused", details.settings().paused());
         settings(json, details.settings());
         json.writeBooleanField("forDeadLetters", details.isForDeadLetters());
+        outcomes(json, details.outcomes());
         Optional<Label> deadLetters = deadLetters(details);
         if (deadLetters.isPresent()) {
             json.writeStringField("deadLetters", deadLetters.get().toString());
             json.writeNumberField("maxDeliveries", details.options().maxDeliveries());
         }
+    }
+
+    private static void outcomes(JsonGenerator json, QueueOutcomes outcomes) throws IOException {
+        json.writeNumberField("acknowledged", outcomes.acknowledged());
+        json.writeNumberField("failed", outcomes.failed());
+        json.writeNumberField("deadLettered", outcomes.deadLettered());
+        json.writeNumberField("dropped", outcomes.dropped());
+        json.writeNumberField("done", outcomes.done());
+        json.writeNumberField("doneEvicted", outcomes.doneEvicted());
     }
 
     /** Writes each setting that is set, and a list that tells the console how to show them. */

@@ -3,6 +3,7 @@ package org.ftqueue.edge.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.time.Instant;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.ScheduleInfo;
 
@@ -37,9 +38,12 @@ final class ScheduleJson {
         JsonText.optional(json, "lastItem", info.last().flatMap(ScheduleInfo.Run::item));
         json.writeStringField(
                 "lastFailure", info.last().map(ScheduleInfo.Run::failure).orElse(""));
+        PushOptions options = info.definition().options();
+        json.writeBooleanField("unique", options.unique().isPresent());
+        json.writeNumberField("ttlMillis", options.ttlMillis());
+        JsonText.optional(json, "group", options.group());
+        ItemJson.attributes(json, options.attributes());
         byte[] item = info.definition().item();
-        json.writeNumberField("length", item.length);
-        json.writeFieldName("base64");
-        json.writeBinary(item, 0, Math.min(item.length, itemBytes));
+        ItemJson.bytes(json, item.length, item, itemBytes);
     }
 }

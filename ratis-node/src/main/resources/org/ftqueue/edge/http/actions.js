@@ -1,13 +1,10 @@
 // The changes that a user can make, one at a time. The bar at the bottom of the window says how each has ended.
-import { Failure, get, post } from './requests.js';
+import { CONFLICT, Failure, get, post } from './requests.js';
 import { askForSecret } from './secret.js';
 import { $, counted, say, visible } from './text.js';
 
 /** The most that the node lists at once. */
 const RETRIED_AT_ONCE = 200;
-
-/** The status of a command that the cluster has refused, such as for a full queue. */
-const CONFLICT = 409;
 
 /** Of the change that runs; null if none does. */
 let running = null;
@@ -130,3 +127,26 @@ export const setPaused = (queue, paused) => run(async () => {
   await post(paused ? 'pause' : 'resume', { queue });
   return `${paused ? 'Paused' : 'Resumed'} the queue.`;
 });
+
+/** Sends one command if the user confirms the question. */
+const confirmed = (question, path, values, outcome) => {
+  if (running || !confirm(question)) return;
+  run(async () => {
+    await post(path, values);
+    return outcome;
+  });
+};
+
+export const setKeepDone = (queue, time) => confirmed(
+  `Set keep-done of '${visible(queue)}' to ${visible(time)}? Older done items and their results are deleted permanently.`,
+  'keep-done', { queue, time }, 'Changed how long done items are kept.');
+
+/** Closing a blocked batch gives it the rights of the caller. */
+export const closeBatch = ({ name, state }) => state === 'blocked'
+  ? confirmed(`Push the follow-up of '${visible(name)}' with your rights?`, 'close-batch', { batch: name },
+    'The next attempt uses your rights, if you may push to that queue.')
+  : confirmed(`Close batch '${visible(name)}'? Its producer can add no more members.`, 'close-batch', { batch: name }, 'Closed the batch.');
+
+export const removeBatch = ({ name, state }) => confirmed(
+  `Remove batch '${visible(name)}'?${state === 'finished' ? '' : ' Its follow-up is never pushed. Its members stay in their queues.'}`,
+  'remove-batch', { batch: name }, 'Removed the batch.');

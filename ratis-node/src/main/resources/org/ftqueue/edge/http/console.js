@@ -2,6 +2,7 @@
 // open(place, figures, signal), and perhaps update(figures). The signal is aborted when the view is left or opened again.
 import { changes, closeOutcome } from './actions.js';
 import { currentPlace } from './address.js';
+import { batchesView } from './batches.js';
 import { itemView } from './item.js';
 import { silentNodes } from './nodes.js';
 import { queueView } from './queue.js';
@@ -22,7 +23,7 @@ let reads = new AbortController();
 let timer = 0;
 let asking = false;
 
-const NAMED_VIEWS = new Map([['workers', workersView], ['schedules', schedulesView]]);
+const NAMED_VIEWS = new Map([['workers', workersView], ['schedules', schedulesView], ['batches', batchesView]]);
 
 const viewOf = place => place.queue ? (place.item ? itemView : queueView) : NAMED_VIEWS.get(place.view) ?? queuesView;
 
@@ -36,10 +37,9 @@ const open = () => {
   hideSecretForm();
   if (before) before.element.hidden = true;
   view.element.hidden = false;
-  $('to-queues').setAttribute('aria-current', String(view !== workersView && view !== schedulesView));
-  $('to-workers').setAttribute('aria-current', String(view === workersView));
-  $('to-schedules').setAttribute('aria-current', String(view === schedulesView));
-  document.title = [place.item, place.queue, view === workersView && 'Workers', view === schedulesView && 'Schedules', figures.cluster, 'FTQueue']
+  const section = NAMED_VIEWS.get(place.view) === view ? place.view : 'queues';
+  ['queues', ...NAMED_VIEWS.keys()].forEach(name => $(`to-${name}`).setAttribute('aria-current', String(name === section)));
+  document.title = [place.item, place.queue, place.batch, section !== 'queues' && $(`to-${section}`).textContent, figures.cluster, 'FTQueue']
     .filter(Boolean).map(visible).join(' · ');
   view.open(place, figures, reads.signal);
   view.update?.(figures);

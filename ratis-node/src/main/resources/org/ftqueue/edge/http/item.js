@@ -1,6 +1,7 @@
-// The view of one item: its record, last failure, body and attributes.
+// The view of one item: its record, result, last failure, body and attributes.
 import { canBeRetried, deleteItems, retryItems } from './actions.js';
 import { href } from './address.js';
+import { batchLink } from './batches.js';
 import { bytesOf, forms, sizeNote } from './body.js';
 import { get, reportIn, upgradeNote } from './requests.js';
 import { $, describe, holderName, make, named, relative, say, timeOfDay, visibleLines, whole } from './text.js';
@@ -11,20 +12,21 @@ let shown = null;
 const time = (term, instant) => Boolean(instant) && [term, relative(instant), make('small', {}, timeOfDay(instant))];
 const queueLink = label => make('a', { href: href({ queue: label }) }, named(label));
 
-const showBody = item => {
+/** Shows a body or a result in the elements whose ids begin with `id`. */
+const showBytes = (id, item) => {
   const bytes = bytesOf(item);
   const buttons = forms(bytes, item.length).map(([name, text]) => {
     const button = make('button', { type: 'button' }, name);
     button.addEventListener('click', () => {
-      say($('body'), text);
-      $('body').classList.toggle('unwrapped', name === 'Hex');
+      say($(id), text);
+      $(id).classList.toggle('unwrapped', name === 'Hex');
       buttons.forEach(each => each.setAttribute('aria-pressed', String(each === button)));
     });
     return button;
   });
-  $('body-forms').replaceChildren(...buttons);
+  $(`${id}-forms`).replaceChildren(...buttons);
   buttons[0].click();
-  say($('body-size'), sizeNote(bytes, item.length));
+  say($(`${id}-size`), sizeNote(bytes, item.length));
 };
 
 const showFailure = failure => {
@@ -43,25 +45,30 @@ const show = item => {
     ['State', make('span', { className: item.state === 'dead' ? 'bad' : '' }, item.state)],
     ['Queue', queueLink(item.queue)],
     Boolean(item.group) && ['Group', named(item.group)],
+    Boolean(item.batch) && ['Batch', batchLink(item.batch)],
     ['Deliveries', whole(item.deliveries)],
     time('Pushed', item.pushedAt),
+    time('Done', item.doneAt),
     leased && ['Holder', ...holderName(item.holder)],
     time('Taken', item.holder?.since),
     time(leased ? 'Lease expires' : 'Due', item.dueAt),
     time('Expires', item.expiresAt)]);
   showFailure(item.failure);
-  showBody(item);
+  showBytes('body', item);
+  $('result-part').hidden = !item.result;
+  if (item.result) showBytes('result', item.result);
   const attributes = Object.entries(item.attributes);
   $('attributes-part').hidden = !attributes.length;
   $('attributes').tBodies[0].replaceChildren(...attributes.map(([name, value]) =>
     make('tr', {}, make('th', { scope: 'row' }, named(name)), make('td', {}, visibleLines(value)))));
+  $('item-delete').hidden = item.state === 'done';
   $('item-retry').hidden = !canBeRetried(item);
   say($('item-retry'), item.state === 'delayed' ? 'Run now' : 'Retry');
 };
 
-const load = async (place, signal) => {
+const load = async (place, level, signal) => {
   say($('item-news'), 'Asking the node …');
-  const [item] = (await get('items', { queue: place.queue, id: place.item }, signal)).items;
+  const [item] = (await get(level < 4 ? 'items' : 'item-status', { queue: place.queue, id: place.item }, signal)).items;
   say($('item-news'), item ? '' : 'This item is not in the queue or among its dead letters. It may be done, deleted or moved.');
   if (!item) return;
   shown = { queue: place.queue, item };
@@ -81,6 +88,6 @@ export const itemView = {
     $('item-title').replaceChildren(named(place.item));
     $('item').hidden = $('item-actions').hidden = true;
     say($('item-news'), upgradeNote(figures, 'Finding an item by its id needs'));
-    if (figures.level >= 3) load(place, signal).catch(reportIn($('item-news')));
+    if (figures.level >= 3) load(place, figures.level, signal).catch(reportIn($('item-news')));
   },
 };

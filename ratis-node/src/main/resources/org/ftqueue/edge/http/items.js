@@ -2,12 +2,17 @@
 import { canBeRetried, deleteItems, retryAll, retryItems } from './actions.js';
 import { href } from './address.js';
 import { preview } from './body.js';
-import { get, listItems, reportIn } from './requests.js';
+import { CONFLICT, get, listItems, reportIn, upgradeNote } from './requests.js';
 import { $, counted, holderName, make, relative, say, timeOfDay, visibleLine, whole } from './text.js';
 
 const PAGE_ITEMS = 50;
 const ID = /^[1-9][0-9]{0,8}-[0-9]{1,18}(\.[0-9a-f]{1,8})?$/;
-const STATES = [['', 'All'], ['ready', 'Ready'], ['leased', 'Leased'], ['delayed', 'Delayed'], ['dead', 'Dead']];
+const STATES = [['', 'All'], ['ready', 'Ready'], ['leased', 'Leased'], ['delayed', 'Delayed'], ['retrying', 'Retrying'],
+  ['dead', 'Dead'], ['done', 'Done']];
+const STATES_OF_LEVEL_4 = ['retrying', 'done'];
+
+/** A stack frame, as the Java and Python workers write it. */
+const FRAME = /^at /;
 
 /** The page before each page that this tab has reached, both by their addresses. A cursor only leads forward. */
 const pageBefore = new Map();
@@ -19,18 +24,18 @@ let place = {};
 const tabs = STATES.map(([, title]) => make('a', {}, title));
 $('states').append(...tabs);
 
-const chosen = () => [...listed].filter(([box]) => box.checked).map(([, item]) => item);
+const chosen = () => [...listed].filter(([box]) => box.checked && !box.hidden).map(([, item]) => item);
 
 const showChoice = () => {
   const items = chosen();
   const retryable = items.filter(canBeRetried);
   const count = some => some.length ? ` ${whole(some.length)}` : '';
-  say($('retry-chosen'), place.state === 'delayed' ? `Run${count(retryable)} now` : `Retry${count(retryable)}`);
+  say($('retry-chosen'), ['delayed', 'retrying'].includes(place.state) ? `Run${count(retryable)} now` : `Retry${count(retryable)}`);
   say($('delete-chosen'), `Delete${count(items)}`);
   say($('retry-all'), place.match ? 'Retry all that match' : 'Retry all');
   $('retry-chosen').hidden = ![...listed.values()].some(canBeRetried);
   $('retry-chosen').disabled = !retryable.length;
-  $('delete-chosen').hidden = !listed.size;
+  $('delete-chosen').hidden = [...listed.keys()].every(box => box.hidden);
   $('delete-chosen').disabled = !items.length;
   $('retry-all').hidden = place.state !== 'dead' || !listed.size;
   $('choose-all').checked = items.length > 0 && items.length === listed.size;
@@ -48,22 +53,30 @@ export const cell = (className, caption, ...content) => {
 export const timeCell = (caption, instant) =>
   cell('time', caption, make('span', { title: instant ? timeOfDay(instant) : '' }, relative(instant)));
 
-export const bodyCell = item => cell('text', '', make('code', { className: 'clamped' }, preview(item)));
+export const bodyCell = (item, ...below) => cell('text', '', make('code', { className: 'clamped' }, preview(item)), ...below);
 
-/** The first line of a reason has the exit code or the exception. The last line of a stack trace often has the message. */
+/**
+ * The first line of a reason has the exit code or the exception. A worker puts the innermost frame next. In the output of a program, the
+ * last line often has the message.
+ */
 const shortReason = reason => {
   const lines = reason.trim().split(/\s*\n\s*/);
-  return visibleLine(lines.length > 1 ? `${lines[0].slice(0, 40)} … ${lines.at(-1)}` : lines[0]);
+  const line = (className, text) => make('div', { className: `clamped ${className}` }, visibleLine(text));
+  const frame = lines.slice(1).find(each => FRAME.test(each));
+  if (frame && FRAME.test(lines.at(-1))) return [line('reason', lines.slice(0, lines.indexOf(frame, 1)).join(' ')), line('frame', frame)];
+  return [line('reason', lines.length > 1 ? `${lines[0].slice(0, 40)} … ${lines.at(-1)}` : lines[0])];
 };
 
 const row = item => {
-  const box = make('input', { type: 'checkbox' });
+  const box = make('input', { type: 'checkbox', hidden: item.state === 'done' });
   box.setAttribute('aria-label', `Select ${item.id}`);
   listed.set(box, item);
   const notes = [
     item.state === 'leased' && make('div', { className: 'clamped' }, ...holderName(item.holder), `, taken ${relative(item.holder?.since)}`),
     item.state === 'delayed' && item.dueAt && make('div', { title: timeOfDay(item.dueAt) }, `due ${relative(item.dueAt)}`),
-    item.failure && make('div', { className: 'clamped reason' }, shortReason(item.failure.reason)),
+    item.doneAt && make('div', { title: timeOfDay(item.doneAt) }, `done ${relative(item.doneAt)}`),
+    item.result && make('code', { className: 'clamped result' }, preview(item.result)),
+    ...(item.failure && item.state !== 'done' ? shortReason(item.failure.reason) : []),
   ];
   return make('tr', {},
     cell('choice', '', make('label', {}, box)),
@@ -75,12 +88,24 @@ const row = item => {
     cell('text', '', ...notes.filter(Boolean)));
 };
 
-const link = (id, address) => {
+/** Sets the address of a link, or hides the link if there is none. */
+export const link = (id, address) => {
   $(id).hidden = !address;
   $(id).href = address || '#';
 };
 
-const load = async signal => {
+/** Returns the nodes of a sentence about an item that the list lacks: its state, or why it has none. */
+const statusNote = async (id, signal) => {
+  try {
+    const [item] = (await get('item-status', { queue: place.queue, id }, signal)).items;
+    return ['Item ', make('a', { href: href({ ...place, item: item.id }) }, item.id), ` is ${item.state}.`];
+  } catch (failure) {
+    if (failure.status !== CONFLICT && failure.status !== 403) throw failure;
+    return [failure.message];
+  }
+};
+
+const load = async (level, signal) => {
   const { queue, state, match, from } = place;
   const add = items => {
     $('items').tBodies[0].append(...items.filter(item => ![...listed.values()].some(({ id }) => id === item.id)).map(row));
@@ -88,7 +113,10 @@ const load = async signal => {
   };
   say($('items-news'), match ? 'Searching …' : 'Asking the node …');
   // An id is no text of its item, so the search would miss it.
-  if (!from && ID.test(match?.trim())) add((await get('items', { queue, state, id: match }, signal)).items);
+  if (!from && ID.test(match?.trim())) {
+    add((await get('items', { queue, state, id: match }, signal)).items);
+    if (!listed.size && level >= 4) $('id-news').replaceChildren(...await statusNote(match, signal));
+  }
   let next = await listItems({ queue, state, match, from }, PAGE_ITEMS, signal, add);
   if (next) {
     const after = await get('items', { queue, state, match, from: next, count: 1 }, signal);
@@ -98,12 +126,13 @@ const load = async signal => {
   if (next) pageBefore.set(nextAddress, href({ queue, state, match, from }));
   link('next-page', nextAddress);
   const kind = state === 'dead' ? 'dead letter' : `${state ?? ''} item`.trim();
-  const order = `in the order of arrival${state ? '' : ', dead letters last'}`;
+  const order = state === 'done' ? 'the earliest first' : `in the order of arrival${state ? '' : ', dead letters last'}`;
+  const extra = state === 'done' ? 'result' : 'holder';
   say($('items-news'), listed.size ? `${counted(listed.size, kind)}${next || from ? ' on this page' : ''}, ${order}.`
-    : `No ${from ? 'further ' : ''}${kind}${match ? ' contains this text in its body, attributes, holder or failure. Case matters' : 's'}.`);
+    : `No ${from ? 'further ' : ''}${kind}${match ? ` contains this text in its body, attributes, ${extra} or failure. Case matters` : 's'}.`);
 };
 
-export const openItems = (newPlace, signal) => {
+export const openItems = (newPlace, figures, signal) => {
   const part = $('items-part');
   if (newPlace.from !== place.from && part.getBoundingClientRect().top < 0) part.scrollIntoView();
   // The window would jump if the page were shorter while the list is empty.
@@ -111,17 +140,24 @@ export const openItems = (newPlace, signal) => {
   place = newPlace;
   const { queue, state, match, from } = place;
   STATES.forEach(([each], i) => {
+    tabs[i].hidden = figures.level < 4 && STATES_OF_LEVEL_4.includes(each);
     tabs[i].href = href({ queue, state: each, match });
     tabs[i].setAttribute('aria-current', String(each === (state ?? '')));
   });
   $('search').value = match ?? '';
+  $('keep-form').hidden = state !== 'done' || figures.level < 4;
+  $('items').classList.toggle('done', state === 'done');
+  say($('notes-title'), state === 'done' ? 'Result' : 'Holder, due time, last failure');
+  say($('id-news'), '');
   listed.clear();
   $('items').tBodies[0].replaceChildren();
   showChoice();
   link('first-page', from && href({ queue, state, match }));
   link('previous-page', pageBefore.get(href({ queue, state, match, from })));
   link('next-page', null);
-  load(signal).catch(reportIn($('items-news'))).finally(() => { if (!signal.aborted) part.style.minHeight = ''; });
+  const note = STATES_OF_LEVEL_4.includes(state) && upgradeNote(figures, 'This list needs', 4);
+  if (note) say($('items-news'), note);
+  else load(figures.level, signal).catch(reportIn($('items-news'))).finally(() => { if (!signal.aborted) part.style.minHeight = ''; });
 };
 
 $('search-form').addEventListener('submit', event => {

@@ -3,9 +3,10 @@ import { changes, setPaused } from './actions.js';
 import { charts, OF_ONE_QUEUE } from './chart.js';
 import { openFirstItem, updateFirstItem } from './first-item.js';
 import { openItems } from './items.js';
+import { showKeepDone } from './keep-done.js';
 import { figureClass, FIGURES, figureText } from './queues.js';
 import { Failure, get, upgradeNote } from './requests.js';
-import { $, bytes, describe, duration, make, say, visible } from './text.js';
+import { $, bytes, describe, duration, make, say, visible, whole } from './text.js';
 
 /** The figures of console.json are up to a second old, and a follower can lag. After a change, the cluster is asked for so long. */
 const STALE_MILLIS = 3000;
@@ -35,6 +36,17 @@ const settingFigure = ({ name, title, kind }, queue) => [
   title[0].toUpperCase() + title.slice(1) + (kind === 'RATE' ? ' limit' : ''),
   (SETTING_FORMATS[kind] ?? String)(queue[name])];
 
+const OUTCOMES = [
+  { title: 'Acknowledged', value: queue => queue.acknowledged, format: whole },
+  { title: 'Failed attempts', value: queue => queue.failed, format: whole, isBad: true },
+  { title: 'Dead-lettered', value: queue => queue.deadLettered, format: whole, isBad: true },
+  { title: 'Dropped', value: queue => queue.dropped, format: whole, isBad: true },
+  { title: 'Kept as done', value: queue => queue.done, format: whole },
+];
+
+const entries = (figures, queue) =>
+  figures.map(figure => [figure.title, make('span', { className: figureClass(figure, queue) }, figureText(figure, queue))]);
+
 const show = (queue, level) => {
   paused = queue.paused;
   $('queue-figures').hidden = false;
@@ -42,10 +54,13 @@ const show = (queue, level) => {
   say($('pause'), paused ? 'Resume queue' : 'Pause queue');
   say($('queue-news'), diagnosis(queue));
   describe($('figures'), [
-    ...FIGURES.map(figure => [figure.title, make('span', { className: figureClass(figure, queue) }, figureText(figure, queue))]),
+    ...entries(FIGURES, queue),
     ...(queue.settings ?? []).map(setting => settingFigure(setting, queue)),
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
+  $('outcomes').hidden = level < 4;
+  describe($('outcomes'), entries(OUTCOMES, queue));
+  showKeepDone(queue);
   showCharts(queue.id);
   if (level < 3) updateFirstItem(queue);
 };
@@ -58,6 +73,7 @@ const showCommands = (queue, level) => {
 
 const showNothing = why => {
   $('queue-figures').hidden = $('pause').hidden = true;
+  showKeepDone(null);
   say($('queue-news'), why);
 };
 
@@ -92,7 +108,7 @@ export const queueView = {
     $('items-part').hidden = figures.level < 3;
     $('first-part').hidden = figures.level >= 3;
     say($('first-part').querySelector('.upgrade'), upgradeNote(figures, 'Lists of items, search, failures, retry by id and pause need'));
-    if (figures.level < 3) openFirstItem(place); else openItems(place, signal);
+    if (figures.level < 3) openFirstItem(place); else openItems(place, figures, signal);
   },
 
   update(figures) {

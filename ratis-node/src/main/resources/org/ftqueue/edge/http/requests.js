@@ -11,6 +11,9 @@ const FIGURES_TIMEOUT_MILLIS = 5000;
 const BUSY_MILLIS = 250;
 const BUSY_ATTEMPTS = 40;
 
+/** The status of a request that the cluster has refused, such as for a full queue. */
+export const CONFLICT = 409;
+
 /** An answer other than 200. The status is 0 if none came. */
 export class Failure extends Error {
   constructor(status, text, busy = false) {
@@ -95,6 +98,9 @@ export const reportIn = element => failure => {
   if (!(failure instanceof Failure)) throw failure;
 };
 
-/** Returns what a cluster below level 3 cannot do, and the remedy; an empty text from level 3 on. */
-export const upgradeNote = (figures, what) => figures.level >= 3 ? ''
-  : `${what} level 3, and this cluster is at level ${figures.level}. Once every node runs 0.3.0 or later, run 'ftq cluster upgrade'.`;
+const FIRST_RELEASES = { 3: '0.3.0', 4: '0.4.0' };
+
+/** Returns what a cluster below a level cannot do, and the remedy; an empty text from that level on. */
+export const upgradeNote = (figures, what, level = 3) => figures.level >= level ? ''
+  : `${what} level ${level}, and this cluster is at level ${figures.level}. `
+    + `Once every node runs ${FIRST_RELEASES[level]} or later, run 'ftq cluster upgrade'.`;

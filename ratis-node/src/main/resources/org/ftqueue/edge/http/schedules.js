@@ -2,10 +2,15 @@
 import { href } from './address.js';
 import { bodyCell, cell, timeCell } from './items.js';
 import { get, reportIn, upgradeNote } from './requests.js';
-import { $, counted, make, named, say, visibleLine } from './text.js';
+import { $, counted, duration, make, named, say, visible, visibleLine } from './text.js';
 
 const result = ({ queue, lastItem, lastFailure }) => lastItem ? ['pushed ', make('a', { href: href({ queue, item: lastItem }) }, lastItem)]
   : lastFailure ? [make('span', { className: 'reason' }, visibleLine(lastFailure))] : [];
+
+const options = ({ unique, ttlMillis, group, attributes }) => [
+  unique && 'unique', ttlMillis && `time to live ${duration(ttlMillis)}`, group && `group ${group}`,
+  ...Object.entries(attributes).map(([name, value]) => `${name}=${value}`),
+].filter(Boolean).map(text => make('div', { className: 'clamped zero' }, visible(text)));
 
 const row = schedule => make('tr', {},
   make('th', { scope: 'row', className: 'name', title: schedule.name }, schedule.name),
@@ -14,7 +19,7 @@ const row = schedule => make('tr', {},
   timeCell('next ', schedule.next[0]),
   timeCell('last ', schedule.lastDue),
   cell('text', '', ...result(schedule)),
-  bodyCell(schedule));
+  bodyCell(schedule, ...options(schedule)));
 
 const load = async signal => {
   say($('schedules-news'), 'Asking the node …');

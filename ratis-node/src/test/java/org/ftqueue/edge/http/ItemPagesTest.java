@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -188,7 +189,7 @@ class ItemPagesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "/items?queue=jobs&state=gone      | 400 | a state is ready, leased, delayed or dead",
+                "/items?queue=jobs&state=gone      | 400 | a state is ready, leased, delayed, retrying, dead or done",
                 "/items?queue=jobs&count=201       | 400 | count is a whole number from 1 to 200",
                 "/items?queue=jobs&count=-1        | 400 | count is a whole number from 1 to 200",
                 "/items?queue=jobs&from=7          | 400 | not a cursor",
@@ -203,5 +204,37 @@ class ItemPagesTest {
         start(Level.THIRD);
 
         assertRefusedWithoutChange(target, status, text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/batches?",
+                "/batch?",
+                "/close-batch?",
+                "/remove-batch?",
+                "/item-status?",
+                "/keep-done?time=1h&",
+                "/items?state=done&",
+                "/items?state=retrying&"
+            })
+    void atLevel3BatchesAndDoneItemsNameTheUpgrade(String target) {
+        start(Level.THIRD);
+        assertRefusedWithoutChange(target + "queue=jobs&batch=b&id=1-0", 409, "ftq cluster upgrade");
+    }
+
+    @Test
+    void aFilteredPageOfBatchesLeadsToTheNextAndWrongRequestsChangeNothing() {
+        start(Level.FOURTH);
+        for (int i = 1000; i <= 1500; i++) {
+            apply(new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b" + i), Label.of("jobs"), Item.of(1))));
+        }
+
+        assertThat(ask("/batches?match=1500").text()).isEqualTo("{\"batches\":[],\"next\":\"b1499\"}");
+        assertThat(ask("/batches?state=unfinished&from=b1499").text()).contains("\"b1500\"", "\"next\":null");
+        assertRefusedWithoutChange("/batches?state=gone", 400, "a state is unfinished");
+        assertRefusedWithoutChange("/close-batch?batch=other", 409, "there is no batch 'other'");
+        assertRefusedWithoutChange("/keep-done?queue=jobs&time=24", 400, "such as 24h");
+        assertRefusedWithoutChange("/keep-done?queue=jobs&time=9999d", 400, "days");
     }
 }
