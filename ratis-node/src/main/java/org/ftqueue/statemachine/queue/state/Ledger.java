@@ -142,6 +142,7 @@ public final class Ledger {
         depart(cause, 1);
     }
 
+    /** Counts the items of a part by its {@code ColdTies}, without its chunk. */
     void depart(Departure cause, ColdPart part) {
         part.ties().forEach((ties, origin, count) -> untie(cause, ties, origin, count));
         depart(cause, part.size());
