@@ -20,6 +20,7 @@ import org.ftqueue.api.Position;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.env.Clock;
@@ -50,6 +51,8 @@ final class UnreliableCluster implements EventThread {
     private Lost lost = Lost.NOTHING;
     private boolean announcing;
     private long submitted;
+    private long readNanos;
+    private long nextReadNanos;
     private long connections;
     private long silentConnections;
     private Level level = Level.FIRST;
@@ -137,6 +140,15 @@ final class UnreliableCluster implements EventThread {
     /** Returns how many requests clients have sent for the log. */
     long submitted() {
         return submitted;
+    }
+
+    /** From now on one read is answered in so many milliseconds, and the others are BUSY. */
+    void paceReads(long millis) {
+        readNanos = TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    Replica replica() {
+        return replica;
     }
 
     void lose(Lost what) {
@@ -252,6 +264,15 @@ final class UnreliableCluster implements EventThread {
                         await.correlation(),
                         replica.forCaller(caller.orElse(Identity.UNKNOWN))
                                 .awaitItem(await.queue(), await.afterIndex(), replica.nextTicket(), wake));
+            } else if (frame instanceof ClientFrame.AwaitEnd await) {
+                Runnable wake = () -> tell(() -> listener.itemReady(await.correlation(), 0));
+                LocalView.Waiter waiter;
+                try {
+                    waiter = replica.forCaller(caller.orElse(Identity.UNKNOWN)).awaitEnd(await.query(), wake);
+                } catch (RejectedException asTheReadWillBe) {
+                    waiter = () -> {};
+                }
+                waiters.put(await.correlation(), waiter);
             } else if (frame instanceof ClientFrame.CheckAwait check) {
                 Outcome state = waiters.get(check.correlation()).check().answer();
                 tell(() -> listener.answered(check.correlation(), state));
@@ -286,6 +307,13 @@ final class UnreliableCluster implements EventThread {
         }
 
         private void order(long connection, ClientFrame.Submit submit) {
+            if (submit.envelope().kind() == Envelope.Kind.READ) {
+                if (events.nowNanos() < nextReadNanos) {
+                    answer(connection, submit, Outcome.rejected(Reason.BUSY, "paced"));
+                    return;
+                }
+                nextReadNanos = events.nowNanos() + readNanos;
+            }
             Outcome outcome = CommandLevels.of(submit.envelope()) > level.number()
                     ? CommandLevels.notYet(submit.envelope(), "this cluster is at level " + level.number())
                     : UnreliableCluster.this.order(submit.envelope().by(caller));

@@ -148,6 +148,11 @@ abstract class WorkerFixture {
         }
 
         @Override
+        public void resultNotKept(WorkItem item, String why) {
+            heard.add("not kept " + item.text() + ": " + why);
+        }
+
+        @Override
         public void lost(WorkItem item) {
             heard.add("lost " + item.text());
         }

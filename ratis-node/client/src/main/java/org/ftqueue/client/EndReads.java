@@ -3,6 +3,8 @@ package org.ftqueue.client;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
 
 /**
  * Limits the reads that the {@link EndWait}s of one client have in flight. The leader paces searches on disk and refuses the excess, and
@@ -17,6 +19,7 @@ final class EndReads {
 
     private final Set<EndWait> others = new LinkedHashSet<>();
     private int inFlight;
+    private long progress;
 
     /** Calls {@link EndWait#read} once, now or when it is that wait's turn. */
     void add(EndWait wait, boolean wasWoken) {
@@ -34,8 +37,14 @@ final class EndReads {
         others.remove(wait);
     }
 
+    /** Returns how many reads have ended with anything but {@link Reason#BUSY}. */
+    long progress() {
+        return progress;
+    }
+
     /** Must be called when a read has ended. */
-    void ended() {
+    void ended(Outcome outcome) {
+        progress += WorkRequests.isRefused(outcome, Reason.BUSY) ? 0 : 1;
         inFlight--;
         startNext();
     }

@@ -49,6 +49,9 @@ final class EndWait {
     /** The last state that was read, while the registration shows that no end has followed it. */
     private @Nullable Answer pending;
 
+    /** Of {@link EndReads} when the read began. A wait that knows no state outlasts its timeout while others get theirs. */
+    private long progress;
+
     private boolean reachedCluster;
     private boolean reading;
     private boolean checking;
@@ -186,6 +189,7 @@ final class EndWait {
     /** Sends the read. Only {@link EndReads} calls it. */
     void read() {
         reading = true;
+        progress = dispatcher.endReads().progress();
         Operation read = Operation.read(
                 correlation -> {
                     // Each attempt may be on another connection.
@@ -206,7 +210,7 @@ final class EndWait {
         } catch (RuntimeException failure) {
             result.completeExceptionally(failure);
         } finally {
-            dispatcher.endReads().ended();
+            dispatcher.endReads().ended(answer.outcome());
         }
     }
 
@@ -223,8 +227,10 @@ final class EndWait {
             finish(answer);
         } else if (WorkRequests.isRefused(answer.outcome(), Reason.BUSY)) {
             reachedCluster = true;
-            if (leftMillis() <= 0) {
-                finish(pending == null ? answer : pending);
+            if (leftMillis() <= 0 && pending != null) {
+                finish(pending);
+            } else if (leftMillis() <= 0 && dispatcher.endReads().progress() == progress) {
+                finish(answer);
             }
             queueRead(false);
         } else {

@@ -36,7 +36,7 @@ final class HandlerCall implements Runnable {
             } finally {
                 item.handled();
             }
-            acknowledgement = item.acknowledgement();
+            acknowledgement = acknowledgement();
         } catch (Exception | Error thrown) {
             failure = thrown;
         }
@@ -45,6 +45,14 @@ final class HandlerCall implements Runnable {
             ended.complete(acknowledgement);
         } else {
             ended.completeExceptionally(failure);
+        }
+    }
+
+    private QueueCommand acknowledgement() {
+        try {
+            return item.acknowledgement();
+        } catch (IllegalArgumentException tooLarge) {
+            throw FailureText.withoutFrames(tooLarge);
         }
     }
 

@@ -64,6 +64,7 @@ final class HeldItem {
 
     private boolean handled;
     private boolean overdue;
+    private boolean resultRefused;
 
     /** Why the lease cannot be extended: the worker has lost its right. */
     private Optional<RuntimeException> denied = Optional.empty();
@@ -191,7 +192,7 @@ final class HeldItem {
     private void count(How how, Throwable why) {
         String timeout = overdue ? "timeout after " + loop.options().limit().toMillis() + " ms: " : "";
         long delayMillis = loop.delayAfter(item.deliveries()).toMillis();
-        giveBack(new GiveBack(lease(), how, delayMillis, timeout + FailureText.of(why)), why);
+        giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why)), why);
         loop.worked();
     }
 
@@ -255,12 +256,17 @@ final class HeldItem {
     // ---- after a success
 
     private void acknowledged(QueueCommand acknowledgement, Outcome outcome) {
-        if (outcome instanceof Outcome.Applied) {
+        if (outcome instanceof Outcome.Applied applied) {
+            if (resultRefused) {
+                loop.resultNotKept(item, KeptResults.BELOW_LEVEL);
+            } else if (KeptResults.wasDropped(acknowledgement, applied.reply())) {
+                loop.resultNotKept(item, KeptResults.DROPPED);
+            }
             loop.worked();
             tell(listener -> listener.done(item));
             return;
         }
-        RuntimeException why = FtqClient.failure(new Answer(Optional.empty(), outcome));
+        RuntimeException why = FailureText.withoutFrames(FtqClient.failure(new Answer(Optional.empty(), outcome)));
         if (!(outcome instanceof Outcome.Rejected refusal)) {
             returnUncounted(why);
             return;
@@ -275,7 +281,10 @@ final class HeldItem {
                 }
             }
             case NO_SPACE, ACCESS_DENIED -> block(acknowledgement, why);
-            case TOO_LARGE -> count(How.RELEASE, why);
+            case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> count(How.RELEASE, why);
+            case NOT_YET, MALFORMED ->
+                KeptResults.withoutResult(acknowledgement)
+                        .ifPresentOrElse(this::acknowledgeWithoutResult, () -> postpone(why));
             default -> postpone(why);
         }
     }
@@ -306,8 +315,18 @@ final class HeldItem {
         }
         timer = thread.schedule(pauseMillis, () -> {
             state = State.SETTLING;
-            loop.requests().send(acknowledgement).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
+            acknowledgeAgain(acknowledgement);
         });
+    }
+
+    /** The work is done, and a cluster below level 4 would refuse its result in every delivery. */
+    private void acknowledgeWithoutResult(QueueCommand plain) {
+        resultRefused = true;
+        acknowledgeAgain(plain);
+    }
+
+    private void acknowledgeAgain(QueueCommand acknowledgement) {
+        loop.requests().send(acknowledgement).thenAccept(outcome -> acknowledged(acknowledgement, outcome));
     }
 
     private void tell(Consumer<WorkListener> end) {

@@ -78,6 +78,7 @@ final class WorkLoop {
     private boolean leaving;
     private String lastStall = "";
     private boolean disconnected;
+    private boolean toldResultNotKept;
     private Optional<RuntimeException> failure = Optional.empty();
 
     /**
@@ -348,6 +349,14 @@ final class WorkLoop {
         events.execute(() -> LoggedWork.stuck(item.item(), count, options.parallel()));
     }
 
+    /** Tells the listener of the first result that the cluster did not keep. */
+    void resultNotKept(WorkItem item, String why) {
+        if (!toldResultNotKept) {
+            toldResultNotKept = true;
+            tell(hearing -> hearing.resultNotKept(item, why));
+        }
+    }
+
     /** The results of the item wait until the cluster accepts them. */
     void blocked(HeldItem item) {
         blocked.add(item);
@@ -377,12 +386,15 @@ final class WorkLoop {
         requests.send(new Transaction(both))
                 .thenAccept(outcome -> {
                     if (outcome instanceof Outcome.Applied applied) {
-                        byte[] taken =
-                                QueueReplies.decodeReplies(applied.reply()).get(operations.size());
+                        List<byte[]> replies = QueueReplies.decodeReplies(applied.reply());
+                        byte[] taken = replies.get(operations.size());
+                        Outcome own = acknowledgement instanceof Transaction
+                                ? outcome
+                                : new Outcome.Applied(applied.position(), replies.get(0));
                         requests.items(take, taken)
                                 .thenAccept(items -> {
                                     begin(items);
-                                    exchanged.accept(outcome);
+                                    exchanged.accept(own);
                                 })
                                 .exceptionally(this::broken);
                     } else {

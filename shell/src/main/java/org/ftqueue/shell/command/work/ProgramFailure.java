@@ -20,7 +20,8 @@ final class ProgramFailure extends Exception {
     private final String errors;
 
     private ProgramFailure(OptionalInt code, String message, String errors) {
-        super(message);
+        // The stack of the shell says nothing about the program, and would be stored with the item.
+        super(message, null, true, false);
         this.code = code;
         this.errors = errors;
     }
