@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ChatRules;
 import org.ftqueue.api.ClusterChange;
@@ -57,6 +58,7 @@ final class BinaryMessages {
     private static final SessionId NO_SESSION = new SessionId(new Position(987_654_321, 0));
     private static final LoginId NO_LOGIN = new LoginId(1, new Position(5, 0), 9);
     private static final QueueRef NO_QUEUE = QueueRef.of(Label.of("no such queue"));
+    private static final Label NO_BATCH = Label.of("no such batch");
     private static final Lease NO_LEASE = new Lease(987_654, 3, 1);
     private static final UserName NAME = UserName.parse("somebody");
     private static final UserKey KEY = NAME.key();
@@ -103,6 +105,16 @@ final class BinaryMessages {
                                 "s", Timetable.cron("0 9 1 1 *", "UTC"), Label.of("no such queue"), new byte[1]),
                         false),
                 new QueueCommand.RemoveSchedule("s"),
+                new QueueCommand.AcknowledgeWith(NO_LEASE, Item.of("result")),
+                new QueueCommand.AcknowledgeUnkept(NO_LEASE),
+                new QueueCommand.Push(
+                        NO_QUEUE,
+                        List.of(Item.of(6)),
+                        PushOptions.NONE.replacing(Label.of("k")).inBatch(NO_BATCH)),
+                new QueueCommand.OpenBatch(
+                        new BatchDefinition(Label.of("b"), Label.of("no such queue"), new byte[1]).inBatch(NO_BATCH)),
+                new QueueCommand.CloseBatch(NO_BATCH),
+                new QueueCommand.RemoveBatch(NO_BATCH),
                 new SqsCommands.SqsSetQueue(
                         Label.of("no such queue"),
                         "t",
@@ -169,6 +181,9 @@ final class BinaryMessages {
                 new QueueCommand.Query.Describe(NO_QUEUE),
                 new QueueCommand.Query.Items(NO_QUEUE, ItemFilter.ALL.matching("x"), Optional.empty(), 7, 100),
                 new QueueCommand.Query.ListSchedules("s"),
+                new QueueCommand.Query.Status(NO_QUEUE, ItemId.parse("9-3")),
+                new QueueCommand.Query.ShowBatch(NO_BATCH),
+                new QueueCommand.Query.ListBatches(Optional.of(NO_BATCH)),
                 new SqsCommands.SqsDescribe(Label.of("no such queue")),
                 new SqsCommands.SqsList("j", Optional.empty(), 7, Optional.empty(), false),
                 new QueueCommand.Query.Limits());
@@ -249,6 +264,7 @@ final class BinaryMessages {
                 new ClientFrame.Forward(1, purge.by(Optional.of(Identity.client("nobody")))),
                 new ClientFrame.StaleRead(1, Machine.QUEUE, size),
                 new ClientFrame.Await(1, 2, 3, NO_QUEUE),
+                new ClientFrame.AwaitEnd(1, QueueOps.encode(new QueueCommand.Query.ShowBatch(NO_BATCH))),
                 new ClientFrame.CheckAwait(1),
                 new ClientFrame.WantDetails(),
                 new ClientFrame.CancelAwait(1),

@@ -50,6 +50,7 @@ class EndWaitTest extends WorkerFixture {
 
     @BeforeEach
     void keepDone() {
+        cluster.tellTimeOfDay();
         order(QueueCommand.Configure.keepDone(QUEUE, HOUR));
         push("a");
     }

@@ -147,6 +147,11 @@ final class UnreliableCluster implements EventThread {
         readNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
+    /** Tells the state a time of day, without which it keeps no done items. */
+    void tellTimeOfDay() {
+        Rig.deliver(replica, new OrderedEntry(++index, events.nowNanos(), 1_800_000_000_000L, List.of(), 0));
+    }
+
     Replica replica() {
         return replica;
     }

@@ -83,6 +83,6 @@ class WorkerAtLevel2Test extends WorkerFixture {
         cluster.raiseLevel(Level.THIRD);
         cluster.pass(MINUTE);
         assertThat(heard).containsExactly("dead a in jobs.dead");
-        assertThat(items().get(0).failure().orElseThrow().reason()).endsWith("late");
+        assertThat(items().get(0).failure().orElseThrow().reason()).contains(": late\n");
     }
 }

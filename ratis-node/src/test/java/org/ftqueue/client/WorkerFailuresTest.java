@@ -57,7 +57,11 @@ class WorkerFailuresTest extends WorkerFixture {
     }
 
     private String storedReason() {
-        return items().get(0).failure().orElseThrow().reason();
+        return firstLine(items().get(0).failure().orElseThrow());
+    }
+
+    private static String firstLine(QueuedItem.Failure failure) {
+        return failure.reason().lines().findFirst().orElseThrow();
     }
 
     private void copy(WorkItem item) {
@@ -148,7 +152,7 @@ class WorkerFailuresTest extends WorkerFixture {
         assertThat(seen).extracting(WorkItem::attributes).containsOnly(Map.of("trace", "7"));
         assertThat(seen).extracting(WorkItem::queue).containsOnly(QueueRef.of(Label.of("jobs")));
         assertThat(seen)
-                .extracting(item -> item.failure().map(QueuedItem.Failure::reason))
+                .extracting(item -> item.failure().map(WorkerFailuresTest::firstLine))
                 .containsExactly(Optional.empty(), Optional.of("java.io.IOException: down"));
     }
 

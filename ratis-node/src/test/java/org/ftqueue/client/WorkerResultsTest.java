@@ -52,6 +52,7 @@ class WorkerResultsTest extends WorkerFixture {
     @ValueSource(booleans = {false, true})
     void aResultIsKept(boolean pushes) {
         cluster.raiseLevel(Level.NEWEST);
+        cluster.tellTimeOfDay();
         order(QueueCommand.Configure.keepDone(QUEUE, HOUR));
         workWithResults(pushes);
         assertThat(heard).containsExactly("done a", "done b");

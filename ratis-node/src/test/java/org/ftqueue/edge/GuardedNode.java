@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
@@ -76,6 +77,17 @@ public final class GuardedNode extends FakeNode {
         var report = new ScheduleDefinition("report", new Timetable.Every(3_600_000), Label.of("jobs"), Item.of("x"));
         byte[] add = QueueOps.encode(new QueueCommand.AddSchedule(report, false));
         state.deliver(Envelope.command(Machine.QUEUE, first, 0, add).by(SELF_ADMIN));
+        beginning = state.snapshot();
+        return this;
+    }
+
+    /** Gives its beginning the batch {@code b}, whose follow-up goes to {@code jobs}. */
+    public synchronized GuardedNode withBatch() {
+        Outcome opened = state.deliver(Envelope.open().by(SELF_ADMIN)).get(0);
+        RequestId first = new RequestId(new SessionId(((Outcome.Applied) opened).position()), 1);
+        byte[] open = QueueOps.encode(
+                new QueueCommand.OpenBatch(new BatchDefinition(Label.of("b"), Label.of("jobs"), Item.of("x"))));
+        state.deliver(Envelope.command(Machine.QUEUE, first, 0, open).by(SELF_ADMIN));
         beginning = state.snapshot();
         return this;
     }

@@ -85,7 +85,7 @@ class ArchitectureTest {
             Map.entry("schedule", List.of("api", "wire")),
             Map.entry("statemachine", List.of("ordering", "schedule", "api", "wire")),
             Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "schedule", "tls")),
-            Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "tls")),
+            Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "client", "tls")),
             Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "tls")),
             Map.entry(
                     "edge.sqs",

@@ -1,6 +1,7 @@
 package org.ftqueue.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -197,8 +198,17 @@ final class EndWait {
                     return new ClientFrame.Submit(correlation, Envelope.read(Machine.QUEUE, query));
                 },
                 dispatcher.deadlineNanos());
-        var unused = read.future().thenAcceptAsync(this::answered, dispatcher.thread());
+        var unused = read.future().thenAcceptAsync(answer -> answered(orBusy(read, answer)), dispatcher.thread());
         dispatcher.unnumbered(read);
+    }
+
+    /** A read that the leader keeps refusing ends as unknown if an attempt is in flight at its deadline. That is no outage. */
+    private static Answer orBusy(Operation read, Answer answer) {
+        return read.lastRefusal()
+                .filter(last ->
+                        answer.outcome() instanceof Outcome.Unknown && WorkRequests.isRefused(last, Reason.BUSY))
+                .map(busy -> new Answer(Optional.empty(), busy))
+                .orElse(answer);
     }
 
     private void answered(Answer answer) {

@@ -156,6 +156,10 @@ final class Operation {
         turnedAway = true;
     }
 
+    Optional<Outcome> lastRefusal() {
+        return lastRefusal;
+    }
+
     boolean isTurnedAway() {
         return turnedAway;
     }

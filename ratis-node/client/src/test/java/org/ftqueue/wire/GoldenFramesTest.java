@@ -19,6 +19,7 @@ import org.ftqueue.api.HostAndPort;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.InboxPage;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
@@ -68,6 +69,10 @@ class GoldenFramesTest {
         frames.put("submit-digest", new ClientFrame.Submit(6, Envelope.digest()));
         frames.put("stale-read", new ClientFrame.StaleRead(6, Machine.QUEUE, SIZE));
         frames.put("await", new ClientFrame.Await(8, 10, 0, QUEUE));
+        frames.put(
+                "await-end",
+                new ClientFrame.AwaitEnd(
+                        8, QueueOps.encode(new QueueCommand.Query.Status(QUEUE, ItemId.parse("1-5")))));
         frames.put("cancel-await", new ClientFrame.CancelAwait(8));
         frames.put("check-await", new ClientFrame.CheckAwait(8));
         frames.put("want-details", new ClientFrame.WantDetails());

@@ -80,7 +80,7 @@ class StarterTest {
                                     .failure()
                                     .orElseThrow()
                                     .reason())
-                            .isEqualTo("java.io.IOException: busy");
+                            .startsWith("java.io.IOException: busy\n  at ");
                     ftq.advance(Duration.ofSeconds(59));
                     assertThat(ftq.runDueJobs()).isZero();
                     ftq.advance(Duration.ofSeconds(31));

@@ -14,11 +14,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
 import org.ftqueue.edge.KeyCheck;
 import org.ftqueue.edge.Listener;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.edge.RequestRouter;
 import org.ftqueue.edge.chat.PasswordThread;
+import org.ftqueue.env.Clock;
 import org.ftqueue.env.ServerSockets;
 
 /**
@@ -57,6 +59,7 @@ public final class GrpcServer implements Listener {
     private final AtomicInteger connections = new AtomicInteger();
     private QueuesService queues;
     private ChatService chat;
+    private EndWaits ends;
     private Server server;
 
     /** @param passwords not closed with the server */
@@ -76,6 +79,7 @@ public final class GrpcServer implements Listener {
     public void listen(ServerSockets sockets, String host, int port) throws IOException {
         Calls calls = new Calls(node.local(), requests, sockets::nextThread);
         queues = new QueuesService(node, calls);
+        ends = new EndWaits(node, calls, Clock.system());
         chat = new ChatService(node.local(), calls, passwords);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(host, port))
                 .bossEventLoopGroup(sockets.eventLoops())
@@ -97,7 +101,7 @@ public final class GrpcServer implements Listener {
                 .addTransportFilter(new ConnectionCounter())
                 .intercept(new CallOrigin(node, keys, sockets::currentThread))
                 .addService(MessageGuard.before(queues))
-                .addService(MessageGuard.before(new WorkService(node, calls)))
+                .addService(MessageGuard.before(new WorkService(node, calls, ends)))
                 .addService(MessageGuard.before(chat))
                 .addService(MessageGuard.before(ProtoReflectionServiceV1.newInstance()));
         if (sockets.tls().isPresent()) {
@@ -147,6 +151,7 @@ public final class GrpcServer implements Listener {
         server.shutdown();
         String stopping = "node " + node.self() + " is stopping";
         queues.endWaits(Status.UNAVAILABLE.withDescription(stopping));
+        ends.endAll(Outcome.rejected(Reason.STOPPING, stopping));
         chat.endReceiving(Status.UNAVAILABLE.withDescription(stopping));
         try {
             if (!server.awaitTermination(FAREWELL_MILLIS, TimeUnit.MILLISECONDS)) {

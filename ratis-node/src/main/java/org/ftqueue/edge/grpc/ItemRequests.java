@@ -1,9 +1,7 @@
 package org.ftqueue.edge.grpc;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
@@ -11,7 +9,6 @@ import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack.How;
 import org.ftqueue.api.QueueCommand.Query;
@@ -22,6 +19,8 @@ import org.ftqueue.grpc.v1.ItemIdsRequest;
 import org.ftqueue.grpc.v1.ListItemsRequest;
 import org.ftqueue.grpc.v1.PauseRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
+import org.ftqueue.grpc.v1.PushJobsRequest;
+import org.ftqueue.grpc.v1.QueuedItem;
 import org.ftqueue.grpc.v1.TakeItemsRequest;
 import org.ftqueue.wire.queue.SettingTable;
 
@@ -32,18 +31,7 @@ final class ItemRequests {
     private ItemRequests() {}
 
     static QueueCommand push(PushItemsRequest request) {
-        PushOptions options = new PushOptions(
-                request.getDelayMillis(),
-                WorkRequests.label(request.getKey()),
-                request.getKeyMillis(),
-                new Attributes(request.getAttributesMap()),
-                request.hasDueAtMillis()
-                        ? Optional.of(Instant.ofEpochMilli(request.getDueAtMillis()))
-                        : Optional.empty(),
-                request.getTtlMillis(),
-                WorkRequests.label(request.getGroup()));
-        return new QueueCommand.PushForIds(new QueueCommand.Push(
-                Requests.queue(request.getQueue()), WorkRequests.items(request.getItemsList()), options));
+        return JobRequests.push(PushJobsRequest.newBuilder().setPush(request).build());
     }
 
     static QueueCommand take(TakeItemsRequest request) {
@@ -67,13 +55,16 @@ final class ItemRequests {
 
     static Query list(ListItemsRequest request) {
         Optional<ItemState> state = ItemState.ofCode(request.getStateValue());
-        if (state.isEmpty() && request.getStateValue() != 0) {
-            throw new IllegalArgumentException(
-                    "state is " + request.getStateValue() + "; use READY, LEASED, DELAYED, DEAD, or NONE for all");
+        boolean retrying = request.getState() == QueuedItem.State.RETRYING;
+        if (state.isEmpty() && !retrying && request.getStateValue() != 0) {
+            throw new IllegalArgumentException("state is " + request.getStateValue()
+                    + "; use READY, LEASED, DELAYED, DEAD, DONE, RETRYING, or NONE for all");
         }
+        ItemFilter filter =
+                new ItemFilter(state, request.getMatch(), given(request.getId()).map(ItemId::parse));
         return new Query.Items(
                 Requests.queue(request.getQueue()),
-                new ItemFilter(state, request.getMatch(), given(request.getId()).map(ItemId::parse)),
+                retrying ? filter.retrying() : filter,
                 given(request.getCursor()).map(ItemPage.Cursor::parse),
                 request.getCount() == 0 ? DEFAULT_PAGE_ITEMS : request.getCount(),
                 request.hasBodyBytes() ? request.getBodyBytes() : Item.MAX_BYTES);

@@ -99,7 +99,7 @@ final class ItemResponses {
                 done -> ChangedResponse.Applied.newBuilder().setChanged(Responses.number(done) > 0));
     }
 
-    private static QueuedItem item(org.ftqueue.api.QueuedItem item) {
+    static QueuedItem item(org.ftqueue.api.QueuedItem item) {
         QueuedItem.Builder shown = QueuedItem.newBuilder()
                 .setId(item.id().toString())
                 .setQueue(item.queue().toString())
@@ -109,9 +109,12 @@ final class ItemResponses {
                 .setDueAtMillis(millis(item.dueAt()))
                 .setExpiresAtMillis(millis(item.expiresAt()))
                 .setGroup(item.group().map(Label::toString).orElse(""))
+                .setBatch(item.batch().map(Label::toString).orElse(""))
+                .setDoneAtMillis(millis(item.doneAt()))
                 .putAllAttributes(item.attributes().values())
                 .setLength(item.length())
                 .setItem(ByteString.copyFrom(item.body()));
+        item.result().map(ByteString::copyFrom).ifPresent(shown::setResult);
         item.holder().map(ItemResponses::holder).ifPresent(shown::setHolder);
         item.failure().map(ItemResponses::failure).ifPresent(shown::setFailure);
         return shown.build();

@@ -1,15 +1,19 @@
 package org.ftqueue.edge.grpc;
 
 import com.google.protobuf.ByteString;
+import org.ftqueue.api.Attributes;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.grpc.v1.AddScheduleRequest;
+import org.ftqueue.grpc.v1.AddScheduleWithRequest;
 import org.ftqueue.grpc.v1.ListSchedulesResponse;
 import org.ftqueue.grpc.v1.Schedule;
+import org.ftqueue.grpc.v1.ScheduleOptions;
 import org.ftqueue.grpc.v1.ScheduleState;
 import org.ftqueue.wire.queue.QueueOps;
 
@@ -18,14 +22,28 @@ final class ScheduleMessages {
     private ScheduleMessages() {}
 
     static QueueCommand add(AddScheduleRequest request) {
-        Schedule schedule = request.getSchedule();
+        return add(request.getSchedule(), PushOptions.NONE, request.getReplace());
+    }
+
+    static QueueCommand add(AddScheduleWithRequest request) {
+        ScheduleOptions given = request.getOptions();
+        PushOptions options = PushOptions.NONE
+                .withAttributes(new Attributes(given.getAttributesMap()))
+                .expiringAfter(given.getTtlMillis());
+        options = WorkRequests.label(given.getGroup()).map(options::inGroup).orElse(options);
+        options = WorkRequests.label(given.getUnique()).map(options::uniqueBy).orElse(options);
+        return add(request.getSchedule(), options, request.getReplace());
+    }
+
+    private static QueueCommand add(Schedule schedule, PushOptions options, boolean replace) {
         return new QueueCommand.AddSchedule(
                 new ScheduleDefinition(
                         schedule.getName(),
                         timetable(schedule),
                         Label.of(schedule.getQueue()),
-                        schedule.getItem().toByteArray()),
-                request.getReplace());
+                        schedule.getItem().toByteArray(),
+                        options),
+                replace);
     }
 
     private static Timetable timetable(Schedule schedule) {
@@ -53,6 +71,14 @@ final class ScheduleMessages {
                 .setCreator(info.creator())
                 .setPushes(info.pushes())
                 .setFailures(info.failures());
+        PushOptions options = info.definition().options();
+        if (!options.equals(PushOptions.NONE)) {
+            state.getOptionsBuilder()
+                    .setTtlMillis(options.ttlMillis())
+                    .putAllAttributes(options.attributes().values())
+                    .setGroup(options.group().map(Label::toString).orElse(""))
+                    .setUnique(options.unique().map(Label::toString).orElse(""));
+        }
         info.next().forEach(time -> state.addNextAtMillis(time.toEpochMilli()));
         info.last()
                 .ifPresent(run -> state.setLast(ScheduleState.Run.newBuilder()

@@ -3,6 +3,7 @@ package org.ftqueue.edge.grpc;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.MessageOrBuilder;
 import java.util.Optional;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
@@ -13,6 +14,10 @@ import org.ftqueue.wire.queue.SettingTable;
 record SettingFields(ConfigureQueueRequest request) implements OptionRow.Values {
     @Override
     public <T> Optional<T> value(OptionRow row, Class<T> type) {
+        if (row.level().isAbove(Level.THIRD)) {
+            // An older node would skip its field, so it has a call of its own.
+            return Optional.empty();
+        }
         FieldDescriptor field = field(request, row);
         return request.hasField(field)
                 ? Optional.of(type.cast(fromMessage(request.getField(field))))

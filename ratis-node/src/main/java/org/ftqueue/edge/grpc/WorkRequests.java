@@ -67,6 +67,8 @@ final class WorkRequests {
             case PUSH_ITEMS -> ItemRequests.push(operation.getPushItems());
             case TAKE_ITEMS -> ItemRequests.take(operation.getTakeItems());
             case GIVE_BACK -> ItemRequests.giveBack(operation.getGiveBack());
+            case PUSH_JOBS -> JobRequests.push(operation.getPushJobs());
+            case ACK_WITH -> JobRequests.ack(operation.getAckWith());
             case OPERATION_NOT_SET -> throw new IllegalArgumentException("an operation of the transaction is empty");
         };
     }

@@ -6,6 +6,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.ListQueuesResponse;
@@ -66,11 +67,13 @@ final class WorkResponses {
                 QueueReplies.decodeItems(replies.get(i)).forEach(item -> result.addItems(ByteString.copyFrom(item)));
             } else if (operation.hasTake()) {
                 QueueReplies.decodeLeasedItems(replies.get(i)).forEach(item -> result.addTaken(item(item)));
-            } else if (operation.hasPushItems()) {
+            } else if (operation.hasPushItems() || operation.hasPushJobs()) {
                 PushItemsResponse.Applied.Builder pushed = ItemResponses.pushed(replies.get(i));
                 result.setStoredBefore(pushed.getStoredBefore()).addAllIds(pushed.getIdsList());
             } else if (operation.hasTakeItems()) {
                 result.addAllTakenItems(ItemResponses.taken(replies.get(i)));
+            } else if (operation.hasAckWith()) {
+                result.setResultKept(QueueReplies.decodeNumber(replies.get(i)) > 0);
             } else if (operation.hasGiveBack()) {
                 result.setGivenBack(ItemResponses.givenBack(replies.get(i)));
             }
@@ -110,6 +113,9 @@ final class WorkResponses {
         QueueDetails.Builder shown = QueueDetails.newBuilder();
         if (described) {
             shown.setSettings(SettingFields.message(details.settings()));
+        }
+        if (!details.outcomes().equals(QueueOutcomes.NONE)) {
+            shown.setOutcomes(JobResponses.outcomes(details.outcomes()));
         }
         details.traffic().pushesPerSecond().ifPresent(shown::setPushesPerSecond);
         details.traffic().popsPerSecond().ifPresent(shown::setPopsPerSecond);

@@ -13,18 +13,29 @@ import org.ftqueue.api.QueueDetails;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.grpc.v1.AckRequest;
 import org.ftqueue.grpc.v1.AckResponse;
+import org.ftqueue.grpc.v1.AckWithRequest;
+import org.ftqueue.grpc.v1.AckWithResponse;
 import org.ftqueue.grpc.v1.AddScheduleRequest;
+import org.ftqueue.grpc.v1.AddScheduleWithRequest;
+import org.ftqueue.grpc.v1.BatchRequest;
 import org.ftqueue.grpc.v1.ChangedResponse;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
 import org.ftqueue.grpc.v1.ExtendRequest;
 import org.ftqueue.grpc.v1.ExtendResponse;
 import org.ftqueue.grpc.v1.ForgetKeyRequest;
+import org.ftqueue.grpc.v1.GetBatchRequest;
+import org.ftqueue.grpc.v1.GetBatchResponse;
+import org.ftqueue.grpc.v1.GetItemRequest;
+import org.ftqueue.grpc.v1.GetItemResponse;
 import org.ftqueue.grpc.v1.GetQueueRequest;
 import org.ftqueue.grpc.v1.GetQueueResponse;
 import org.ftqueue.grpc.v1.GiveBackRequest;
 import org.ftqueue.grpc.v1.GiveBackResponse;
 import org.ftqueue.grpc.v1.ItemIdsRequest;
 import org.ftqueue.grpc.v1.ItemStatesResponse;
+import org.ftqueue.grpc.v1.KeepDoneRequest;
+import org.ftqueue.grpc.v1.ListBatchesRequest;
+import org.ftqueue.grpc.v1.ListBatchesResponse;
 import org.ftqueue.grpc.v1.ListItemsRequest;
 import org.ftqueue.grpc.v1.ListItemsResponse;
 import org.ftqueue.grpc.v1.ListQueuesRequest;
@@ -33,15 +44,18 @@ import org.ftqueue.grpc.v1.ListSchedulesRequest;
 import org.ftqueue.grpc.v1.ListSchedulesResponse;
 import org.ftqueue.grpc.v1.MoveRequest;
 import org.ftqueue.grpc.v1.MoveResponse;
+import org.ftqueue.grpc.v1.OpenBatchRequest;
 import org.ftqueue.grpc.v1.PauseRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
 import org.ftqueue.grpc.v1.PushItemsResponse;
+import org.ftqueue.grpc.v1.PushJobsRequest;
 import org.ftqueue.grpc.v1.PushWithRequest;
 import org.ftqueue.grpc.v1.PushWithResponse;
 import org.ftqueue.grpc.v1.RejectRequest;
 import org.ftqueue.grpc.v1.RejectResponse;
 import org.ftqueue.grpc.v1.ReleaseRequest;
 import org.ftqueue.grpc.v1.ReleaseResponse;
+import org.ftqueue.grpc.v1.RemoveBatchResponse;
 import org.ftqueue.grpc.v1.RemoveScheduleRequest;
 import org.ftqueue.grpc.v1.RemoveScheduleResponse;
 import org.ftqueue.grpc.v1.SetQueueOptionsRequest;
@@ -59,10 +73,12 @@ import org.ftqueue.wire.queue.QueueOps;
 final class WorkService extends WorkGrpc.WorkImplBase {
     private final NodeDirectory node;
     private final Calls calls;
+    private final EndWaits waits;
 
-    WorkService(NodeDirectory node, Calls calls) {
+    WorkService(NodeDirectory node, Calls calls, EndWaits waits) {
         this.node = node;
         this.calls = calls;
+        this.waits = waits;
     }
 
     @Override
@@ -307,5 +323,72 @@ final class WorkService extends WorkGrpc.WorkImplBase {
                 false,
                 () -> QueueOps.encode(new Query.ListSchedules(request.getCursor())),
                 ScheduleMessages::page);
+    }
+
+    // ---- from level 4 on
+
+    @Override
+    public void keepDone(KeepDoneRequest request, StreamObserver<SetQueueOptionsResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.keepDone(request)),
+                outcome -> Responses.of(outcome, SetQueueOptionsResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void ackWith(AckWithRequest request, StreamObserver<AckWithResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.ack(request)),
+                JobResponses::acknowledged);
+    }
+
+    @Override
+    public void getItem(GetItemRequest request, StreamObserver<GetItemResponse> call) {
+        waits.read(call, () -> JobRequests.status(request), request.getWaitMillis(), JobResponses::item);
+    }
+
+    @Override
+    public void pushJobs(PushJobsRequest request, StreamObserver<PushItemsResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), JobRequests.push(request)), ItemResponses::pushed);
+    }
+
+    @Override
+    public void addScheduleWith(AddScheduleWithRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), ScheduleMessages.add(request)),
+                ItemResponses::changed);
+    }
+
+    @Override
+    public void openBatch(OpenBatchRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), JobRequests.open(request)), ItemResponses::changed);
+    }
+
+    @Override
+    public void closeBatch(BatchRequest request, StreamObserver<ChangedResponse> call) {
+        calls.order(
+                call, () -> Requests.command(request.getCommand(), JobRequests.close(request)), ItemResponses::changed);
+    }
+
+    @Override
+    public void removeBatch(BatchRequest request, StreamObserver<RemoveBatchResponse> call) {
+        calls.order(
+                call,
+                () -> Requests.command(request.getCommand(), JobRequests.remove(request)),
+                outcome -> Responses.of(outcome, RemoveBatchResponse.getDefaultInstance()));
+    }
+
+    @Override
+    public void getBatch(GetBatchRequest request, StreamObserver<GetBatchResponse> call) {
+        waits.read(call, () -> JobRequests.show(request), request.getWaitMillis(), JobResponses::batch);
+    }
+
+    @Override
+    public void listBatches(ListBatchesRequest request, StreamObserver<ListBatchesResponse> call) {
+        calls.read(call, Machine.QUEUE, false, () -> QueueOps.encode(JobRequests.list(request)), JobResponses::page);
     }
 }

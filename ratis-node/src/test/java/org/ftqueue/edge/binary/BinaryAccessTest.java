@@ -80,7 +80,7 @@ class BinaryAccessTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = new GuardedNode(directory).withSchedule();
+        node = new GuardedNode(directory).withSchedule().withBatch();
         router = node.router(clock, thread);
         table = AccessTable.of("binary protocol");
     }

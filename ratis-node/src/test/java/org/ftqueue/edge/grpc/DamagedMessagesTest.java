@@ -54,6 +54,7 @@ class DamagedMessagesTest {
                         ChatRequests.class,
                         WorkRequests.class,
                         ItemRequests.class,
+                        JobRequests.class,
                         WorkService.class,
                         ScheduleMessages.class)
                 .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
@@ -128,7 +129,8 @@ class DamagedMessagesTest {
     private static Object value(Message.Builder message, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> whole(message.newBuilderForField(field));
-            case STRING -> field.getName().equals("cursor") ? CURSOR : LEASES.contains(field.getName()) ? LEASE : TEXT;
+            case STRING ->
+                field.getName().matches("cursor|parent") ? CURSOR : LEASES.contains(field.getName()) ? LEASE : TEXT;
             case BYTE_STRING -> LOGIN;
             case INT -> 3;
             case LONG -> LONGS.getOrDefault(field.getName(), 3L);

@@ -97,6 +97,16 @@ class GrpcAccessTest {
             Map.entry("AddSchedule", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
             Map.entry("RemoveSchedule", "name: 'report'"),
             Map.entry("ListSchedules", ""),
+            Map.entry("KeepDone", "queue { id: 1 } keep_done_millis: 9"),
+            Map.entry("AckWith", "lease: '1-0-1'"),
+            Map.entry("GetItem", "queue { id: 1 } id: '1-0' wait_millis: 5"),
+            Map.entry("PushJobs", "push { queue { id: 1 } items: 'a' } unique: 'k'"),
+            Map.entry("AddScheduleWith", "schedule { name: 's' queue: 'jobs' every_millis: 1000 }"),
+            Map.entry("OpenBatch", "name: 'new' queue: 'jobs'"),
+            Map.entry("CloseBatch", "name: 'b'"),
+            Map.entry("RemoveBatch", "name: 'b'"),
+            Map.entry("GetBatch", "name: 'b' wait_millis: 5"),
+            Map.entry("ListBatches", ""),
             Map.entry("ConfigureQueue", "queue { id: 1 } max_items: 9"),
             Map.entry("GetQueue", "queue { id: 1 }"),
             Map.entry("ListQueues", ""));
@@ -112,7 +122,7 @@ class GrpcAccessTest {
 
     @BeforeEach
     void connect() throws IOException {
-        node = new GuardedNode(directory).withSchedule();
+        node = new GuardedNode(directory).withSchedule().withBatch();
         connect(node);
     }
 

@@ -1,10 +1,12 @@
 package org.ftqueue.edge.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import io.grpc.Channel;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.edge.GuardedNode;
 import org.ftqueue.grpc.v1.Command;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The calls of level 3 against a real state machine. Its queue 1, {@code jobs}, has one item from the start. */
+/** The calls of levels 3 and 4 against a real state machine. Its queue 1, {@code jobs}, has one item from the start. */
 @Timeout(60)
 class ItemCallsTest {
     private static final String JOBS = " queue { label: 'jobs' } ";
@@ -55,7 +57,7 @@ class ItemCallsTest {
                         .build());
         return GrpcCall.answer(call.first(channel, request))
                 .replace('"', '\'')
-                .replaceAll(" \\w*(at|since|ready)_millis: [0-9]+", "");
+                .replaceAll(" \\w*(at|since|ready|left)_millis: [0-9]+", "");
     }
 
     @Test
@@ -74,6 +76,97 @@ class ItemCallsTest {
                 .endsWith("length: 4 item: 'ma' }");
         assertThat(answer("RetryItems" + JOBS + "ids: '1-1'")).isEqualTo("states: DEAD");
         assertThat(answer("ListItems" + JOBS + "id: '1-1'")).contains("state: READY", "item: 'mail'");
+    }
+
+    @Test
+    void aResultIsKeptAndOutcomesAreCounted() {
+        node.withSchedule();
+        answer("PushItems" + JOBS + "items: 'b' items: 'c'");
+        answer("Take queues { id: 1 } count: 3");
+        assertThat(answer("AckWith lease: '1-0-1' result: 'lost'")).isEmpty();
+        assertThat(answer("KeepDone" + JOBS + "keep_done_millis: 3600000")).isEmpty();
+        assertThat(answer("AckWith lease: '1-1-1' result: 'fine'")).isEqualTo("result_kept: true");
+        answer("Release lease: '1-2-1' delay_millis: 3600000");
+        answer("PushItems" + JOBS + "items: 'later' delay_millis: 3600000");
+
+        assertThat(answer("GetItem" + JOBS + "id: '1-0'")).startsWith("ITEM_GONE");
+        assertThat(answer("GetItem" + JOBS + "id: '1-9' wait_millis: 60000")).startsWith("NO_SUCH_ITEM");
+        assertThat(answer("GetItem" + JOBS + "id: '1-1'")).contains("state: DONE", "result: 'fine'");
+        assertThat(answer("GetItem" + JOBS + "id: '1-2' wait_millis: 5")).contains("state: DELAYED");
+        assertThat(answer("ListItems" + JOBS + "state: DONE"))
+                .containsOnlyOnce("id:")
+                .contains("'1-1'");
+        assertThat(answer("ListItems" + JOBS + "state: RETRYING"))
+                .containsOnlyOnce("id:")
+                .contains("'1-2'");
+        assertThat(answer("GetQueue" + JOBS))
+                .contains("keep_done_millis: 3600000", "outcomes { acknowledged: 2 failed: 1 done: 1 }");
+        assertThatThrownBy(() -> answer("GetItem" + JOBS + "id: '1-2' wait_millis: -1"))
+                .hasMessageStartingWith("INVALID_ARGUMENT: wait_millis is -1");
+        assertThatThrownBy(() -> answer("KeepDone" + JOBS))
+                .hasMessageStartingWith("INVALID_ARGUMENT: keep_done_millis is not set");
+    }
+
+    @Test
+    void aUniqueJobIsReplaced() {
+        assertThat(answer("PushJobs push {" + JOBS + "items: 'old' } unique: 'k'"))
+                .isEqualTo("ids: '1-1'");
+        assertThat(answer("PushJobs push {" + JOBS + "items: 'new' } unique: 'k' replace: true"))
+                .isEqualTo("stored_before: true ids: '1-1'");
+        assertThat(answer("GetItem" + JOBS + "id: '1-1'")).contains("item: 'new'");
+    }
+
+    /** Starts a call, and returns when the node has read for it. */
+    private CompletableFuture<String> waiting(String call) {
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        node.afterTheLog = (envelope, outcome) -> {
+            read.complete(true);
+            return outcome;
+        };
+        CompletableFuture<String> answer = CompletableFuture.supplyAsync(() -> answer(call + " wait_millis: 3600000"));
+        read.join();
+        return answer;
+    }
+
+    @Test
+    void aBatchIsAwaitedWhileItsMemberAddsAnother() {
+        node.withSchedule();
+        answer("KeepDone queue { id: 2 } keep_done_millis: 3600000");
+        String member = " push { queue { id: 2 } items: 'a' } batch: 'b' ";
+        assertThat(answer("OpenBatch name: 'b' queue: 'jobs' item: 'end'")).isEqualTo("changed: true");
+        assertThat(answer("OpenBatch name: 'b' queue: 'jobs' item: 'other'")).startsWith("BATCH_CONFLICT");
+        answer("PushJobs" + member);
+        assertThat(answer("CloseBatch name: 'b'")).isEqualTo("changed: true");
+        assertThat(answer("PushJobs" + member)).startsWith("BATCH_CLOSED");
+        CompletableFuture<String> batch = waiting("GetBatch name: 'b'");
+
+        assertThat(answer("TakeItems queues { id: 2 }")).contains("batch: 'b'");
+        assertThat(answer("Transact operations { ack_with { lease: '2-0-1' } } operations { push_jobs {" + member
+                        + "} }"))
+                .isEqualTo("results { result_kept: true } results { ids: '2-1' }");
+        assertThat(answer("ListBatches "))
+                .isEqualTo("batches { name: 'b' state: CLOSED pending: 1 done: 1 queue: 'jobs' }");
+        answer("Purge queue { id: 2 }");
+        assertThat(batch.join())
+                .isEqualTo("batch { name: 'b' state: FINISHED done: 1 failed: 1 queue: 'jobs' follow_up: '1-1' }");
+        assertThat(answer("RemoveBatch name: 'b'")).isEmpty();
+        assertThat(answer("GetBatch name: 'b'")).startsWith("NO_SUCH_BATCH");
+    }
+
+    @Test
+    void aNodeThatStopsEndsItsWaits() {
+        CompletableFuture<String> item = waiting("GetItem" + JOBS + "id: '1-0'");
+        server.grpc.close();
+        assertThat(item.join()).startsWith("STOPPING");
+    }
+
+    @Test
+    void aScheduleKeepsItsOptions() {
+        node.withSchedule();
+        String options = "options { ttl_millis: 9000 attributes { key: 'a' value: 'b' } group: 'g' unique: 'u' }";
+        assertThat(answer("AddScheduleWith schedule { name: 's' queue: 'jobs' every_millis: 60000 } " + options))
+                .isEqualTo("changed: true");
+        assertThat(answer("ListSchedules ")).containsOnlyOnce(options);
     }
 
     @Test

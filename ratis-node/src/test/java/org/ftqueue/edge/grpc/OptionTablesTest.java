@@ -27,7 +27,9 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
 import org.ftqueue.grpc.v1.ConfigureQueueRequest;
+import org.ftqueue.grpc.v1.KeepDoneRequest;
 import org.ftqueue.grpc.v1.PushItemsRequest;
+import org.ftqueue.grpc.v1.PushJobsRequest;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
@@ -45,7 +47,9 @@ class OptionTablesTest {
     /** Gives a value to one row, and to the row that it cannot do without. */
     private record Sample(OptionRow only) implements OptionRow.Values {
         boolean has(OptionRow row) {
-            return row.equals(only) || Set.of("key", "keyMillis").containsAll(List.of(row.name(), only.name()));
+            return row.equals(only)
+                    || (only.name().equals("replace") && row.name().equals("unique"))
+                    || Set.of("key", "keyMillis").containsAll(List.of(row.name(), only.name()));
         }
 
         @Override
@@ -74,18 +78,21 @@ class OptionTablesTest {
                 .isEqualTo(options);
         assertBeginsAtItsLevel(row, new QueueCommand.Transaction(List.of(push)));
 
-        PushItemsRequest.Builder request = PushItemsRequest.newBuilder().addItems(ByteString.EMPTY);
+        PushJobsRequest.Builder jobs = PushJobsRequest.newBuilder();
+        PushItemsRequest.Builder request = jobs.getPushBuilder().addItems(ByteString.EMPTY);
         request.getQueueBuilder().setLabel("jobs");
         for (OptionRow each : PushTable.rows().stream().filter(sample::has).toList()) {
-            FieldDescriptor field = SettingFields.field(request, each);
+            // A node of level 3 has the call PushItems, and would skip a later field of it.
+            Message.Builder owner = each.level().isAbove(Level.THIRD) ? jobs : request;
+            FieldDescriptor field = SettingFields.field(owner, each);
             switch (each.kind()) {
                 case ATTRIBUTES -> request.putAttributes("a", "b");
-                case KEY -> request.setField(field, "k");
-                case SWITCH -> request.setField(field, true);
-                default -> request.setField(field, 7L);
+                case KEY -> owner.setField(field, "k");
+                case SWITCH -> owner.setField(field, true);
+                default -> owner.setField(field, 7L);
             }
         }
-        assertThat(((QueueCommand.PushForIds) ItemRequests.push(request.build()))
+        assertThat(((QueueCommand.PushForIds) JobRequests.push(jobs.build()))
                         .push()
                         .options())
                 .isEqualTo(options);
@@ -103,18 +110,25 @@ class OptionTablesTest {
                 .containsExactly(row);
 
         Message shown = SettingFields.message(settings);
-        ConfigureQueueRequest.Builder request = ConfigureQueueRequest.newBuilder();
-        request.getQueueBuilder().setLabel("jobs");
+        Message.Builder request = row.level().isAbove(Level.THIRD)
+                ? KeepDoneRequest.newBuilder().setQueue(GrpcTestServer.JOBS)
+                : ConfigureQueueRequest.newBuilder().setQueue(GrpcTestServer.JOBS);
         request.setField(SettingFields.field(request, row), shown.getField(SettingFields.field(shown, row)));
-        assertThat(ItemRequests.configure(request.build())).isEqualTo(change);
+        assertThat(
+                        request.build() instanceof KeepDoneRequest keep
+                                ? JobRequests.keepDone(keep)
+                                : ItemRequests.configure((ConfigureQueueRequest) request.build()))
+                .isEqualTo(change);
     }
 
     private static void assertBeginsAtItsLevel(OptionRow row, QueueCommand command) {
         byte[] bytes = QueueOps.encode(command);
         assertThat(QueueOps.encode(QueueOps.decodeCommand(bytes, row.level()))).isEqualTo(bytes);
         if (row.level().isAbove(Level.THIRD)) {
+            // The key that a replacement needs comes before it.
+            int firstTag = row.name().equals("replace") ? row.tag() - 1 : row.tag();
             assertThatThrownBy(() -> QueueOps.decodeCommand(bytes, Level.THIRD))
-                    .hasMessageStartingWith("tag " + row.tag() + " is unknown");
+                    .hasMessageStartingWith("tag " + firstTag + " is unknown");
         }
     }
 
@@ -144,6 +158,7 @@ class OptionTablesTest {
             public void queueDestroyed(int queueId) {}
         });
         machine.setLevel(Level.NEWEST);
+        machine.entryBegins(1, 0, 1_800_000_000_000L);
         return machine;
     }
 }

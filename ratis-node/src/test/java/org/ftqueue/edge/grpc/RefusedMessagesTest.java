@@ -87,7 +87,7 @@ class RefusedMessagesTest {
                 .hasMessage("how is 7; use RELEASE, UNCOUNTED or REJECT");
         assertThatThrownBy(() -> ItemRequests.list(
                         ListItemsRequest.newBuilder().setStateValue(7).build()))
-                .hasMessage("state is 7; use READY, LEASED, DELAYED, DEAD, or NONE for all");
+                .hasMessage("state is 7; use READY, LEASED, DELAYED, DEAD, DONE, RETRYING, or NONE for all");
     }
 
     /** A refusal travels in a header, and clients read headers of a few kilobytes. */

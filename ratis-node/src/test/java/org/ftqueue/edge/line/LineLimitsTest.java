@@ -35,7 +35,12 @@ class LineLimitsTest {
             Reason.NO_ADMIN,
             Reason.NO_SUCH_GRANT,
             Reason.NO_SUCH_SCHEDULE,
-            Reason.SCHEDULE_EXISTS);
+            Reason.SCHEDULE_EXISTS,
+            Reason.NO_SUCH_ITEM,
+            Reason.ITEM_GONE,
+            Reason.NO_SUCH_BATCH,
+            Reason.BATCH_CONFLICT,
+            Reason.BATCH_CLOSED);
 
     @Test
     void thePageIsRight() throws Exception {
