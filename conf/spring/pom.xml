@@ -18,6 +18,8 @@
     <ftqueue.version>0.4.0</ftqueue.version>
     <!-- The unpacked tar file, or /usr/share/ftqueue. -->
     <ftqueue.home>${project.basedir}/../..</ftqueue.home>
+    <!-- The logs of the tests go to target/surefire-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 
   <repositories>

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,6 +58,10 @@ final class ShopProcess implements AutoCloseable {
                 .ignoreExceptions()
                 .untilAsserted(() ->
                         assertThat(send("GET", path).body()).as("see " + log).contains(parts));
+    }
+
+    String log() throws IOException {
+        return Files.readString(log);
     }
 
     void killAndRestart() throws IOException {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,6 +21,7 @@ import org.ftqueue.Tier;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.process.ClusterSpec;
@@ -29,6 +31,7 @@ import org.ftqueue.it.process.Postgres;
 import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.it.terminal.InProcessFtq;
 import org.ftqueue.it.terminal.UserEnvironment;
+import org.ftqueue.tls.AccessKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,11 +58,9 @@ class SpringExampleIT {
         List<Path> jars = build();
         TestCluster cluster = SCENARIO.cluster();
         Postgres postgres = SCENARIO.opening(new Postgres());
-        List<String> properties = List.of(
-                "--spring.datasource.url=" + postgres.url(),
-                "--ftqueue.connect=" + NodeAddress.join(cluster.addresses()),
-                "--ftqueue.tls.authority=" + authority(),
-                "--ftqueue.tls.access-key=" + keyWithTheRightsOfThePage());
+        String key = keyWithTheRightsOfThePage();
+        aWrongKeyIsExplained(jars.get(0), key);
+        List<String> properties = properties(key, "--spring.datasource.url=" + postgres.url());
 
         cluster.killAll();
         List<ShopProcess> shops = new ArrayList<>();
@@ -94,7 +95,40 @@ class SpringExampleIT {
             shop.awaitPage("/report", paid + " orders, " + paid + " receipts, " + paid + " orders with a receipt");
             shop.awaitPage(HEALTH, "UP");
             shop.terminate();
+            assertThat(shop.log()).doesNotContain(partOfSecret(key));
         }
+    }
+
+    private List<String> properties(String key, String other) throws IOException {
+        return List.of(
+                other,
+                "--ftqueue.connect=" + NodeAddress.join(SCENARIO.cluster().addresses()),
+                "--ftqueue.tls.authority=" + authority(),
+                "--ftqueue.tls.access-key=" + key,
+                "--logging.level.org.ftqueue=TRACE");
+    }
+
+    /** This instance has lazy beans, which no other test has in a fat jar. */
+    private void aWrongKeyIsExplained(Path jar, String key) throws Exception {
+        String wrong = key.substring(0, 48) + "0".repeat(32);
+        String reason = "access key " + AccessKey.parse(key).id() + " has another secret";
+        try (ShopProcess shop = new ShopProcess(jar, properties(wrong, "--spring.main.lazy-initialization=true"))) {
+            shop.awaitPage(HEALTH, "DOWN", "cluster", "worker shop.send", "outbox", reason);
+            assertThat(shop.send("GET", HEALTH).body()).doesNotContain(partOfSecret(key));
+            assertThat(shop.log()).contains(reason).doesNotContain(partOfSecret(key));
+        }
+        ClientOptions options = ClientOptions.fromEnvironment(Map.of(
+                "FTQ_CONNECT",
+                NodeAddress.join(SCENARIO.cluster().addresses()),
+                "FTQ_AUTHORITY",
+                authority().toString(),
+                "FTQ_ACCESS_KEY",
+                key));
+        assertThat(options.toString()).doesNotContain(partOfSecret(key));
+    }
+
+    private static String partOfSecret(String key) {
+        return key.substring(16, 32);
     }
 
     private void placeOrdersAndKill(List<ShopProcess> shops, Postgres postgres, TestCluster cluster) throws Exception {

@@ -161,7 +161,8 @@ public sealed interface QueueCommand {
 
     /**
      * Does all of these in order, or none. Answer: their answers. Pushes, pops, takes and settlements may stand in it. A take that
-     * finds no item answers none, and refuses nothing: so one request settles an item and takes the next.
+     * finds no item answers none, and refuses nothing: so one request settles an item and takes the next. From level 4 on, it can
+     * also open and close batches.
      */
     record Transaction(List<QueueCommand> operations) implements QueueCommand {
         public static final int MAX_OPERATIONS = 1_000;
@@ -178,9 +179,11 @@ public sealed interface QueueCommand {
                         || operation instanceof TakeItems
                         || operation instanceof Pop
                         || operation instanceof Take
+                        || operation instanceof OpenBatch
+                        || operation instanceof CloseBatch
                         || operation instanceof Settlement)) {
                     throw new IllegalArgumentException(
-                            "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
+                            "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections, and can open and close batches");
                 }
             }
         }

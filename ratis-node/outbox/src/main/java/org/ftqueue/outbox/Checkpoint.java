@@ -20,8 +20,8 @@ import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 
 /**
- * The only item of an outbox's checkpoint queue. It lists the rows of the last batch, and is replaced in the transaction that pushes the
- * next batch. That transaction acknowledges it by its number, so it is a compare-and-set. Methods block.
+ * The only item of an outbox's checkpoint queue. It lists the rows of the last round, and is replaced in the transaction that pushes the
+ * next round. That transaction acknowledges it by its number, so it is a compare-and-set. Methods block.
  *
  * @param number of the item in its queue
  */

@@ -3,7 +3,9 @@ package org.ftqueue.outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -40,10 +42,39 @@ public final class Outbox {
             throw new IllegalArgumentException("an item is due in at most 366 days, not at "
                     + options.dueAt().orElseThrow());
         }
+        insert(
+                transaction,
+                queue.toString(),
+                options.batch(),
+                new QueueCommand.Push(QueueRef.of(queue), List.of(body), options));
+    }
+
+    /**
+     * Opens a batch if the connection's transaction commits. Members that are added to the outbox later arrive after it.
+     *
+     * @throws IllegalArgumentException if the batch has a parent
+     */
+    public static void openBatch(Connection transaction, BatchDefinition batch) throws SQLException {
+        if (batch.parent().isPresent()) {
+            throw new IllegalArgumentException("the parent of batch '" + batch.name()
+                    + "' could finish before the outbox has opened it; open it outside the transaction");
+        }
+        insert(transaction, OutboxTable.NO_QUEUE, Optional.of(batch.name()), new QueueCommand.OpenBatch(batch));
+    }
+
+    /** Closes a batch if the connection's transaction commits, after its members of this and all earlier transactions have arrived. */
+    public static void closeBatch(Connection transaction, Label name) throws SQLException {
+        insert(transaction, OutboxTable.NO_QUEUE, Optional.of(name), new QueueCommand.CloseBatch(name));
+    }
+
+    private static void insert(Connection transaction, String queue, Optional<Label> batch, QueueCommand command)
+            throws SQLException {
         OutboxTable.insert(
                 transaction,
                 TOKENS.bits64(),
-                queue.toString(),
-                QueueOps.encode(new QueueCommand.Push(QueueRef.of(queue), List.of(body), options)));
+                queue,
+                batch.map(Label::toString).orElse(null),
+                command instanceof QueueCommand.CloseBatch,
+                QueueOps.encode(command));
     }
 }

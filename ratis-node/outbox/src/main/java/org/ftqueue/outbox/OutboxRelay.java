@@ -1,13 +1,16 @@
 package org.ftqueue.outbox;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
+import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.env.Clock;
 import org.ftqueue.env.DaemonThreads;
@@ -32,6 +35,7 @@ public final class OutboxRelay implements AutoCloseable {
     private final FtqClient client;
     private final Clock clock;
     private final RefusedQueues refused;
+    private final HeldBatches held;
     private final Thread thread = DaemonThreads.unstarted("ftq-outbox", this::run);
     private final AtomicBoolean started = new AtomicBoolean();
     private final Semaphore commits = new Semaphore(0);
@@ -54,6 +58,7 @@ public final class OutboxRelay implements AutoCloseable {
         this.client = client;
         this.clock = clock;
         this.refused = new RefusedQueues(clock);
+        this.held = new HeldBatches(table, clock);
         this.refreshAtNanos = clock.monotonicNanos();
     }
 
@@ -75,6 +80,7 @@ public final class OutboxRelay implements AutoCloseable {
     /** Moves all rows that the cluster accepts, on this thread. For tests and short programs. Also throws the client's exceptions. */
     public synchronized void flush() throws SQLException, InterruptedException {
         refused.queues().clear();
+        held.endPause();
         boolean done;
         do {
             done = transfer();
@@ -88,18 +94,35 @@ public final class OutboxRelay implements AutoCloseable {
                 : Optional.ofNullable(failure);
     }
 
-    /** Returns the row and the reason for each queue whose oldest row the cluster refuses. */
+    /** Returns the row and the reason for each queue whose oldest row the cluster refuses, and for up to 50 batches as {@code batch 'NAME'}. */
     public Map<String, String> refusals() {
-        return refused.reasons();
+        Map<String, String> reasons = new TreeMap<>(refused.reasons());
+        reasons.putAll(held.reasons());
+        return reasons;
+    }
+
+    /** Waits until no committed row of a batch is left in the table. Returns false at the timeout, or if this relay is closed before. */
+    public boolean awaitBatch(Label name, Duration timeout) throws SQLException, InterruptedException {
+        long endNanos = clock.monotonicNanos() + timeout.toNanos();
+        for (long pauseMillis = FIRST_BACKOFF_MILLIS;
+                table.hasRowsOf(name);
+                pauseMillis = Math.min(2 * pauseMillis, POLL_MILLIS)) {
+            wake();
+            if (clock.monotonicNanos() - endNanos >= 0 || closed.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private synchronized boolean transfer() throws SQLException, InterruptedException {
         boolean refresh = clock.monotonicNanos() - refreshAtNanos >= 0;
         if (!refresh && table.isEmpty()) {
             refused.queues().clear();
+            held.forgetReasons();
             return true;
         }
-        boolean done = new Transfer(table, client, refused).run(refresh, this::worked);
+        boolean done = new Transfer(table, client, refused, held).run(refresh, this::worked);
         if (refresh) {
             refreshAtNanos = clock.monotonicNanos() + REFRESH_NANOS;
         }

@@ -20,10 +20,20 @@ import org.jspecify.annotations.Nullable;
 
 /** All SQL of the outbox. Each statement of a relay commits by itself, so a relay that freezes holds no lock. Thread-safe. */
 final class OutboxTable {
-    /** With {@link #BATCH_BYTES} or one largest push, their keys still fit one command. */
-    private static final int BATCH_ROWS = 500;
+    /** The queue of a row that opens or closes a batch. */
+    static final String NO_QUEUE = "";
 
-    private static final int BATCH_BYTES = 1 << 20;
+    /** A row of a batch waits for an earlier one that is held. A row that closes the batch waits for all earlier ones. */
+    private static final String NOT_WAITING_FOR_ITS_BATCH = """
+            CASE WHEN batch IS NULL THEN TRUE
+                 WHEN id >= (SELECT min(e.id) FROM ftq_outbox e WHERE e.held = TRUE AND e.batch = o.batch) THEN FALSE
+                 WHEN closes THEN id = (SELECT min(e.id) FROM ftq_outbox e WHERE e.held = FALSE AND e.batch = o.batch)
+                 ELSE TRUE END""";
+
+    /** With {@link #ROUND_BYTES} or one largest push, their keys still fit one command. */
+    private static final int ROUND_ROWS = 500;
+
+    private static final int ROUND_BYTES = 1 << 20;
 
     /** Longer pushes are read one by one, which bounds the memory of a query. */
     private static final int INLINE_BYTES = 8 << 10;
@@ -40,8 +50,17 @@ final class OutboxTable {
      */
     record Identity(Label checkpointQueue, boolean copied) {}
 
-    /** A committed push, in the bytes of the binary protocol. */
-    record Row(RowKey key, String queue, byte[] push) {}
+    /**
+     * A committed command.
+     *
+     * @param push the command, in the bytes of the binary protocol
+     * @param held whether it was refused for its batch
+     */
+    record Row(
+            RowKey key, String queue, byte[] push, @Nullable String batch, boolean held) {}
+
+    /** A row that was refused for its batch. */
+    record Held(RowKey key, String batch, String refusal) {}
 
     @FunctionalInterface
     private interface Reader<T> {
@@ -52,13 +71,17 @@ final class OutboxTable {
         this.database = database;
     }
 
-    static void insert(Connection transaction, long token, String queue, byte[] push) throws SQLException {
-        try (PreparedStatement insert =
-                transaction.prepareStatement("INSERT INTO ftq_outbox (token, queue, push) SELECT ?, ?, ? WHERE "
+    static void insert(
+            Connection transaction, long token, String queue, @Nullable String batch, boolean closes, byte[] push)
+            throws SQLException {
+        try (PreparedStatement insert = transaction.prepareStatement(
+                "INSERT INTO ftq_outbox (token, queue, push, batch, closes) SELECT ?, ?, ?, ?, ? WHERE "
                         + Dialect.of(transaction).durably())) {
             insert.setLong(1, token);
             insert.setString(2, queue);
             insert.setBytes(3, push);
+            insert.setString(4, batch);
+            insert.setBoolean(5, closes);
             insert.executeUpdate();
         }
     }
@@ -142,49 +165,71 @@ final class OutboxTable {
                 .isEmpty();
     }
 
-    /** Returns a batch of the oldest rows of all queues but these. */
+    /** Returns a round of the oldest rows of all queues but these. */
     List<Row> oldestExcept(Set<String> queues) throws SQLException {
         return oldest(
-                queues.isEmpty() ? "" : "WHERE queue NOT IN (?" + ", ?".repeat(queues.size() - 1) + ")",
-                BATCH_ROWS,
+                "WHERE " + (queues.isEmpty() ? "" : "queue NOT IN (?" + ", ?".repeat(queues.size() - 1) + ") AND ")
+                        + NOT_WAITING_FOR_ITS_BATCH,
+                ROUND_ROWS,
                 queues.toArray());
     }
 
-    /** Returns the oldest row of a queue, or none. */
-    List<Row> oldestOf(String queue) throws SQLException {
-        return oldest("WHERE queue = ?", 1, queue);
+    /** Returns this row, or none if it is gone. */
+    List<Row> find(RowKey key) throws SQLException {
+        return oldest("WHERE id = ? AND token = ?", 1, key.id(), key.token());
+    }
+
+    /** Returns held rows in the order of their batches' names, from after this name on. */
+    List<Held> heldAfter(String batch, int limit) throws SQLException {
+        return query(
+                "SELECT id, token, batch, refusal FROM ftq_outbox WHERE held = TRUE AND batch > ? ORDER BY held, batch, id LIMIT "
+                        + limit,
+                row -> new Held(new RowKey(row.getLong(1), row.getLong(2)), row.getString(3), row.getString(4)),
+                batch);
+    }
+
+    boolean hasRowsOf(Label batch) throws SQLException {
+        return query(
+                        "SELECT COALESCE((SELECT min(id) FROM ftq_outbox WHERE held = TRUE AND batch = ?),"
+                                + " (SELECT min(id) FROM ftq_outbox WHERE held = FALSE AND batch = ?))",
+                        row -> row.getObject(1) != null,
+                        batch.toString(),
+                        batch.toString())
+                .get(0);
     }
 
     private List<Row> oldest(String where, int limit, Object... parameters) throws SQLException {
         List<Row> listed = query(
                 "SELECT id, token, queue, CASE WHEN OCTET_LENGTH(push) <= " + INLINE_BYTES
-                        + " THEN push END FROM ftq_outbox " + where + " ORDER BY id LIMIT " + limit,
+                        + " THEN push END, batch, held FROM ftq_outbox o " + where + " ORDER BY id LIMIT " + limit,
                 OutboxTable::row,
                 parameters);
-        List<Row> batch = new ArrayList<>();
+        List<Row> round = new ArrayList<>();
         long bytes = 0;
         for (Row each : listed) {
             for (Row row : each.push().length > 0
                     ? List.of(each)
                     : query(
-                            "SELECT id, token, queue, push FROM ftq_outbox WHERE id = ?",
+                            "SELECT id, token, queue, push, batch, held FROM ftq_outbox WHERE id = ?",
                             OutboxTable::row,
                             each.key().id())) {
                 bytes += row.push().length;
-                if (bytes > BATCH_BYTES && !batch.isEmpty()) {
-                    return batch;
+                if (bytes > ROUND_BYTES && !round.isEmpty()) {
+                    return round;
                 }
-                batch.add(row);
+                round.add(row);
             }
         }
-        return batch;
+        return round;
     }
 
     private static Row row(ResultSet row) throws SQLException {
         return new Row(
                 new RowKey(row.getLong(1), row.getLong(2)),
                 row.getString(3),
-                Objects.requireNonNullElse(row.getBytes(4), new byte[0]));
+                Objects.requireNonNullElse(row.getBytes(4), new byte[0]),
+                row.getString(5),
+                row.getBoolean(6));
     }
 
     /** Deletes those of the rows that still exist. The deletion is durable when this returns. */
@@ -200,6 +245,14 @@ final class OutboxTable {
 
     void noteRefusal(RowKey key, String refusal) throws SQLException {
         update("UPDATE ftq_outbox SET refusal = ? WHERE id = ?", refusal, key.id());
+    }
+
+    void hold(RowKey key, String refusal) throws SQLException {
+        update(
+                "UPDATE ftq_outbox SET held = TRUE, refusal = ? WHERE id = ? AND token = ?",
+                refusal,
+                key.id(),
+                key.token());
     }
 
     private void update(String sql, Object... parameters) throws SQLException {

@@ -1,11 +1,11 @@
 package org.ftqueue.outbox;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.ftqueue.env.Clock;
 
 /** The queues whose oldest row the cluster has refused. Each waits for a pause that doubles. One thread writes; any thread reads. */
@@ -35,13 +35,13 @@ final class RefusedQueues {
         return byQueue.keySet();
     }
 
-    /** Returns the queues whose pause has ended. */
-    List<String> due() {
+    /** Returns the refused row of each queue whose pause has ended. */
+    Map<String, RowKey> due() {
         return byQueue.entrySet().stream()
                 .filter(each -> clock.monotonicNanos() - each.getValue().atNanos()
                         >= each.getValue().pauseNanos())
-                .map(Map.Entry::getKey)
-                .toList();
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().row()));
     }
 
     Map<String, String> reasons() {

@@ -2,7 +2,9 @@ package org.ftqueue.outbox;
 
 import java.sql.SQLException;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand;
@@ -20,7 +22,7 @@ import org.ftqueue.wire.queue.QueueOps;
  * its rows, select, and push only if the checkpoint is still the same.
  */
 final class Transfer {
-    /** These can be about a row or its queue. Other reasons are always about the whole cluster. */
+    /** These can be about a row, its queue or its batch. Other reasons are always about the whole cluster. */
     private static final Set<Reason> ABOUT_A_ROW = EnumSet.of(
             Reason.NO_SUCH_QUEUE,
             Reason.LIMIT_EXCEEDED,
@@ -28,18 +30,29 @@ final class Transfer {
             Reason.TOO_LARGE,
             Reason.MALFORMED,
             Reason.NOT_YET,
-            Reason.ACCESS_DENIED);
+            Reason.ACCESS_DENIED,
+            Reason.NO_SUCH_BATCH,
+            Reason.BATCH_CLOSED,
+            Reason.BATCH_CONFLICT);
+
+    /** A member that is refused for one of these keeps its place in its queue. For any other reason, it holds only its batch. */
+    private static final Set<Reason> ABOUT_A_QUEUE =
+            EnumSet.of(Reason.NO_SUCH_QUEUE, Reason.LIMIT_EXCEEDED, Reason.NO_SPACE);
 
     private final OutboxTable table;
     private final FtqClient client;
     private final RefusedQueues refused;
+    private final HeldBatches held;
+    private final Set<String> heldInRound = new HashSet<>();
     private final Label label;
     private Checkpoint checkpoint;
 
-    Transfer(OutboxTable table, FtqClient client, RefusedQueues refused) throws SQLException, InterruptedException {
+    Transfer(OutboxTable table, FtqClient client, RefusedQueues refused, HeldBatches held)
+            throws SQLException, InterruptedException {
         this.table = table;
         this.client = client;
         this.refused = refused;
+        this.held = held;
         this.label = ownCheckpointQueue(table, client);
         this.checkpoint = Checkpoint.read(client, label);
         table.delete(checkpoint.rows());
@@ -65,14 +78,14 @@ final class Transfer {
      * Moves all rows that the cluster accepts, and returns false if another relay got in between.
      *
      * @param refresh whether the checkpoint is replaced even without rows
-     * @param progress called after each batch
+     * @param progress called after each round
      */
     boolean run(boolean refresh, Runnable progress) throws SQLException, InterruptedException {
         try {
             if (refresh) {
                 push(List.of());
             }
-            while (moveBatch()) {
+            while (moveRound()) {
                 progress.run();
             }
             return true;
@@ -87,15 +100,27 @@ final class Transfer {
         }
     }
 
-    private boolean moveBatch() throws SQLException, InterruptedException {
-        for (String queue : refused.due()) {
-            if (move(table.oldestOf(queue))) {
-                refused.queues().remove(queue);
+    private boolean moveRound() throws SQLException, InterruptedException {
+        for (Map.Entry<String, RowKey> due : refused.due().entrySet()) {
+            if (move(table.find(due.getValue()).stream()
+                    .filter(row -> !row.held())
+                    .toList())) {
+                refused.queues().remove(due.getKey());
             }
         }
+        boolean released = false;
+        for (OutboxTable.Held due : held.due()) {
+            released |= move(table.find(due.key()));
+        }
+        heldInRound.clear();
         List<Row> rows = table.oldestExcept(refused.queues());
         move(rows);
-        return !rows.isEmpty();
+        if (released) {
+            held.endPause();
+        } else if (!heldInRound.isEmpty()) {
+            held.readReasons();
+        }
+        return released || !rows.isEmpty();
     }
 
     /** Returns whether the rows were accepted at once. Otherwise it halves them until it has found those that are refused. */
@@ -110,7 +135,8 @@ final class Transfer {
                 throw e;
             }
             if (rows.size() == 1) {
-                if (!refused.queues().contains(rows.get(0).queue())) {
+                if (!rows.get(0).held()
+                        && !refused.queues().contains(rows.get(0).queue())) {
                     // If the checkpoint alone is refused too, the row is not the cause.
                     push(List.of());
                 }
@@ -120,7 +146,7 @@ final class Transfer {
                 move(rows.subList(0, half));
                 move(rows.stream()
                         .skip(half)
-                        .filter(row -> !refused.queues().contains(row.queue()))
+                        .filter(row -> !refused.queues().contains(row.queue()) && !heldInRound.contains(row.batch()))
                         .toList());
             }
             return false;
@@ -137,24 +163,42 @@ final class Transfer {
 
     private static QueueCommand decode(Row row) {
         try {
-            if (QueueOps.decodeCommand(row.push()) instanceof QueueCommand.Push push) {
-                return push;
+            QueueCommand command = QueueOps.decodeCommand(row.push());
+            if (command instanceof QueueCommand.Push
+                    || command instanceof QueueCommand.OpenBatch
+                    || command instanceof QueueCommand.CloseBatch) {
+                return command;
             }
         } catch (WireException malformed) {
             // Reported like any other command.
         }
         throw new RejectedException(
-                Reason.MALFORMED, "the row is not a push of this version; upgrade the application, or delete the row");
+                Reason.MALFORMED,
+                "the row is not a command of this version; upgrade the application, or delete the row");
     }
 
     private void report(Row row, RejectedException refusal) throws SQLException {
         String reason = String.valueOf(refusal.getMessage()).replaceFirst("operation \\d+ of \\d+: ", "");
-        if (refused.add(row, reason)) {
-            OutboxRelay.LOG.log(
-                    System.Logger.Level.WARNING,
-                    "row " + row.key().id() + " of ftq_outbox is refused, and later rows for queue '" + row.queue()
-                            + "' wait for it: " + reason);
+        String batch = row.batch();
+        if (batch != null
+                && (row.held()
+                        || row.queue().equals(OutboxTable.NO_QUEUE)
+                        || !ABOUT_A_QUEUE.contains(refusal.reason()))) {
+            table.hold(row.key(), reason);
+            heldInRound.add(batch);
+            if (!row.held()) {
+                warn(row, "batch '" + batch + "'", reason);
+            }
+        } else if (refused.add(row, reason)) {
+            warn(row, "queue '" + row.queue() + "'", reason);
             table.noteRefusal(row.key(), reason);
         }
+    }
+
+    private static void warn(Row row, String waiting, String reason) {
+        OutboxRelay.LOG.log(
+                System.Logger.Level.WARNING,
+                "row " + row.key().id() + " of ftq_outbox is refused, and later rows for " + waiting + " wait for it: "
+                        + reason);
     }
 }

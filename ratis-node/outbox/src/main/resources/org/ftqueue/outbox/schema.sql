@@ -4,8 +4,13 @@ CREATE TABLE IF NOT EXISTS ftq_outbox (
     queue      VARCHAR(255) NOT NULL,
     push       BYTEA NOT NULL,
     created_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL,
-    refusal    VARCHAR
+    refusal    VARCHAR,
+    batch      VARCHAR(255),
+    closes     BOOLEAN DEFAULT FALSE NOT NULL,
+    held       BOOLEAN DEFAULT FALSE NOT NULL
 );
+
+CREATE INDEX IF NOT EXISTS ftq_outbox_batch ON ftq_outbox (held, batch, id);
 
 CREATE TABLE IF NOT EXISTS ftq_outbox_identity (
     id               INTEGER PRIMARY KEY CHECK (id = 1),

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.ftqueue.Tier;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -101,7 +104,7 @@ public abstract class OutboxCases {
     private void atEachStep(Action fault) throws Exception {
         for (int step = 1; ; step++) {
             commit("jobs", "a");
-            commit("missing", "splits the batch");
+            commit("missing", "splits the round");
             commit("jobs", "b", "c");
             AtomicInteger left = new AtomicInteger(step);
             flushWith(() -> {
@@ -286,8 +289,10 @@ public abstract class OutboxCases {
         try (Connection connection = database().getConnection()) {
             String place = Dialect.of(connection) == Dialect.H2 ? "" : "postgres.public";
             sql("INSERT INTO ftq_outbox_identity VALUES (1, 'ftq.outbox.1', '" + place + "')");
-            OutboxTable.insert(connection, 7, "jobs", HexFormat.of().parseHex("0302046a6f627300010000000161"));
-            OutboxTable.insert(connection, 8, "jobs", HexFormat.of().parseHex("0302046a6f627300010000000162"));
+            OutboxTable.insert(
+                    connection, 7, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000161"));
+            OutboxTable.insert(
+                    connection, 8, "jobs", null, false, HexFormat.of().parseHex("0302046a6f627300010000000162"));
         }
         ftq.push("ftq.outbox.1", "\2");
         assertThatThrownBy(relay()::flush).hasMessageContaining("not a checkpoint of this version");
@@ -297,6 +302,139 @@ public abstract class OutboxCases {
         relay().flush();
         assertThat(ftq.texts("jobs")).containsExactly("b");
         assertThat(checkpointQueue()).isEqualTo("ftq.outbox.1");
+    }
+
+    @Test
+    protected void aUniqueDuplicateIsDeletedAndTheRestOfItsRoundArrives() throws Exception {
+        PushOptions unique = PushOptions.NONE.uniqueBy(Label.of("key"));
+        commit("jobs", "first", unique);
+        relay().flush();
+        commit("jobs", "duplicate", unique);
+        commit("jobs", "plain");
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("first", "plain");
+        commit("jobs", "latest", unique.replacing(Label.of("key")));
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("latest", "plain");
+        assertThat(sql("SELECT id FROM ftq_outbox")).isEmpty();
+    }
+
+    @Test
+    protected void aCloseWaitsForAMemberThatWaitsForItsQueue() throws Exception {
+        commit("missing", "before");
+        commitBatch("b", "jobs", "missing");
+        commit("missing", "after");
+        relay().flush();
+        assertThat(ftq.batch("b").state()).isEqualTo(BatchInfo.State.OPEN);
+        assertThat(relay().awaitBatch(Label.of("b"), Duration.ZERO)).isFalse();
+        ftq.create("missing");
+        try (OutboxRelay relay = relay()) {
+            relay.start();
+            assertThat(new OutboxRelay(database(), client).awaitBatch(Label.of("b"), Duration.ofMinutes(2)))
+                    .isTrue();
+        }
+        assertThat(ftq.texts("missing")).containsExactly("before", "member", "after");
+        assertThat(ftq.batch("b").state()).isEqualTo(BatchInfo.State.CLOSED);
+    }
+
+    @Test
+    protected void aRowThatIsRefusedForItsBatchHoldsBackOnlyThatBatch() throws Exception {
+        ftq.create("other");
+        commitBatch("taken", "other", "other");
+        commitBatch("closed", "other", "other");
+        relay().flush();
+        commitBatch("taken", "jobs", "jobs");
+        commit("jobs", "late", PushOptions.NONE.inBatch(Label.of("closed")));
+        commit("jobs", "misspelt", PushOptions.NONE.inBatch(Label.of("unknown")));
+        commit("jobs", "plain");
+        OutboxRelay relay = relay();
+        relay.flush();
+        assertThat(ftq.texts("jobs")).containsExactly("plain");
+        assertThat(relay.refusals()).containsOnlyKeys("batch 'taken'", "batch 'closed'", "batch 'unknown'");
+        assertThat(sql("SELECT refusal FROM ftq_outbox WHERE held ORDER BY id"))
+                .zipSatisfy(
+                        List.of("exists with another follow-up", "is closed", "there is no batch"),
+                        (line, part) -> assertThat(line).contains(part));
+        client.batches().remove(Label.of("taken")).join();
+        sql("DELETE FROM ftq_outbox WHERE batch = 'closed'");
+        relay.flush();
+        assertThat(ftq.texts("jobs")).containsExactly("plain", "member");
+        assertThat(ftq.batch("taken").state()).isEqualTo(BatchInfo.State.CLOSED);
+        assertThat(relay.refusals()).containsOnlyKeys("batch 'unknown'");
+    }
+
+    @Test
+    protected void moreThanAPageOfHeldBatchesTakeTurns() throws Exception {
+        for (int i = 0; i < 55; i++) {
+            commit("jobs", "never", PushOptions.NONE.inBatch(Label.of("a" + i)));
+        }
+        commitBatch("z", "missing", "jobs");
+        try (OutboxRelay relay = relay()) {
+            relay.flush();
+            assertThat(relay.refusals()).hasSize(50);
+            ftq.create("missing");
+            relay.start();
+            eventually(() -> {
+                nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+                relay.wake();
+                return ftq.texts("jobs").equals(List.of("member"));
+            });
+        }
+    }
+
+    @Test
+    protected void aRelayThatFreezesUntilItsBatchIsForgottenCausesNoSecondFollowUp() throws Exception {
+        ftq.create("then");
+        client.work("jobs", item -> {});
+        Action finish = () -> {
+            relay().flush();
+            ftq.runDueJobs();
+            ftq.advance(Duration.ofDays(400));
+        };
+        AtomicInteger left = new AtomicInteger();
+        for (int step = 1; left.get() <= 0; step++) {
+            commitBatch("b", "then", "jobs");
+            left.set(step);
+            flushWith(() -> {
+                if (left.decrementAndGet() == 0) {
+                    finish.run();
+                }
+            });
+            finish.run();
+            assertThat(ftq.items("then"))
+                    .hasSize(step)
+                    .allSatisfy(item -> assertThat(item.attributes().values())
+                            .isEqualTo(Map.of("batch", "b", "done", "1", "failed", "0")));
+            assertThat(sql("SELECT id FROM ftq_outbox")).isEmpty();
+        }
+    }
+
+    /** The rows of a batch as 0.4.0 stores them. */
+    @Test
+    protected void theFirstFormatOfABatchIsRead() throws Exception {
+        try (Connection connection = database().getConnection()) {
+            OutboxTable.insert(
+                    connection,
+                    1,
+                    "",
+                    "b",
+                    false,
+                    HexFormat.of().parseHex("220162046a6f62730000000161000000009a7ec80000"));
+            OutboxTable.insert(connection, 2, "", "b", true, HexFormat.of().parseHex("230162"));
+        }
+        relay().flush();
+        assertThat(ftq.texts("jobs")).containsExactly("a");
+    }
+
+    private void commitBatch(String name, String followUpQueue, String memberQueue) throws SQLException {
+        Label batch = Label.of(name);
+        try (Connection connection = database().getConnection()) {
+            connection.setAutoCommit(false);
+            Outbox.openBatch(connection, new BatchDefinition(batch, Label.of(followUpQueue), Item.of("follow-up")));
+            Outbox.push(connection, Label.of(memberQueue), Item.of("member"), PushOptions.NONE.inBatch(batch));
+            Outbox.closeBatch(connection, batch);
+            connection.commit();
+        }
     }
 
     private interface Action {
@@ -350,6 +488,12 @@ public abstract class OutboxCases {
                 Outbox.push(connection, queue, body);
             }
             connection.commit();
+        }
+    }
+
+    private void commit(String queue, String body, PushOptions options) throws SQLException {
+        try (Connection connection = database().getConnection()) {
+            Outbox.push(connection, Label.of(queue), Item.of(body), options);
         }
     }
 

@@ -8,6 +8,15 @@ import org.ftqueue.api.OutcomeUnknownException;
 final class Blocking {
     private Blocking() {}
 
+    /** As {@link #get}, for a long wait, which an interrupt cancels. */
+    static <T> T getOrCancel(CompletableFuture<T> wait) {
+        try {
+            return get(wait);
+        } finally {
+            wait.cancel(false);
+        }
+    }
+
     /** Returns the value, or throws the client's exception itself, with the caller's stack. An interrupt makes the outcome unknown. */
     static <T> T get(CompletableFuture<T> answer) {
         try {

@@ -5,6 +5,7 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.ftqueue.client.PermanentFailureException;
 
 /** Converts jobs to bodies and back: bytes and texts as they are, and everything else as JSON. */
@@ -24,6 +25,15 @@ record Bodies(FtqJson json) {
 
     /** Throws {@link PermanentFailureException} if the body is not of this type. */
     Object read(byte[] body, Type type) {
+        return read(body, type, (why, cause) -> new PermanentFailureException("the body " + why, cause));
+    }
+
+    /** Throws {@link IllegalArgumentException} if the result is not of this type. */
+    Object readResult(byte[] result, Type type) {
+        return read(result, type, (why, cause) -> new IllegalArgumentException("the result " + why, cause));
+    }
+
+    private Object read(byte[] body, Type type, BiFunction<String, Exception, RuntimeException> failure) {
         if (type.equals(byte[].class)) {
             return body;
         }
@@ -35,8 +45,7 @@ record Bodies(FtqJson json) {
                             .toString()
                     : Objects.requireNonNull(json.read(body, type), "it is null");
         } catch (IOException | RuntimeException e) {
-            throw new PermanentFailureException(
-                    "the body is not a valid " + type.getTypeName() + ": " + e.getMessage(), e);
+            throw failure.apply("is not a valid " + type.getTypeName() + ": " + e.getMessage(), e);
         }
     }
 

@@ -18,8 +18,7 @@ record Declarations(ConfigurableListableBeanFactory beans, FtqClient client, Bod
 
     List<ScheduleDefinition> schedules() {
         return beans.getBeanProvider(FtqSchedule.class).stream()
-                .map(each -> new ScheduleDefinition(
-                        each.name(), each.timetable(), Label.of(each.queue()), bodies.write(each.body())))
+                .map(each -> each.definition(bodies))
                 .toList();
     }
 

@@ -51,6 +51,11 @@ public final class FtqAutoConfiguration {
     }
 
     @Bean
+    static LazyWorkers ftqLazyWorkers(ConfigurableListableBeanFactory beans) {
+        return new LazyWorkers(beans);
+    }
+
+    @Bean
     Declarations ftqDeclarations(ConfigurableListableBeanFactory beans, FtqClient client, FtqJson json) {
         return new Declarations(beans, client, new Bodies(json));
     }

@@ -1,5 +1,6 @@
 package org.ftqueue.spring;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,10 +51,18 @@ public final class FtqQueue {
         return with(Optional.empty(), SAME, Optional.empty(), OptionalInt.of(count));
     }
 
+    /** Keeps acknowledged jobs with their results for this time. Zero deletes those that are kept. Needs a cluster at level 4. */
+    public FtqQueue keepDone(Duration time) {
+        return with(QueueCommand.Configure.keepDone(QueueRef.of(label), time.toMillis()));
+    }
+
     private FtqQueue with(
             Optional<QueueOptions> options, OptionalLong maxItems, Optional<Rate> rate, OptionalInt maxLeased) {
-        QueueCommand.Configure change = new QueueCommand.Configure(
-                QueueRef.of(label), options, Optional.empty(), maxItems, SAME, rate, maxLeased);
+        return with(new QueueCommand.Configure(
+                QueueRef.of(label), options, Optional.empty(), maxItems, SAME, rate, maxLeased));
+    }
+
+    private FtqQueue with(QueueCommand.Configure change) {
         return new FtqQueue(
                 label, Stream.concat(changes.stream(), Stream.of(change)).toList());
     }

@@ -1,5 +1,8 @@
 package org.ftqueue.spring;
 
+import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 
 /**
@@ -8,5 +11,25 @@ import org.ftqueue.api.Timetable;
  *
  * @param queue is created if it does not exist
  * @param body as for {@link FtqTemplate#push(String, Object)}
+ * @param options of each push: attributes, a time to live, a group and a unique key; they need a cluster at level 4
  */
-public record FtqSchedule(String name, Timetable timetable, String queue, Object body) {}
+public record FtqSchedule(String name, Timetable timetable, String queue, Object body, PushOptions options) {
+    /** A schedule whose pushes have no options. */
+    public FtqSchedule(String name, Timetable timetable, String queue, Object body) {
+        this(name, timetable, queue, body, PushOptions.NONE);
+    }
+
+    /** Returns it with a unique key: a run is skipped while the previous one waits for its first delivery. */
+    public FtqSchedule unique() {
+        return new FtqSchedule(
+                name, timetable, queue, body, definition(new byte[0]).unique().options());
+    }
+
+    ScheduleDefinition definition(Bodies bodies) {
+        return definition(bodies.write(body));
+    }
+
+    private ScheduleDefinition definition(byte[] item) {
+        return new ScheduleDefinition(name, timetable, Label.of(queue), item, options);
+    }
+}

@@ -1,18 +1,31 @@
 package org.ftqueue.spring;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.WorkItem;
+import org.ftqueue.outbox.Outbox;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Pushes jobs. Thread-safe. For all other operations, inject the {@link FtqClient}. */
+/** Pushes jobs, runs batches, and reads results. Thread-safe. For all other operations, inject the {@link FtqClient}. */
 public class FtqTemplate {
     private final FtqClient client;
     private final Bodies bodies;
@@ -52,11 +65,11 @@ public class FtqTemplate {
         observations.push(queue, options, traced -> {
             Label label = Label.of(queue);
             QueueCommand.Push push = command(label, job, traced);
-            if (!TransactionSynchronizationManager.isActualTransactionActive()
-                    || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            if (!inTransaction()) {
                 send(label, push);
             } else if (outbox != null) {
-                outbox.push(label, push.items().get(0), traced);
+                outbox.write(transaction ->
+                        Outbox.push(transaction, label, push.items().get(0), traced));
             } else {
                 TransactionSynchronizationManager.registerSynchronization(
                         new PushAfterCommit(label, () -> send(label, push)));
@@ -64,9 +77,146 @@ public class FtqTemplate {
         });
     }
 
+    /** As {@link #pushForId(String, Object, PushOptions)}, without options. */
+    public ItemId pushForId(String queue, Object job) {
+        return pushForId(queue, job, PushOptions.NONE);
+    }
+
+    /**
+     * Pushes a job, and returns its id; for a unique duplicate, that of the waiting job. Blocks.
+     *
+     * @throws IllegalStateException in a transaction
+     * @throws IllegalArgumentException with a deduplication key
+     */
+    public ItemId pushForId(String queue, Object job, PushOptions options) {
+        if (inTransaction()) {
+            throw new IllegalStateException(
+                    "a job has no id before its transaction commits; use push, or call pushForId outside the transaction");
+        } else if (options.key().isPresent()) {
+            throw new IllegalArgumentException("a deduplication key remembers no id; use push, or a unique key");
+        }
+        List<ItemId> ids = new ArrayList<>();
+        observations.push(queue, options, traced -> {
+            Label label = Label.of(queue);
+            QueueCommand.Push push = command(label, job, traced);
+            ids.addAll(call(label, traced.batch(), () -> client.pushForIds(push.queue(), push.items(), traced))
+                    .ids());
+        });
+        return ids.get(0);
+    }
+
+    /** Returns a job's state. Throws {@link RejectedException} if the id is unknown, or the job is no longer kept. Blocks. */
+    public QueuedItem status(String queue, ItemId id) {
+        return Blocking.get(client.status(QueueRef.of(Label.of(queue)), id));
+    }
+
+    /** As {@link #status(String, ItemId)}, once the job is done or dead, or the wait has ended. */
+    public QueuedItem status(String queue, ItemId id, Duration wait) {
+        return Blocking.getOrCancel(client.status(QueueRef.of(Label.of(queue)), id, wait));
+    }
+
+    /** Reads a job's result as a body is read; empty if it has none. Throws {@link IllegalArgumentException} if it is of another type. */
+    public <T> Optional<T> result(QueuedItem status, Class<T> type) {
+        return result(status, ParameterizedTypeReference.<T>forType(type));
+    }
+
+    /** As {@link #result(QueuedItem, Class)}, for a generic type. */
+    @SuppressWarnings("unchecked") // The mapper has read this type.
+    public <T> Optional<T> result(QueuedItem status, ParameterizedTypeReference<T> type) {
+        return status.result().map(bytes -> (T) bodies.readResult(bytes, type.getType()));
+    }
+
+    /** Sets the result of a running job, written as a body is. It is kept only with {@link FtqQueue#keepDone}. Does not block. */
+    public void setResult(WorkItem item, Object result) {
+        item.result(bodies.write(Objects.requireNonNull(result, "a result must not be null")));
+    }
+
     /** Pushes a job in the step that acknowledges this item: once, and only if its worker method returns. Does not block. */
     public void pushResult(WorkItem item, String queue, Object job) {
-        observations.push(queue, PushOptions.NONE, traced -> item.push(command(Label.of(queue), job, traced)));
+        pushResult(item, queue, job, PushOptions.NONE);
+    }
+
+    /** As {@link #pushResult(WorkItem, String, Object)}, with options. */
+    public void pushResult(WorkItem item, String queue, Object job, PushOptions options) {
+        observations.push(queue, options, traced -> item.push(command(Label.of(queue), job, traced)));
+    }
+
+    /**
+     * As {@link #pushResult(WorkItem, String, Object)}, for a new member of this item's batch, which may be closed.
+     *
+     * @throws IllegalStateException if the item is in no running batch
+     */
+    public void pushToBatch(WorkItem item, String queue, Object job) {
+        Label batch = item.batch()
+                .orElseThrow(() -> new IllegalStateException(
+                        "item " + item.id() + " is in no running batch; use pushResult if its batch() is empty"));
+        pushResult(item, queue, job, PushOptions.NONE.inBatch(batch));
+    }
+
+    /**
+     * Opens a batch, whose follow-up is pushed to the queue once. In a transaction, this goes to the outbox. Blocks.
+     *
+     * @return the options that make a push a member
+     * @throws IllegalStateException in a transaction without an outbox
+     */
+    public PushOptions openBatch(String name, String queue, Object followUp) {
+        return openBatch(name, queue, followUp, UnaryOperator.identity());
+    }
+
+    /** As {@link #openBatch(String, String, Object)}. {@code settings} can add a time limit, and outside a transaction a parent. */
+    public PushOptions openBatch(String name, String queue, Object followUp, UnaryOperator<BatchDefinition> settings) {
+        BatchDefinition batch =
+                settings.apply(new BatchDefinition(Label.of(name), Label.of(queue), bodies.write(followUp)));
+        if (inTransaction()) {
+            outboxForBatches().write(transaction -> Outbox.openBatch(transaction, batch));
+        } else {
+            call(batch.queue(), batch.parent(), () -> client.batches().open(batch));
+        }
+        return PushOptions.NONE.inBatch(batch.name());
+    }
+
+    /**
+     * Closes a batch, after the members of this transaction and of committed ones. In a transaction, this goes to the outbox. Blocks.
+     *
+     * @throws IllegalStateException in a transaction without an outbox; outside one, if members stay in the outbox for {@code ftqueue.timeout}
+     */
+    public void closeBatch(String name) {
+        Label batch = Label.of(name);
+        if (inTransaction()) {
+            outboxForBatches().write(transaction -> Outbox.closeBatch(transaction, batch));
+            return;
+        }
+        if (outbox != null) {
+            outbox.awaitBatch(batch);
+        }
+        Blocking.get(client.batches().close(batch));
+    }
+
+    /** Returns the progress of a batch. Outside a transaction, this waits for a batch that is still in the outbox. Blocks. */
+    public BatchInfo batch(String name) {
+        Label batch = Label.of(name);
+        return onceOpened(
+                Optional.of(batch), () -> Blocking.get(client.batches().show(batch)));
+    }
+
+    /** As {@link #batch(String)}, once the batch has finished, or the wait has ended. */
+    public BatchInfo batch(String name, Duration wait) {
+        Label batch = Label.of(name);
+        return onceOpened(
+                Optional.of(batch), () -> Blocking.getOrCancel(client.batches().show(batch, wait)));
+    }
+
+    private static boolean inTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    private JobOutbox outboxForBatches() {
+        if (outbox == null) {
+            throw new IllegalStateException(
+                    "a transaction needs the outbox to open or close a batch; open it before the transaction, and close it after the commit");
+        }
+        return outbox;
     }
 
     private QueueCommand.Push command(Label queue, Object job, PushOptions options) {
@@ -74,15 +224,33 @@ public class FtqTemplate {
     }
 
     private void send(Label queue, QueueCommand.Push push) {
+        call(queue, push.options().batch(), () -> client.push(push.queue(), push.items(), push.options()));
+    }
+
+    /** Repeats a request that was earlier than the row of the outbox that opens its batch. */
+    private <T> T onceOpened(Optional<Label> batch, Supplier<T> request) {
         try {
-            Blocking.get(client.push(push.queue(), push.items(), push.options()));
+            return request.get();
+        } catch (RejectedException e) {
+            if (e.reason() != Reason.NO_SUCH_BATCH || outbox == null || inTransaction()) {
+                throw e;
+            }
+            batch.ifPresent(outbox::awaitBatch);
+            return request.get();
+        }
+    }
+
+    private <T> T call(Label queue, Optional<Label> batch, Supplier<CompletableFuture<T>> request) {
+        Supplier<T> answer = () -> Blocking.get(request.get());
+        try {
+            return onceOpened(batch, answer);
         } catch (RejectedException e) {
             if (e.reason() != Reason.NO_SUCH_QUEUE || !declarations.queues().contains(queue)) {
                 throw e;
             }
-            // The declarations run in the background, and this push was earlier.
+            // The declarations run in the background, and this request was earlier.
             declarations.declare(queue);
-            Blocking.get(client.push(push.queue(), push.items(), push.options()));
+            return onceOpened(batch, answer);
         }
     }
 }

@@ -1,13 +1,23 @@
 package org.ftqueue.spring;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.outbox.OutboxRelay;
 
 /** The outbox as the other beans see it. They must not name its implementation, which cannot be loaded without spring-jdbc. Thread-safe. */
 interface JobOutbox {
     OutboxRelay relay();
 
-    /** Adds a push to the transaction of this thread. Blocks. */
-    void push(Label queue, byte[] body, PushOptions options);
+    /** Adds a row to the transaction of this thread. Blocks. */
+    void write(Row row);
+
+    /** Blocks until the committed rows of a batch are in the cluster, or throws {@link IllegalStateException}. Not for a transaction. */
+    void awaitBatch(Label name);
+
+    /** A call of {@link org.ftqueue.outbox.Outbox}. */
+    @FunctionalInterface
+    interface Row {
+        void insert(Connection transaction) throws SQLException;
+    }
 }

@@ -19,6 +19,12 @@ final class PushAfterCommit implements TransactionSynchronization {
         this.push = push;
     }
 
+    /** Runs before the application's listeners, which may close the job's batch. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
     @Override
     public void savepoint(Object savepoint) {
         laterSavepoints.add(savepoint);

@@ -2,10 +2,10 @@ package org.ftqueue.spring;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.PushOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.Outbox;
 import org.ftqueue.outbox.OutboxRelay;
@@ -25,6 +25,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     private final FtqClient client;
     private final OutboxRelay relay;
     private final boolean inMemory;
+    private final Duration timeout;
 
     SpringOutbox(DataSource database, FtqClient client, FtqProperties properties) {
         this.database = database instanceof TransactionAwareDataSourceProxy proxy
@@ -32,6 +33,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                 : database;
         this.client = client;
         this.inMemory = properties.inMemory();
+        this.timeout = inMemory ? Duration.ZERO : properties.timeout();
         // In a test, the relay uses the connection that has just committed: the pool may have no other.
         this.relay =
                 new OutboxRelay(inMemory ? new TransactionAwareDataSourceProxy(this.database) : this.database, client);
@@ -51,18 +53,41 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
     }
 
     @Override
-    public void push(Label queue, byte[] body, PushOptions options) {
+    public void write(Row row) {
         Connection connection = OpenTransactions.of(database)
                 .orElseThrow(() -> new IllegalStateException(
                         "this transaction is not one of the primary DataSource, which has the outbox; push in one that is, or "
                                 + OFF))
                 .getConnection();
         try {
-            Outbox.push(connection, queue, body, options);
+            row.insert(connection);
             TransactionSynchronizationManager.registerSynchronization(new Commit(connection));
         } catch (SQLException e) {
             throw translated(e);
         }
+    }
+
+    @Override
+    public void awaitBatch(Label name) {
+        try {
+            if (inMemory) {
+                moveRowsNow();
+            }
+            if (!relay.awaitBatch(name, timeout)) {
+                throw new IllegalStateException("rows of batch '" + name
+                        + "' still wait in ftq_outbox, so nothing was done; see the health of ftqueue, and try again");
+            }
+        } catch (SQLException e) {
+            throw translated(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while rows of batch '" + name + "' wait in ftq_outbox", e);
+        }
+    }
+
+    /** So a test need not wait for the relay. */
+    private void moveRowsNow() throws SQLException, InterruptedException {
+        (OpenTransactions.anyExcept(database) ? new OutboxRelay(database, client) : relay).flush();
     }
 
     private static DataAccessException translated(SQLException e) {
@@ -104,8 +129,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                     }
                 }
                 if (inMemory) {
-                    // So a test need not wait for the relay.
-                    (ended ? relay : new OutboxRelay(database, client)).flush();
+                    moveRowsNow();
                 } else {
                     relay.wake();
                 }

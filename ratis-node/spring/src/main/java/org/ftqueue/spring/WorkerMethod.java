@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -37,10 +38,8 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type =
                     ScopedProxyUtils.isScopedTarget(name) ? null : AutoProxyUtils.determineTargetClass(beans, name);
-            if (type != null && !type.getName().startsWith("org.springframework.")) {
-                MethodIntrospector.MetadataLookup<FtqWorker> lookup =
-                        method -> AnnotatedElementUtils.findMergedAnnotation(method, FtqWorker.class);
-                MethodIntrospector.selectMethods(type, lookup).forEach((method, worker) -> {
+            if (type != null) {
+                annotated(type).forEach((method, worker) -> {
                     try {
                         found.add(of(
                                 name, type, method, worker, text -> String.valueOf(beans.resolveEmbeddedValue(text))));
@@ -54,13 +53,21 @@ record WorkerMethod(String bean, Method method, List<Type> parameters, Label que
         return found;
     }
 
+    static Map<Method, FtqWorker> annotated(Class<?> type) {
+        MethodIntrospector.MetadataLookup<FtqWorker> lookup =
+                method -> AnnotatedElementUtils.findMergedAnnotation(method, FtqWorker.class);
+        return type.getName().startsWith("org.springframework.")
+                ? Map.of()
+                : MethodIntrospector.selectMethods(type, lookup);
+    }
+
     private static WorkerMethod of(
             String bean, Class<?> type, Method method, FtqWorker worker, UnaryOperator<String> resolve) {
         if (method.getReturnType() != void.class
                 || AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(type, Async.class)) {
             throw new IllegalArgumentException(
-                    "a return acknowledges the job, so the method must be void and not @Async");
+                    "a return acknowledges the job, so the method must be void and not @Async; FtqTemplate.setResult sets a result");
         }
         List<Type> parameters = Stream.of(method.getGenericParameterTypes())
                 .map(each -> GenericTypeResolver.resolveType(each, type))

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.util.Throwables;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -35,11 +36,15 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.testing.FullNode;
 import org.ftqueue.testing.InMemoryFtq;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 class StarterTest {
     private final ApplicationContextRunner bare = new ApplicationContextRunner()
@@ -270,6 +275,63 @@ class StarterTest {
                                     .isEmpty())
                             .until(() -> context.getBean(Mailer.class).sent.size() == 1));
         }
+    }
+
+    @Test
+    void anAccessKeyIsNotQuotedEvenInTheWrongProperty() {
+        String secret = "5e".repeat(32);
+        String key = "ftqkey_01020304_" + secret;
+        application
+                .withPropertyValues("ftqueue.tls.access-key=" + key)
+                .run(context -> assertThat(context.getBean(FtqProperties.class).toString())
+                        .doesNotContain(secret));
+        for (String property : List.of("tls.certificate", "tls.authority")) {
+            bare.withPropertyValues(
+                            "ftqueue.connect=127.0.0.1:1",
+                            "ftqueue.tls.access-key=" + key,
+                            "ftqueue." + property + "=" + key)
+                    .run(context -> assertThat(Throwables.getStackTrace(context.getStartupFailure()))
+                            .doesNotContain(secret));
+        }
+    }
+
+    static class Hidden implements Cloneable {
+        @FtqWorker("hidden")
+        void run() {}
+    }
+
+    static class LazyBeans {
+        @Bean
+        @Lazy
+        Cloneable hidden() {
+            return new Hidden();
+        }
+
+        @Bean
+        @Lazy
+        Runnable unrelated() {
+            throw new AssertionError("this bean must stay lazy");
+        }
+    }
+
+    @Test
+    void aLazyWorkerThatIsDeclaredByItsInterfaceRuns() {
+        application.withUserConfiguration(LazyBeans.class).run(context -> {
+            InMemoryFtq ftq = context.getBean(InMemoryFtq.class);
+            ftq.push("hidden", "a");
+            assertThat(ftq.runDueJobs()).isOne();
+        });
+    }
+
+    @Test
+    void aLazyWorkerOutsideTheApplicationsPackagesIsRefusedWhenItIsCreated() {
+        ApplicationContextRunner lazy =
+                application.withBean("hidden", Cloneable.class, Hidden::new, bean -> bean.setLazyInit(true));
+        lazy.run(context -> assertThatThrownBy(() -> context.getBean("hidden")).hasMessageContaining("@Lazy(false)"));
+        lazy.withInitializer(context -> AutoConfigurationPackages.register(
+                        (BeanDefinitionRegistry) context, getClass().getPackageName()))
+                .run(context ->
+                        assertThat(context.getBean(Declarations.class).queues()).contains(Label.of("hidden")));
     }
 
     static class Asynchronous {

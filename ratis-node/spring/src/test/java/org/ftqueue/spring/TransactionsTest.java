@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Pushes in Spring's transactions, with and without the outbox. */
 class TransactionsTest {
-    private static ApplicationContextRunner application(boolean outbox) {
+    static ApplicationContextRunner application(boolean outbox) {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         FtqAutoConfiguration.class,

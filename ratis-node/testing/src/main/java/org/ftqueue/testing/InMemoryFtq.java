@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
@@ -30,7 +31,7 @@ import org.ftqueue.env.Clock;
  * A real client on the real state machine, in memory.
  *
  * <p>The time of the queues stands still until {@link #advance}. Workers of {@link #client} take items only during {@link #runDueJobs},
- * except those that work until their queues are empty. Timeouts of handlers use real time. The client is thread-safe; the other
+ * except those that work until their queues are empty. Timeouts of handlers and waits use real time. The client is thread-safe; the other
  * methods are for the test's thread.
  */
 public final class InMemoryFtq implements AutoCloseable {
@@ -79,6 +80,16 @@ public final class InMemoryFtq implements AutoCloseable {
         }
     }
 
+    /** Makes a queue keep acknowledged items for this time, and creates the queue if necessary. */
+    public void keepDone(String queue, Duration time) {
+        create(queue);
+        keepDone(QueueRef.of(Label.of(queue)), time.toMillis());
+    }
+
+    private void keepDone(QueueRef queue, long millis) {
+        client().configure(QueueCommand.Configure.keepDone(queue, millis)).join();
+    }
+
     /** Pushes texts to a queue, and creates the queue if necessary. */
     public void push(String queue, String... bodies) {
         create(queue);
@@ -88,7 +99,7 @@ public final class InMemoryFtq implements AutoCloseable {
                 .join();
     }
 
-    /** Moves the clock by whole milliseconds: delays and leases end, and schedules push once for each due time. Runs no job. */
+    /** Moves the clock by whole milliseconds: delays, leases and batches end, done items expire, and schedules push. Runs no job. */
     public void advance(Duration time) {
         if (time.isNegative() || time.compareTo(MAX_ADVANCE) > 0) {
             throw new IllegalArgumentException("the clock moves forward by at most ten years at once, not by " + time);
@@ -148,6 +159,29 @@ public final class InMemoryFtq implements AutoCloseable {
         return list(queue, ItemFilter.ALL.in(ItemState.DEAD));
     }
 
+    /** Returns the acknowledged items that a queue keeps, with their results. Throws {@link IllegalStateException} without {@link #keepDone}. */
+    public List<QueuedItem> done(String queue) {
+        if (client().details(QueueRef.of(Label.of(queue))).join().settings().keepDoneMillis() == 0) {
+            throw new IllegalStateException(
+                    "queue '" + queue + "' keeps no done items; call keepDone before its jobs run");
+        }
+        return list(queue, ItemFilter.ALL.in(ItemState.DONE));
+    }
+
+    /** Returns the results of {@link #done} as UTF-8. Items without a result are left out. */
+    public List<String> results(String queue) {
+        return done(queue).stream()
+                .flatMap(item -> item.result().stream())
+                .map(Item::text)
+                .toList();
+    }
+
+    /** Returns the progress of a batch, which must exist. */
+    public BatchInfo batch(String name) {
+        thread.awaitIdle();
+        return client().batches().show(Label.of(name)).join();
+    }
+
     private List<QueuedItem> list(String queue, ItemFilter filter) {
         thread.awaitIdle();
         List<QueuedItem> items = new ArrayList<>();
@@ -161,15 +195,23 @@ public final class InMemoryFtq implements AutoCloseable {
         return items;
     }
 
-    /** Deletes all items and dead letters, for tests that share this instance. Queues, schedules, deduplication keys and the time stay. */
+    /** Deletes all items, also dead and done ones, and all batches. Queues, schedules, deduplication keys and the time stay. */
     public void purge() {
+        // Batches go first: purging their members would push their follow-ups.
+        client().batches()
+                .list()
+                .join()
+                .forEach(batch -> client().batches().remove(batch.name()).join());
         QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
         while (page.more()) {
             page = client().listDetails("*", page.lastId(), QueueCommand.Query.MAX_PAGE)
                     .join();
-            page.queues()
-                    .forEach(queue ->
-                            client().purge(QueueRef.of(queue.summary().id())).join());
+            for (QueueDetails details : page.queues()) {
+                QueueRef queue = QueueRef.of(details.summary().id());
+                client().purge(queue).join();
+                keepDone(queue, 0);
+                keepDone(queue, details.settings().keepDoneMillis());
+            }
         }
     }
 

@@ -11,8 +11,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -54,6 +59,66 @@ class InMemoryFtqTest {
             assertThat(seen).containsExactly("a!", "b!");
             seen.clear();
         }
+    }
+
+    @Test
+    void resultsAreKeptUntilTheClockPassesTheirTime(InMemoryFtq ftq, FtqClient client) throws Exception {
+        assertThatThrownBy(() -> ftq.results("jobs")).hasMessageContaining("call keepDone");
+        ftq.keepDone("jobs", Duration.ofHours(1));
+        client.work("jobs", item -> item.result(item.text().repeat(65_536)));
+        ItemId id = client.pushForIds(JOBS, ONE, PushOptions.NONE).join().ids().get(0);
+        CompletableFuture<QueuedItem> waiting = client.status(JOBS, id, Duration.ofDays(1));
+        ftq.runDueJobs();
+        assertThat(waiting.get(2, TimeUnit.MINUTES).doneAt())
+                .contains(ftq.clock().instant());
+        ftq.advance(Duration.ofMinutes(59));
+        assertThat(ftq.results("jobs")).containsExactly("a".repeat(65_536));
+        ftq.advance(Duration.ofMinutes(2));
+        assertThat(ftq.done("jobs")).isEmpty();
+    }
+
+    @Test
+    void aBatchEndsAtItsTimeLimit(InMemoryFtq ftq, FtqClient client) {
+        closedBatchOfOne(client);
+        ftq.advance(Duration.ofDays(30).minusMillis(1));
+        assertThat(ftq.batch("b").state()).isEqualTo(BatchInfo.State.CLOSED);
+        ftq.advance(Duration.ofMillis(1));
+        assertThat(ftq.batch("b").timedOut()).isTrue();
+        assertThat(ftq.texts("results")).containsExactly("follow-up");
+    }
+
+    @Test
+    void aPurgeLeavesNoBatchAndNoResult(InMemoryFtq ftq, FtqClient client) {
+        ftq.keepDone("jobs", Duration.ofHours(1));
+        client.work("jobs", item -> {});
+        ftq.push("jobs", "a");
+        ftq.runDueJobs();
+        closedBatchOfOne(client);
+        ftq.purge();
+        assertThat(ftq.done("jobs")).isEmpty();
+        assertThat(ftq.items("results")).isEmpty();
+        assertThat(client.batches().list().join()).isEmpty();
+    }
+
+    @Test
+    void aRejectedTransactionOpensNoBatch(FtqClient client) {
+        assertThatThrownBy(() -> client.transaction(List.of(
+                                new QueueCommand.OpenBatch(
+                                        new BatchDefinition(Label.of("b"), Label.of("results"), Item.of(""))),
+                                new QueueCommand.CloseBatch(Label.of("unknown"))))
+                        .join())
+                .hasMessageContaining("operation 2 of 2");
+        assertThat(client.batches().list().join()).isEmpty();
+    }
+
+    private static void closedBatchOfOne(FtqClient client) {
+        Label name = Label.of("b");
+        client.transaction(List.of(
+                        new QueueCommand.OpenBatch(
+                                new BatchDefinition(name, Label.of("results"), Item.of("follow-up"))),
+                        new QueueCommand.Push(JOBS, ONE, PushOptions.NONE.inBatch(name)),
+                        new QueueCommand.CloseBatch(name)))
+                .join();
     }
 
     @Test

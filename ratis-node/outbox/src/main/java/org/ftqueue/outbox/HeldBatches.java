@@ -1,0 +1,62 @@
+package org.ftqueue.outbox;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.env.Clock;
+import org.ftqueue.outbox.OutboxTable.Held;
+
+/**
+ * Chooses which of the rows that were refused for their batches are tried again. There can be any number of them, so they are marked in
+ * the table, and take turns a page at a time. For one thread, except {@link #reasons}.
+ */
+final class HeldBatches {
+    private static final int PAGE_ROWS = 50;
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final OutboxTable table;
+    private final Clock clock;
+    private String lastBatch = "";
+    private long dueAtNanos;
+    private volatile List<Held> reported = List.of();
+
+    HeldBatches(OutboxTable table, Clock clock) {
+        this.table = table;
+        this.clock = clock;
+        this.dueAtNanos = clock.monotonicNanos();
+    }
+
+    /** Returns the next page and begins a pause; returns no rows during a pause. */
+    List<Held> due() throws SQLException {
+        if (clock.monotonicNanos() - dueAtNanos < 0) {
+            return List.of();
+        }
+        dueAtNanos = clock.monotonicNanos() + PAUSE_NANOS;
+        readReasons();
+        List<Held> page = lastBatch.isEmpty() ? reported : table.heldAfter(lastBatch, PAGE_ROWS);
+        lastBatch = page.size() < PAGE_ROWS ? "" : page.get(PAGE_ROWS - 1).batch();
+        return page;
+    }
+
+    void endPause() {
+        dueAtNanos = clock.monotonicNanos();
+    }
+
+    void readReasons() throws SQLException {
+        reported = table.heldAfter("", PAGE_ROWS);
+    }
+
+    void forgetReasons() {
+        reported = List.of();
+    }
+
+    /** Returns the first page as it was last read. */
+    Map<String, String> reasons() {
+        Map<String, String> reasons = new TreeMap<>();
+        reported.forEach(row -> reasons.putIfAbsent(
+                "batch '" + row.batch() + "'", "row " + row.key().id() + ": " + row.refusal()));
+        return reasons;
+    }
+}
