@@ -34,6 +34,7 @@ class ShellArchitectureTest {
             Map.entry("bench.multicast", List.of("local")),
             commands("access"),
             commands("backup"),
+            commands("batch", "command.queue"),
             commands("bench", "bench.multicast", "command.sequencer"),
             commands("causal", "command.causal.client", "command.local"),
             commands("causal.client"),

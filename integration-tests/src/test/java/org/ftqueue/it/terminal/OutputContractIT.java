@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,6 +61,7 @@ class OutputContractIT {
             Map.entry("pops/s", "popsPerSecond"),
             Map.entry("deliveries", "maxDeliveries"),
             Map.entry("held", "holder.since"),
+            Map.entry("progress", "pending"),
             Map.entry("holder", "holder.worker"),
             Map.entry("dead letters", "deadLetters"),
             Map.entry("address", "endpoints.binary"),
@@ -217,6 +219,31 @@ class OutputContractIT {
             codes.add(code);
         }
         assertThat(codes).as("the limit is in this range").containsExactly(0, 1);
+    }
+
+    @Test
+    void aGroupEndsBatchesButKeepsNoDoneItems() {
+        Function<String, FtqCommand.Ended> run =
+                line -> ftq.run(join(List.of("--dir", group()), List.of(line.split(" "))));
+        String id = run.apply("queue create members").out().strip() + "-0";
+        for (String line : List.of(
+                "batch open b --then members end",
+                "queue push members x --unique k --batch b",
+                "batch close b",
+                "queue take members")) {
+            assertThat(run.apply(line).code()).as(line).isZero();
+        }
+        assertThat(run.apply("batch show b --wait 1ms").code()).isEqualTo(3);
+        String ack = "queue ack members " + id + "-1 --result ";
+        assertThat(run.apply(ack + "x".repeat(2_000)).err())
+                .contains("TOO_LARGE")
+                .hasLineCount(1);
+        assertThat(run.apply("queue set members --keep-done 1h").err())
+                .contains("only a Raft cluster")
+                .hasLineCount(1);
+        assertThat(run.apply(ack + "ok").err()).contains("its result is not kept");
+        assertThat(run.apply("queue status members " + id + " --wait 1m").err()).contains("ITEM_GONE");
+        assertThat(run.apply("batch show b --wait 1m").out()).isEqualTo("b\tfinished\t0\t1\t0\n");
     }
 
     @Test

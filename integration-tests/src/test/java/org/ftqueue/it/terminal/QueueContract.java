@@ -9,11 +9,13 @@ import org.ftqueue.it.terminal.OutputContract.Row;
 /** The rows of {@link OutputContract} for queues. */
 final class QueueContract {
     private static final String MANY = "q-many";
+    private static final String OUTCOMES = " keepDoneMillis acknowledged failed deadLettered dropped done doneEvicted";
 
     private QueueContract() {}
 
     static Stream<Row> rows() {
-        return Stream.of(classic(), queues(), work(), items(), schedules()).flatMap(rows -> rows);
+        return Stream.of(classic(), queues(), work(), items(), schedules(), batches())
+                .flatMap(rows -> rows);
     }
 
     private static Stream<Row> classic() {
@@ -37,7 +39,8 @@ final class QueueContract {
                                 "listed-*",
                                 "[0-9]+\tlisted-1\t0\n[0-9]+\tlisted-2\t0\n",
                                 "position queues[] id label size bytes leased delayed dead oldestReadyMillis waiting"
-                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes rate maxLeased")
+                                        + " pushesPerSecond popsPerSecond paused dropExpired maxItems maxBytes rate maxLeased"
+                                        + OUTCOMES)
                         .after("queue create listed-1", "queue create listed-2"),
                 answering("queue push", "jobs one two", "", "pushed size ids position requestId")
                         .after("queue create jobs"),
@@ -76,7 +79,8 @@ final class QueueContract {
                                 "shown",
                                 "[0-9]+\tshown\t0\t0\t0\t0\t0\n",
                                 "id label size leased delayed dead oldestReadyMillis bytes pushed popped maxDeliveries"
-                                        + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes rate maxLeased")
+                                        + " deadLetters waiting pushesPerSecond popsPerSecond position paused dropExpired maxItems maxBytes rate maxLeased"
+                                        + OUTCOMES)
                         .after("queue create shown"),
                 answering("queue set", "options --max-deliveries 5", "", "maxDeliveries deadLetters position requestId")
                         .after("queue create options"));
@@ -99,6 +103,18 @@ final class QueueContract {
                                 "queue release 31 {id:31}-0-1 --reason slow",
                                 "queue take 31 --lease 1h --name w2")
                         .undoneBy("queue destroy 31 --force"),
+                answering(
+                                "queue status",
+                                "34 {id:34}-0",
+                                "[0-9]+-0\tleased\t-\n",
+                                "id state result doneAt batch item queue deliveries holder.worker failure.reason")
+                        .after(
+                                "queue create 34",
+                                "queue push 34 one",
+                                "queue take 34",
+                                "queue release 34 {id:34}-0-1 --reason slow",
+                                "queue take 34 --lease 1h")
+                        .undoneBy("queue destroy 34 --force"),
                 changing("queue delete", 32, "deleted"),
                 changing("queue retry", 33, "retried"),
                 answering("queue pause", "halted", "", "paused changed position requestId")
@@ -122,11 +138,30 @@ final class QueueContract {
                                 "",
                                 "yearly\tevery 366d\tscheduled\t[-0-9]+T00:00:00Z\t-\t-\n",
                                 "position schedules[] name when queue next last result cron zone everyMillis item creator"
-                                        + " pushes failures lastItemId lastFailure nextTimes")
+                                        + " pushes failures lastItemId lastFailure nextTimes unique ttlMillis group attributes")
                         .after("queue create scheduled", "schedule add " + yearly)
                         .undoneBy("schedule remove yearly"),
                 answering("schedule remove", "yearly", "", "name position requestId")
                         .after("queue create scheduled", "schedule add " + yearly));
+    }
+
+    private static Stream<Row> batches() {
+        String[] opened = {"queue create followed", "batch open all --then followed x"};
+        String remove = "batch remove all";
+        String plain = "all\topen\t0\t0\t0\n";
+        String fields = "name state pending done failed queue parent leftMillis timedOut followUp failure";
+        return Stream.of(
+                answering("batch open", "all --then followed x", "", "name changed position requestId")
+                        .after(opened[0])
+                        .undoneBy(remove),
+                answering("batch close", "all", "", "name changed position requestId")
+                        .after(opened)
+                        .undoneBy(remove),
+                answering("batch show", "all", plain, fields).after(opened).undoneBy(remove),
+                answering("batch list", "", plain, "position batches[] " + fields)
+                        .after(opened)
+                        .undoneBy(remove),
+                answering("batch remove", "all", "", "name position requestId").after(opened));
     }
 
     /** Of the first item of a new queue, which is delayed. */

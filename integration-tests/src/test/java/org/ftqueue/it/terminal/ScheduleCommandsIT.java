@@ -53,6 +53,20 @@ class ScheduleCommandsIT {
     }
 
     @Test
+    void optionsAreListedAndPushed() throws IOException {
+        done("queue create syncs");
+        done("schedule add sync --every 1s syncs x --unique --ttl 1h --group g --attr tenant=acme");
+        assertThat(done("schedule list -o json"))
+                .contains("\"unique\":true,\"ttlMillis\":3600000,\"group\":\"g\",\"attributes\":{\"tenant\":\"acme\"}");
+        assertThat(DESK.inProcess().runWatched(List.of("schedule", "list")).err())
+                .contains("sync pushes with --unique --ttl 1h --group g --attr tenant=acme");
+        assertThat(JsonFields.of(done("queue take syncs --wait 1m -o json")).values())
+                .containsEntry("items[].group", "g")
+                .containsEntry("items[].attributes.tenant", "acme");
+        done("schedule remove sync");
+    }
+
+    @Test
     void theNodeStoresWhatAProgramSendsAsTheShellDoes() throws IOException {
         done("queue create nights");
         try (FtqClient client =

@@ -21,7 +21,7 @@ class WhenAJobFailsIT {
         String page = Files.readString(PAGE);
         assertThat(page.split("\n## "))
                 .filteredOn(section -> section.contains("\nIn the console: "))
-                .hasSize(8)
+                .hasSize(9)
                 .allMatch(section -> section.contains(ConsoleBlocks.PROMPT));
         List<String> blocks = new ArrayList<>(ConsoleBlocks.of(page));
         // The last block makes the queue.

@@ -16,6 +16,7 @@ import org.ftqueue.config.HomePath;
 import org.ftqueue.shell.command.access.AccessCommands;
 import org.ftqueue.shell.command.backup.BackupCommands;
 import org.ftqueue.shell.command.backup.RecoverCommand;
+import org.ftqueue.shell.command.batch.BatchCommands;
 import org.ftqueue.shell.command.bench.BenchCommands;
 import org.ftqueue.shell.command.causal.CausalCommands;
 import org.ftqueue.shell.command.cert.CertCommands;
@@ -77,6 +78,7 @@ final class CommandTree {
             new TopLevel("access", AccessCommands.class),
             new TopLevel("session", SessionCommands.class),
             new TopLevel("schedule", ScheduleCommands.class),
+            new TopLevel("batch", BatchCommands.class),
             new TopLevel("sqs", SqsCommands.class),
             new TopLevel("backup", BackupCommands.class),
             new TopLevel("recover", RecoverCommand.class),

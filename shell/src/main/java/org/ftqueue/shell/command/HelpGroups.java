@@ -23,6 +23,7 @@ final class HelpGroups {
                             "queue",
                             "work",
                             "schedule",
+                            "batch",
                             "sqs",
                             "qCreate",
                             "qDestroy",

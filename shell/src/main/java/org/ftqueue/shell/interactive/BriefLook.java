@@ -71,6 +71,18 @@ public final class BriefLook {
         }
     }
 
+    /** See {@link ItemLookup#batches}. */
+    static List<Suggestion> batches(Supplier<ClusterChoice> cluster, String typed) {
+        try (FtqClient client = connect(cluster.get())) {
+            return Listings.batches(client, typed, FOR_WORDS.toNanos());
+        } catch (ExecutionException | TimeoutException | RuntimeException none) {
+            return List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
+    }
+
     private static FtqClient connect(ClusterChoice cluster) {
         return FtqClient.connect(ClientOptions.of(cluster.nodes())
                 .withDeadline(FOR_WORDS)

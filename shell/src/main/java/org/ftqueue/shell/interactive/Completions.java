@@ -50,7 +50,7 @@ final class Completions {
     private Stream<Suggestion> ofCommand(List<String> words, String word) {
         Place place = Place.after(root, words);
         if (place.wanting().isPresent()) {
-            return live.valuesOf(place.wanting().get(), word);
+            return valuesOf(place.wanting().get(), word);
         }
         CommandSpec command = place.command();
         if (command.parser().stopAtPositional() && !place.positionals().isEmpty()) {
@@ -73,21 +73,25 @@ final class Completions {
         if (takesItemIds && place.queue().isPresent()) {
             return itemIds(place, place.queue().get());
         }
-        if (positional(command, place)
-                .filter(each -> each.paramLabel().equals("SCHEDULE"))
-                .isPresent()) {
-            return items.schedules().stream();
-        }
-        Stream<Suggestion> values =
-                positional(command, place).stream().flatMap(parameter -> live.valuesOf(parameter, word));
+        Stream<Suggestion> values = positional(command, place).stream().flatMap(parameter -> valuesOf(parameter, word));
         return command.parser().stopAtPositional() ? Stream.concat(values, subcommands(root)) : values;
+    }
+
+    private Stream<Suggestion> valuesOf(ArgSpec argument, String word) {
+        return switch (argument.paramLabel()) {
+            case "SCHEDULE" -> items.schedules().stream();
+            case "BATCH", "PARENT" -> items.batches(word).stream();
+            default -> live.valuesOf(argument, word);
+        };
     }
 
     /** Offers the items that the command can change, except those that are named already. */
     private Stream<Suggestion> itemIds(Place place, QueueRef queue) {
-        List<ItemState> states = place.command().name().equals("retry")
-                ? List.of(ItemState.DEAD, ItemState.DELAYED)
-                : List.of(ItemState.values());
+        List<ItemState> states = switch (place.command().name()) {
+            case "retry" -> List.of(ItemState.DEAD, ItemState.DELAYED);
+            case "status" -> List.of(ItemState.values());
+            default -> List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD);
+        };
         List<Suggestion> ids = items.ids(queue, states);
         // The dead letters are the ready items of a dead-letter queue.
         if (ids.isEmpty()
@@ -119,7 +123,7 @@ final class Completions {
         if (equals > 0) {
             String name = word.substring(0, equals);
             return Optional.ofNullable(command.optionsMap().get(name)).stream()
-                    .flatMap(option -> live.valuesOf(option, word.substring(equals + 1)))
+                    .flatMap(option -> valuesOf(option, word.substring(equals + 1)))
                     .map(value -> new Suggestion(name + "=" + value.word(), value.note()));
         }
         return command.options().stream()

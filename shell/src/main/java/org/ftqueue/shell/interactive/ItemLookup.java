@@ -6,7 +6,7 @@ import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.shell.environment.ClusterChoice;
 
-/** Finds ids of items and names of schedules when Tab is pressed. They are too large to be part of the {@link ClusterSnapshot}. */
+/** Finds ids of items and names of schedules and batches when Tab is pressed. They are too large to be part of the {@link ClusterSnapshot}. */
 @FunctionalInterface
 public interface ItemLookup {
     /** Returns the ids of the first items in each of these states. Blocks for about a second at most, and never throws. */
@@ -14,6 +14,11 @@ public interface ItemLookup {
 
     /** Returns the names of schedules; none unless it asks a cluster. Blocks as {@link #ids} does. */
     default List<Suggestion> schedules() {
+        return List.of();
+    }
+
+    /** Returns names of batches, from those that begin with this text on. Otherwise as {@link #schedules}. */
+    default List<Suggestion> batches(String typed) {
         return List.of();
     }
 
@@ -28,6 +33,11 @@ public interface ItemLookup {
             @Override
             public List<Suggestion> schedules() {
                 return BriefLook.schedules(cluster);
+            }
+
+            @Override
+            public List<Suggestion> batches(String typed) {
+                return BriefLook.batches(cluster, typed);
             }
         };
     }

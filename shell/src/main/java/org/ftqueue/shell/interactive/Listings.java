@@ -1,6 +1,7 @@
 package org.ftqueue.shell.interactive;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -9,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.ftqueue.api.AccountPage.AccountSummary;
+import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.ChatCommand;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemPage;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.NamePattern;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query;
@@ -23,6 +26,7 @@ import org.ftqueue.client.Answer;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.render.Visible;
+import org.ftqueue.wire.queue.JobOps;
 import org.ftqueue.wire.queue.QueueOps;
 
 /** Queues, items and chat accounts as the connected node has them: good enough to complete a word. */
@@ -75,6 +79,30 @@ final class Listings {
                 from = page.next();
             } while (page.items().isEmpty() && from.isPresent());
         }
+    }
+
+    /** Returns the batch with the typed name, if there is one, and one page of those that follow it. */
+    static List<Suggestion> batches(FtqClient client, String typed, long timeoutNanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        long deadlineNanos = System.nanoTime() + timeoutNanos;
+        Optional<Label> name = typed.isEmpty() ? Optional.empty() : Optional.of(Label.of(typed));
+        Future<Answer> page = client.staleRead(new Query.ListBatches(name));
+        List<BatchInfo> batches = new ArrayList<>();
+        if (name.isPresent()
+                && client.staleRead(new Query.ShowBatch(name.get()))
+                                .get(timeoutNanos, TimeUnit.NANOSECONDS)
+                                .outcome()
+                        instanceof Outcome.Applied same) {
+            batches.add(JobOps.SHOW_BATCH.decodeReply(same.reply()));
+        }
+        batches.addAll(JobOps.LIST_BATCHES
+                .decodeReply(applied(page, Math.max(0, deadlineNanos - System.nanoTime()))
+                        .reply())
+                .batches());
+        return batches.stream()
+                .map(batch ->
+                        new Suggestion(batch.name().toString(), batch.state().word()))
+                .toList();
     }
 
     /** One page of names: more than anybody completes from. */

@@ -31,6 +31,7 @@ import org.ftqueue.shell.local.LocalDirectory;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Progress;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.render.StatusLine;
 import org.ftqueue.shell.render.Visible;
 
 /**
@@ -172,6 +173,17 @@ public record Invocation(
     /** A bar for a person who waits; nothing where no terminal is. */
     public Progress progress(String task, long steps) {
         return environment.terminal().error() ? Progress.bar(task, steps, environment.err()) : Progress.silent();
+    }
+
+    /** Returns a line that the caller must close, if a person sees both streams on a terminal that can erase a line. */
+    public Optional<StatusLine> statusLine() {
+        boolean watched = output().forPeople()
+                && environment.terminal().output()
+                && environment.terminal().error()
+                && !environment.variables().getOrDefault("TERM", "dumb").equals("dumb");
+        return watched
+                ? Optional.of(new StatusLine(environment.err(), environment.screen()::columns))
+                : Optional.empty();
     }
 
     public FtqClient client() {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.Outcome.Applied;
@@ -30,6 +31,8 @@ import org.ftqueue.shell.render.Result;
 /** Sends what commands ask for and waits: an applied answer is returned, every other end is a {@link Failure}. */
 public final class Operations {
     private static final Duration TIME_TO_TELL = Duration.ofSeconds(1);
+
+    private static final long MEANWHILE_MILLIS = 500;
 
     private final Invocation shell;
     private final FtqClient client;
@@ -159,6 +162,30 @@ public final class Operations {
     public Done read(AccessCommand.Query query) {
         requireNoRequestId();
         return await(client.read(query));
+    }
+
+    /** Starts a read of the client that may wait for long, and blocks until it ends. Ctrl-C cancels it. */
+    public <T> T readWaiting(Function<FtqClient, CompletableFuture<T>> read) {
+        return readWaiting(read, () -> {});
+    }
+
+    /** The same; {@code meanwhile} runs on this thread twice a second. */
+    public <T> T readWaiting(Function<FtqClient, CompletableFuture<T>> read, Runnable meanwhile) {
+        requireNoRequestId();
+        CompletableFuture<T> answer = Invocation.checked(() -> read.apply(client));
+        try {
+            while (true) {
+                try {
+                    return answer.get(MEANWHILE_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException pending) {
+                    meanwhile.run();
+                }
+            }
+        } catch (InterruptedException | ExecutionException e) {
+            throw Failures.of(e);
+        } finally {
+            answer.cancel(false);
+        }
     }
 
     private void requireNoRequestId() {

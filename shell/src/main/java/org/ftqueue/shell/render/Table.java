@@ -34,6 +34,11 @@ public final class Table<T> {
         return Result.rows(name, columns, rows.stream().map(this::row).toList(), about);
     }
 
+    /** Returns the result for a single thing, which is one object in JSON. */
+    public Result one(T of) {
+        return new Result(new Result.Shape.One(), columns, List.of(row(of)), List.of());
+    }
+
     /** For one cell of another table. */
     public Cell inside(Collection<? extends T> rows) {
         return new Cell.Rows(columns, rows.stream().map(this::row).toList());

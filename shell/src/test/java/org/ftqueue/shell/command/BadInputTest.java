@@ -66,7 +66,21 @@ class BadInputTest {
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased -1
             2 | --max-leased is a number from 1 to 1000000 | queue set q --max-leased 1000001
             2 | a time to live is at most 366 days | queue push q a --ttl 400d
-            2 | 'failed' is not a state; use ready, leased, delayed or dead | queue items q --state failed
+            2 | 'failed' is not a state; use ready, leased, delayed, retrying, dead or done | queue items q --state failed
+            2 | give one id | queue status q
+            2 | give one id | queue status q 1-0 1-1
+            2 | is a lease | queue status q 1-0-1
+            2 | 'none' turns it off | queue set q --keep-done always
+            2 | at most 366 days | queue set q --keep-done 367d
+            2 | --replace goes with --unique KEY | queue push q x --replace
+            2 | --same-batch goes with --to | work q --same-batch -- cat
+            2 | --then LABEL ITEM | batch open b
+            2 | --then LABEL ITEM | batch open b --then q x --then r y
+            2 | --then | batch open b --then q
+            2 | 1 ms to 366 days | batch open b --then q x --within 0
+            2 | cannot be its own parent | batch open b --then q x --batch b
+            2 | --ttl 0 leaves no time | schedule add s --every 1m q x --ttl 0
+            2 | the cluster sets the attributes | schedule add s --every 1m q x --attr schedule=other
             2 | --count is 0; it must be at least 1 | queue items q --count 0
             2 | leave out --state, --count and --match | queue items q 1-0 --state dead
             2 | 'first' is not an item id; one looks like 3-1042 | queue delete q first

@@ -10,11 +10,18 @@ import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Table;
 
 /** The columns of {@code ftq queue items} for programs. They are the same for every item and every state. */
-final class ItemColumns {
+public final class ItemColumns {
     private ItemColumns() {}
 
     /** Returns the columns for JSON, CSV or plain output. */
     static Table<QueuedItem> of(Format format) {
+        return upToFailure(format)
+                .column(Column.onlyData("batch"), QueuedItem::batch)
+                .column(Column.onlyData("doneAt"), QueuedItem::doneAt)
+                .column(Column.onlyData("result"), QueuedItem::result);
+    }
+
+    private static Table<QueuedItem> upToFailure(Format format) {
         return switch (format) {
             case JSON ->
                 record().column(Column.onlyData("holder"), item -> item.holder().map(ItemColumns::holder))
@@ -66,7 +73,7 @@ final class ItemColumns {
     }
 
     /** Returns the attributes as one object. */
-    static Cell attributes(Attributes attributes) {
+    public static Cell attributes(Attributes attributes) {
         return new Cell.Members(attributes.values().entrySet().stream()
                 .map(each -> Field.onlyData(each.getKey(), each.getValue()))
                 .toList());

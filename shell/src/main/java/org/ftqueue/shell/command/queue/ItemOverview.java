@@ -53,10 +53,13 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
         columns.put(column("group"), item -> item.group().flatMap(group -> brief(group.toString())));
         columns.put(column("item"), item -> Optional.of(body(item)));
         if (wide) {
+            columns.put(column("batch"), item -> item.batch().flatMap(batch -> brief(batch.toString())));
             columns.put(column("attributes"), ItemOverview::attributes);
         }
         if (state.isEmpty()) {
             columns.put(column("note"), item -> note(item, now));
+        } else if (shown == ItemState.DONE) {
+            columns.put(column("result"), item -> item.result().flatMap(ItemOverview::result));
         } else if (shown == ItemState.LEASED) {
             columns.put(column("holder"), item -> item.holder().map(ItemWords::holder));
         } else {
@@ -88,7 +91,8 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
             case READY -> "age";
             case LEASED -> "held";
             case DELAYED -> "due in";
-            case DEAD, DONE -> "failed";
+            case DEAD -> "failed";
+            case DONE -> "done";
         };
     }
 
@@ -97,8 +101,8 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
             case READY -> item.pushedAt().map(pushed -> ItemWords.span(pushed, now));
             case LEASED -> item.holder().flatMap(QueuedItem.Holder::since).map(since -> ItemWords.span(since, now));
             case DELAYED -> item.dueAt().map(due -> ItemWords.span(now, due));
-            case DEAD, DONE ->
-                item.failure().flatMap(QueuedItem.Failure::at).map(at -> ItemWords.span(at, now) + " ago");
+            case DONE -> item.doneAt().map(at -> ItemWords.span(at, now) + " ago");
+            case DEAD -> item.failure().flatMap(QueuedItem.Failure::at).map(at -> ItemWords.span(at, now) + " ago");
         };
     }
 
@@ -108,6 +112,11 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
         return Fitting.cut(item.body().length < item.length() ? text + "…" : text, LONGEST_TEXT);
     }
 
+    private static Optional<String> result(byte[] result) {
+        return brief(ItemWords.text(result, true)
+                .orElseGet(() -> "hex " + HexFormat.of().formatHex(result)));
+    }
+
     private static Optional<?> attributes(QueuedItem item) {
         return brief(item.attributes().values().entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
@@ -115,7 +124,7 @@ record ItemOverview(Optional<ItemState> state, boolean allQueues, OptionalInt wi
     }
 
     private static Optional<String> failure(QueuedItem item) {
-        return item.failure().flatMap(failure -> brief(ItemWords.lastLine(failure.reason())));
+        return item.failure().flatMap(failure -> brief(ItemWords.summary(failure.reason())));
     }
 
     /** Says why the item is not done: who has it, when it is due, how it failed. */

@@ -38,7 +38,9 @@ final class ItemSheet {
         add("id", item.id().toString());
         add("state", item.state().word() + ", in '" + item.queue() + "'");
         item.group().ifPresent(group -> add("group", group.toString()));
+        item.batch().ifPresent(batch -> add("batch", batch.toString()));
         add("pushed", item.pushedAt());
+        add("done", item.doneAt());
         add("deliveries", Integer.toString(item.deliveries()));
         item.holder().ifPresent(holder -> {
             add("holder", ItemWords.holder(holder));
@@ -53,7 +55,7 @@ final class ItemSheet {
                     "'" + failure.queue() + "'"
                             + (failure.deliveries() > 0 ? ", at delivery " + failure.deliveries() : ""));
             failure.worker().ifPresent(worker -> add("worker", ItemWords.holder(worker)));
-            add("reason", lines(failure.reason()));
+            add("reason", lines(failure.reason().replace("\n\t", "\n  ")));
         });
         add(
                 "attributes",
@@ -61,6 +63,13 @@ final class ItemSheet {
                         .map(each -> each.getKey() + "=" + each.getValue())
                         .toList());
         add("item", ItemWords.text(item).map(ItemSheet::lines).orElseGet(() -> hex(item.body())));
+        if (item.body().length < item.length()) {
+            add("cut", "after " + item.body().length + " of " + item.length() + " bytes");
+        }
+        item.result()
+                .ifPresent(result -> add(
+                        "result",
+                        ItemWords.text(result, true).map(ItemSheet::lines).orElseGet(() -> hex(result))));
     }
 
     private static List<String> lines(String text) {

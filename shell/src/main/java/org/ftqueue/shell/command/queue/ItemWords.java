@@ -6,10 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.ftqueue.api.QueuedItem;
 
 /** Describes parts of an item for a person. The texts may contain control characters, which the caller must make visible. */
-final class ItemWords {
+public final class ItemWords {
+    /** The start of a line in a stack trace of Java, JavaScript or Python. */
+    private static final Pattern FRAME = Pattern.compile("\\s+(at |File \"|\\.\\.\\. \\d+ )");
+
     private ItemWords() {}
 
     /** Returns the worker's name, and its identity in brackets if access control knows one. */
@@ -19,7 +23,7 @@ final class ItemWords {
     }
 
     /** Returns the time between two instants with a unit, such as "9 min". Clocks differ, so it is never negative. */
-    static String span(Instant from, Instant to) {
+    public static String span(Instant from, Instant to) {
         // Rounded, so that a delay of three hours is not shown as two a moment later.
         long seconds = Math.max(0, Duration.between(from, to).plusMillis(500).toSeconds());
         long minutes = (seconds + 30) / 60;
@@ -35,19 +39,26 @@ final class ItemWords {
 
     /** Returns the body as text, or empty if it is not UTF-8. A listing may have cut it in the middle of a character. */
     static Optional<String> text(QueuedItem item) {
-        ByteBuffer bytes = ByteBuffer.wrap(item.body());
-        CharBuffer text = CharBuffer.allocate(item.body().length);
-        boolean whole = item.body().length == item.length();
+        return text(item.body(), item.body().length == item.length());
+    }
+
+    /** Returns the bytes as text, or empty if they are not UTF-8. Unless they are whole, the last character may be cut. */
+    static Optional<String> text(byte[] value, boolean whole) {
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        CharBuffer text = CharBuffer.allocate(value.length);
         return StandardCharsets.UTF_8.newDecoder().decode(bytes, text, whole).isError()
                 ? Optional.empty()
                 : Optional.of(text.flip().toString());
     }
 
-    /** Returns the last line that has text: a program's error output ends with what went wrong. */
-    static String lastLine(String reason) {
+    /** Returns the last line that has text and is no stack frame: a program's error output ends with what went wrong. */
+    static String summary(String reason) {
         return reason.lines()
                 .filter(line -> !line.isBlank())
-                .reduce("", (earlier, later) -> later)
+                .reduce(
+                        "",
+                        (earlier, later) ->
+                                !earlier.isEmpty() && FRAME.matcher(later).lookingAt() ? earlier : later)
                 .strip();
     }
 }

@@ -67,12 +67,15 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
         Failure why = null;
         Operations.Done done = null;
         GivenBackItems givenBack = new GivenBackItems(shell, operations);
+        KeptResults results = new KeptResults(shell.output(), operations);
         for (int i = 0; i < settlements.size(); i++) {
             try {
                 QueueCommand.Settlement settlement = settlements.get(i);
                 Optional<QueueCommand.GiveBack> giveBack = giveBack(settlement.lease());
                 if (giveBack.isPresent()) {
                     done = givenBack.send(giveBack.get(), settlement, i == 0);
+                } else if (settlement instanceof QueueCommand.AcknowledgeWith ack) {
+                    done = results.send(ack, i == 0);
                 } else {
                     done = i == 0 ? operations.change(settlement) : operations.changeAnew(settlement);
                 }
@@ -90,7 +93,8 @@ abstract class LeaseCommand extends ShellCommand implements DashedWords {
                     : why.because("of " + settlements.size() + " leases, these were no longer valid: "
                             + String.join(", ", lost) + " (" + Reason.LEASE_LOST + ")");
         }
-        return operations.print(done, givenBack.withItems(Field.notPlain("settled", settlements.size())));
+        return operations.print(
+                done, results.withCount(givenBack.withItems(Field.notPlain("settled", settlements.size()))));
     }
 
     private static Lease lease(String word) {

@@ -20,12 +20,13 @@ final class PushRequests {
     private boolean withIds;
     private long ready;
 
-    PushRequests(Invocation shell, Operations operations) {
+    /** @param unique whether the push has a unique key; a duplicate names the waiting item in every format */
+    PushRequests(Invocation shell, Operations operations, boolean unique) {
         this.operations = operations;
         this.format = shell.output().format();
         this.toGroup = shell.cluster().isGroup();
         this.asksAgain = shell.options().requestId().isPresent();
-        this.withIds = format == Format.JSON || format == Format.TABLE;
+        this.withIds = unique || format == Format.JSON || format == Format.TABLE;
     }
 
     /** Sends one step and blocks until it is answered. The first is the one that {@code --request-id} names. */
@@ -61,10 +62,15 @@ final class PushRequests {
         return ready;
     }
 
+    /** Returns the only id, or the first and the last; empty unless every step returned its ids. */
+    Optional<String> briefIds() {
+        return ids.brief().filter(any -> withIds);
+    }
+
     /** Returns the ids of all steps; null in JSON unless every step returned them. */
     Field ids() {
-        Optional<String> brief = ids.brief().filter(any -> withIds);
-        return format == Format.TABLE && brief.isPresent()
+        Optional<String> brief = briefIds();
+        return format != Format.JSON && brief.isPresent()
                 ? Field.notPlain("ids", brief)
                 : Field.onlyJson("ids", withIds ? new Cell.Sequence(ids) : Cell.ABSENT);
     }

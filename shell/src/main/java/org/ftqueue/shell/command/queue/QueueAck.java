@@ -1,8 +1,12 @@
 package org.ftqueue.shell.command.queue;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.QueueCommand;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "ack",
@@ -10,16 +14,36 @@ import picocli.CommandLine.Command;
         description = {
             "Acknowledge leased items as done, which removes them from the queue.",
             "A lease can be used once. An expired lease stays valid until the item is redelivered.",
-            "Exit code 1 if a lease was lost; the other items are still acknowledged."
+            "Exit code 1 if a lease was lost; the other items are still acknowledged.",
+            "--result needs level 4. If a result is not kept, the item is acknowledged with a warning."
         },
-        footer = {"", "Examples:", "  ftq queue ack jobs 3-1042-1", "  ftq queue ack jobs 3-1042-1 3-1043-1"})
+        footer = {
+            "",
+            "Examples:",
+            "  ftq queue ack jobs 3-1042-1",
+            "  ftq queue ack jobs 3-1042-1 3-1043-1",
+            "  ftq queue ack reports 3-1042-1 --result '17 pages'"
+        })
 final class QueueAck extends LeaseCommand {
+    @Option(
+            names = "--result",
+            paramLabel = "TEXT",
+            description = "Result of up to 64 KiB for 'ftq queue status'; needs 'ftq queue set --keep-done'.")
+    private @Nullable String result;
+
     QueueAck() {
         super("ack");
     }
 
     @Override
     QueueCommand.Settlement settlement(Lease lease) {
-        return new QueueCommand.Acknowledge(lease);
+        return result == null
+                ? new QueueCommand.Acknowledge(lease)
+                : new QueueCommand.AcknowledgeWith(lease, result.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    List<String> optionWords() {
+        return result == null ? List.of() : List.of("--result=" + result);
     }
 }

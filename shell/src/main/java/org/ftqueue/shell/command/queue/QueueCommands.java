@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
     QueueList.class,
     QueueShow.class,
     QueueItems.class,
+    QueueStatus.class,
     QueuePush.class,
     QueuePop.class,
     QueueTake.class,

@@ -1,6 +1,6 @@
 package org.ftqueue.shell.command.queue;
 
-import java.util.Set;
+import java.util.EnumSet;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
         name = "delete",
         customSynopsis = {"ftq queue delete [OPTIONS] LABEL ID…", "       ftq queue delete [OPTIONS] --id N ID…"},
         description = {
-            "Delete items in any state, or dead letters of a queue, by id. Prints how many were deleted.",
-            "A worker that holds a deleted item loses its lease.",
+            "Delete items or dead letters of a queue by id. Prints how many were deleted.",
+            "A worker that holds a deleted item loses its lease. Done items stay until '--keep-done' ends.",
             "Exit code 1 if an id is not found; the other items are still deleted.",
             "Needs a cluster at level 3 ('ftq cluster upgrade')."
         },
@@ -34,6 +34,6 @@ final class QueueDelete extends ShellCommand implements DashedWords {
     protected ExitCode run(Invocation shell) {
         QueueRef queue = arguments.queue();
         return new ItemChanges("delete", arguments, ids -> new QueueCommand.DeleteItems(queue, ids), shell)
-                .print("deleted", Set.of(ItemState.values()));
+                .print("deleted", EnumSet.complementOf(EnumSet.of(ItemState.DONE)));
     }
 }

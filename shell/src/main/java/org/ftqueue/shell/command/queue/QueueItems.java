@@ -4,35 +4,35 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.shell.render.Format;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.RowPages;
 import org.ftqueue.shell.render.Table;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "items",
@@ -42,14 +42,16 @@ import picocli.CommandLine.TypeConversionException;
             "With ids, show everything about these items; exit code 1 if one is not found. Without a queue,",
             "list the items of all queues. A table ends after 100 items; the other formats list all.",
             "Plain output has seven columns, separated by tabs: id, state, queue, deliveries, holder, failure,",
-            "item. Listing changes nothing.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade')."
+            "item; with --state done, the result is the eighth. Listing changes nothing.",
+            "Done items ('ftq queue set --keep-done') are listed only with --state done.",
+            "Needs a cluster at level 3 ('ftq cluster upgrade'); level 4 for retrying and done."
         },
         footer = {
             "",
             "Examples:",
             "  ftq queue items jobs",
             "  ftq queue items jobs --state dead",
+            "  ftq queue items jobs --state retrying  what is failing now?",
             "  ftq queue items jobs 3-1042            why did it fail?",
             "  ftq queue items --state leased         leased items and their holders, in all queues",
             "  ftq queue items jobs --match order-7 -o json"
@@ -60,15 +62,19 @@ final class QueueItems extends ShellCommand implements DashedWords {
     /** The widths of a table depend on all its rows, so a long listing is printed as several tables. */
     private static final int TABLE_ROWS = 1_000;
 
+    /** Unlike bodies, results arrive whole. */
+    private static final int TABLE_RESULT_BYTES = 8 << 20;
+
     @Mixin
     private ItemArguments arguments = new ItemArguments();
 
     @Option(
             names = "--state",
             paramLabel = "STATE",
-            converter = StateWord.class,
-            description = "Only items that are ready, leased, delayed or dead.")
-    private @Nullable ItemState state;
+            converter = ListedState.Word.class,
+            description =
+                    "Only items that are ready, leased, delayed, retrying (delayed after a failure), dead or done.")
+    private @Nullable ListedState state;
 
     @Option(
             names = "--count",
@@ -82,18 +88,6 @@ final class QueueItems extends ShellCommand implements DashedWords {
             description = "Only items with this text in their body, attributes, failure or holder; case-sensitive.")
     private String match = "";
 
-    /** Reads the value of {@code --state}. */
-    static final class StateWord implements ITypeConverter<ItemState> {
-        @Override
-        public ItemState convert(String word) {
-            return Stream.of(ItemState.values())
-                    .filter(state -> state.word().equalsIgnoreCase(word))
-                    .findFirst()
-                    .orElseThrow(() -> new TypeConversionException(
-                            "'" + word + "' is not a state; use ready, leased, delayed or dead"));
-        }
-    }
-
     @Override
     protected ExitCode run(Invocation shell) {
         if (count != null && count < 1) {
@@ -102,9 +96,11 @@ final class QueueItems extends ShellCommand implements DashedWords {
         if (shell.options().requestId().isPresent()) {
             throw Failure.usage("--request-id goes with commands that change something; this one only reads");
         }
-        ItemFilter filter =
-                Invocation.checked(() -> new ItemFilter(Optional.ofNullable(state), match, Optional.empty()));
+        ItemFilter filter = Invocation.checked(() -> (state == null ? ItemFilter.ALL : state.filter()).matching(match));
         List<ItemId> ids = arguments.ids();
+        if (ids.isEmpty() && (state == ListedState.RETRYING || state == ListedState.DONE)) {
+            LevelFour.require("--state " + state.word(), new Operations(shell));
+        }
         if (!ids.isEmpty()) {
             if (state != null || count != null || !match.isEmpty()) {
                 throw Failure.usage("ids name the items already; leave out --state, --count and --match");
@@ -152,6 +148,9 @@ final class QueueItems extends ShellCommand implements DashedWords {
                 new ItemListing(operations::readNow, count == null ? Long.MAX_VALUE : count, Item.MAX_BYTES);
         RowPages rows = new RowPages(output);
         Table<QueuedItem> columns = ItemColumns.of(output.format());
+        if (state == ListedState.DONE && output.format() == Format.PLAIN) {
+            columns.column(Column.everywhere("result"), QueuedItem::result);
+        }
         list(listing, filter, operations, output, items -> rows.print(columns.of("items", items)));
         rows.end(last(columns, listing));
     }
@@ -166,18 +165,18 @@ final class QueueItems extends ShellCommand implements DashedWords {
         ItemOverview overview = new ItemOverview(filter.state(), !arguments.namesQueue(), output.columns());
         List<QueuedItem> rows = new ArrayList<>();
         list(listing, filter, operations, output, items -> {
-            if (rows.size() + items.size() > TABLE_ROWS) {
+            if (rows.size() + items.size() > TABLE_ROWS || resultBytes(rows) > TABLE_RESULT_BYTES) {
                 output.print(overview.of(rows, Instant.now()));
                 rows.clear();
             }
             rows.addAll(items);
         });
-        if (arguments.namesQueue()
-                && LevelThree.describe(arguments.queue(), operations::readNow)
-                        .details()
-                        .settings()
-                        .paused()) {
-            output.remark("queue " + arguments.display() + " is paused, and delivers nothing until it is resumed");
+        if (arguments.namesQueue()) {
+            remarkOn(
+                    LevelThree.describe(arguments.queue(), operations::readNow)
+                            .details()
+                            .settings(),
+                    output);
         }
         if (rows.isEmpty()) {
             output.remark("no " + (state == null ? "" : state.word() + " ") + "items"
@@ -188,6 +187,22 @@ final class QueueItems extends ShellCommand implements DashedWords {
         output.print(overview.of(rows, Instant.now()));
         if (listing.more()) {
             output.remark("stopped after " + most + "; for others use --count, --state or --match");
+        }
+    }
+
+    private static long resultBytes(List<QueuedItem> items) {
+        return items.stream()
+                .flatMap(item -> item.result().stream())
+                .mapToLong(result -> result.length)
+                .sum();
+    }
+
+    private void remarkOn(QueueSettings settings, Output output) {
+        if (settings.paused()) {
+            output.remark("queue " + arguments.display() + " is paused, and delivers nothing until it is resumed");
+        }
+        if (state == ListedState.DONE && settings.keepDoneMillis() == 0) {
+            output.remark("queue " + arguments.display() + " keeps no done items; see 'ftq queue set --keep-done'");
         }
     }
 
@@ -222,13 +237,6 @@ final class QueueItems extends ShellCommand implements DashedWords {
         if (state == null) {
             return queue.summary().size() + queue.leased() + queue.delayed() > 0;
         }
-        long items = switch (state) {
-            case READY -> queue.summary().size();
-            case LEASED -> queue.leased();
-            case DELAYED -> queue.delayed();
-            case DEAD -> queue.dead();
-            case DONE -> queue.outcomes().done();
-        };
-        return items > 0;
+        return state.mostIn(queue) > 0;
     }
 }

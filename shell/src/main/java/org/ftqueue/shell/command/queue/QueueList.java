@@ -6,7 +6,6 @@ import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
-import org.ftqueue.api.QueueSettings;
 import org.ftqueue.client.Replies;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
@@ -30,6 +29,7 @@ import picocli.CommandLine.Parameters;
             "become ready later, dead items are in the dead-letter queue; level 1 has only ready items.",
             "'Waiting' counts the consumers that wait at the answering node, usually the leader.",
             "Rates are averages over the last 10 to 20 seconds.",
+            "JSON and CSV have the outcomes of 'ftq queue show'; a table has failures and drops, if any.",
             "Plain output has three columns, separated by tabs: id, label, ready."
         },
         footer = {"", "Examples:", "  ftq queue list", "  ftq queue list 'job*'", "  ftq queue list -o json"})
@@ -61,14 +61,13 @@ final class QueueList extends ShellCommand {
     @Mixin
     private QueueCommands.ReadOptions read;
 
-    private record Page(
-            List<List<Cell>> rows, List<QueueSettings> settings, int lastId, boolean more, Field position) {}
+    private record Page(List<List<Cell>> rows, List<QueueDetails> queues, int lastId, boolean more, Field position) {}
 
     @Override
     protected ExitCode run(Invocation shell) {
         Operations operations = new Operations(shell);
         List<List<Cell>> rows = new ArrayList<>();
-        List<QueueSettings> settings = new ArrayList<>();
+        List<QueueDetails> queues = new ArrayList<>();
         boolean details = true;
         Page page = null;
         do {
@@ -84,9 +83,9 @@ final class QueueList extends ShellCommand {
                 page = brief(operations, query);
             }
             rows.addAll(page.rows());
-            settings.addAll(page.settings());
+            queues.addAll(page.queues());
         } while (page.more());
-        List<Column> columns = details ? joined(joined(COLUMNS, DETAILS), SettingsColumns.columns(settings)) : COLUMNS;
+        List<Column> columns = details ? detailedColumns(queues) : COLUMNS;
         // Pages are each linearizable, not all of them together: the position is that of the last one.
         return shell.print(Result.rows("queues", columns, rows, page.position()));
     }
@@ -112,10 +111,21 @@ final class QueueList extends ShellCommand {
                 : Replies.detailsPage(done.applied());
         return new Page(
                 page.queues().stream().map(QueueList::detailedCells).toList(),
-                page.queues().stream().map(QueueDetails::settings).toList(),
+                page.queues(),
                 page.lastId(),
                 page.more(),
                 done.position());
+    }
+
+    private static List<Column> detailedColumns(List<QueueDetails> queues) {
+        List<Column> columns = joined(COLUMNS, DETAILS);
+        columns.addAll(SettingsColumns.columns(
+                queues.stream().map(QueueDetails::settings).toList()));
+        // A narrow terminal shows failures rather than this setting.
+        columns.replaceAll(column -> column.path().equals("keepDoneMillis") ? column.rank(4) : column);
+        columns.addAll(OutcomeColumns.columns(
+                queues.stream().map(QueueDetails::outcomes).toList()));
+        return columns;
     }
 
     private static List<Cell> detailedCells(QueueDetails queue) {
@@ -124,6 +134,7 @@ final class QueueList extends ShellCommand {
                 Cell.row(queue.leased(), queue.delayed(), queue.dead(), new Cell.Millis(queue.oldestReadyMillis())));
         cells.addAll(TrafficColumns.cells(queue.traffic()));
         cells.addAll(SettingsColumns.cells(queue.settings()));
+        cells.addAll(OutcomeColumns.cells(queue.outcomes()));
         return cells;
     }
 

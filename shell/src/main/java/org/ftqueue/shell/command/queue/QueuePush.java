@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
@@ -17,6 +18,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -35,12 +37,14 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {"ftq queue push [OPTIONS] LABEL ITEM…", "       ftq queue push [OPTIONS] --id N ITEM…"},
         description = {
             "Add items at the tail of a queue. Prints nothing unless the output is a terminal.",
-            "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several batches, in order.",
-            "In a sequencer group, a batch is limited to one datagram.",
+            "Up to 10,000 items and 1 MiB are pushed atomically; more are pushed in several requests, in order.",
+            "In a sequencer group, a request is limited to one datagram.",
             "With --file, each line is an item. A byte-order mark and trailing carriage returns are removed, and",
             "UTF-16 is converted to UTF-8. Binary input is rejected; --raw pushes the bytes between line feeds",
             "unchanged. An empty line is pushed too, with a warning.",
-            "--attr, --at, --group, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3."
+            "--attr, --at, --group, --ttl and the ids of the items ('ids' in JSON) need a cluster at level 3.",
+            "--unique takes one item. A duplicate exits with code 0, and 'ids' has the id of the waiting item.",
+            "--unique, --replace and --batch need level 4."
         },
         footer = {
             "",
@@ -53,7 +57,10 @@ import picocli.CommandLine.Parameters;
             "  ftq queue push jobs later --delay 10m",
             "  ftq queue push events opened paid --group account-7      one at a time, in order",
             "  ftq queue push jobs report --at 2027-01-04T09:00+01:00 --attr tenant=acme --ttl 1h",
-            "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      deduplicate for 24 hours"
+            "  ftq queue push jobs 'invoice 7' --key invoice-7 --for 24h      deduplicate for 24 hours",
+            "  ftq queue push index page-7 --unique page-7      not if it is waiting already",
+            "  ftq queue push index v2 --unique page-7 --replace --delay 30s      debounce",
+            "  ftq queue push rows --file rows.txt --batch import-7"
         })
 final class QueuePush extends ShellCommand implements DashedWords {
     @Parameters(
@@ -131,11 +138,10 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (given.has("--delay") && given.has("--at")) {
             throw Failure.usage("--delay and --at are given; use only one of them");
         }
-        PushOptions options = Invocation.checked(() -> PushTable.options(given));
-        if (given.has("--ttl") && options.ttlMillis() == 0) {
-            throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");
+        if (given.has("--replace") && !given.has("--unique")) {
+            throw Failure.usage("--replace goes with --unique KEY, which names the item to replace");
         }
-        return options;
+        return given.pushOptions();
     }
 
     private ExitCode push(QueueRef queue, ItemBatches batches, Invocation shell) throws IOException {
@@ -150,7 +156,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         } else {
             batches.limit(QueueCommand.MAX_BATCH_BYTES, attributeBytes);
         }
-        if (options.key().isPresent()) {
+        if (options.key().isPresent() || options.unique().isPresent()) {
             batches.holdBack();
         }
         SuspectLines suspects = new SuspectLines(source());
@@ -164,9 +170,15 @@ final class QueuePush extends ShellCommand implements DashedWords {
         }
         PushSteps steps = new PushSteps(id, words, file == null ? null : file.toString(), raw, fromLine, toLine)
                 .withOptions(typed);
-        PushRequests requests = new PushRequests(shell, operations);
+        PushRequests requests =
+                new PushRequests(shell, operations, options.unique().isPresent());
         Operations.Done done = null;
         List<byte[]> batch = next(batches, steps);
+        if (options.unique().isPresent()
+                && (batch.size() > 1 || !next(batches, steps).isEmpty())) {
+            throw Failure.usage(
+                    "--unique takes one item, and these are several; push each with its own key" + NOTHING_PUSHED);
+        }
         if (options.key().isPresent() && !next(batches, steps).isEmpty()) {
             throw Failure.usage(
                     "--key needs all items to fit in one request, and these are too many; nothing was pushed");
@@ -175,7 +187,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
             var push = new QueueCommand.Push(queue, batch, options);
             steps.next(batch.size(), batches.lastLine());
             try {
-                done = requests.send(push);
+                done = LevelFour.requiredIf(given.needsLevelFour(), operations, () -> requests.send(push));
             } catch (Failure failure) {
                 throw steps.interrupted(failure);
             }
@@ -184,7 +196,7 @@ final class QueuePush extends ShellCommand implements DashedWords {
         if (done != null) {
             print(operations, done, steps, requests);
             if (requests.ready() == QueueCommand.STORED_BEFORE) {
-                shell.output().remark("nothing was pushed: the queue remembers an earlier push with this key");
+                shell.output().remark(whyNotPushed(options, requests.briefIds()));
             } else if (options.dueAt()
                     .filter(Instant.now().minusSeconds(60)::isAfter)
                     .isPresent()) {
@@ -194,12 +206,21 @@ final class QueuePush extends ShellCommand implements DashedWords {
         return ExitCode.APPLIED;
     }
 
+    /** @param waiting the id of the item that has the unique key, if the cluster answered one */
+    private static String whyNotPushed(PushOptions options, Optional<String> waiting) {
+        if (waiting.isEmpty() && options.key().isPresent()) {
+            return "nothing was pushed: the queue remembers an earlier push with this key";
+        }
+        String waits = waiting.map(item -> "item " + item).orElse("an item") + " waits with this unique key";
+        return options.replace() ? waits + ", and now has the new body" : "nothing was pushed: " + waits;
+    }
+
     private void print(Operations operations, Operations.Done done, PushSteps steps, PushRequests requests) {
         boolean before = requests.ready() == QueueCommand.STORED_BEFORE;
         List<Field> fields = new ArrayList<>(List.of(
                 Field.notPlain("pushed", before ? 0 : steps.items()),
                 Field.notPlain("size", before ? Cell.ABSENT : Cell.of(requests.ready()))));
-        if (given.has("--key")) {
+        if (given.has("--key") || given.has("--unique")) {
             fields.add(Field.notPlain("storedBefore", before));
         }
         fields.add(requests.ids());

@@ -13,6 +13,7 @@ import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
@@ -28,9 +29,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "set",
         description = {
-            "Set a queue's delivery limit, dead-letter queue, size limits and rate limits.",
+            "Set a queue's delivery limit, dead-letter queue, size and rate limits, and retention of done items.",
             "After its last delivery, an item moves to the dead-letter queue, which is created on demand.",
-            "Needs a cluster at level 3 ('ftq cluster upgrade'); level 2 for --max-deliveries and --dead-letters."
+            "Needs a cluster at level 3 ('ftq cluster upgrade'); level 2 for --max-deliveries and --dead-letters.",
+            "--keep-done needs a Raft cluster at level 4."
         },
         footer = {
             "",
@@ -41,6 +43,7 @@ import picocli.CommandLine.Option;
             "  ftq queue set jobs --max-items 100000 --drop-expired",
             "  ftq queue set mail --rate 100/s --max-leased 20",
             "  ftq queue set celery --visibility-timeout 30m",
+            "  ftq queue set reports --keep-done 24h      for 'ftq queue status'",
             "  ftq queue set mail --rate none --max-leased none      remove both limits"
         })
 final class QueueSet extends ShellCommand implements DashedWords {
@@ -106,7 +109,8 @@ final class QueueSet extends ShellCommand implements DashedWords {
         QueueCommand command = setsSettings
                 ? changes
                 : setsOptions ? new QueueCommand.SetOptions(queue, options) : visibility.commandFor(label);
-        Supplier<Operations.Done> change = () -> LevelThree.required(() -> operations.change(command));
+        Supplier<Operations.Done> change = () -> LevelFour.requiredIf(
+                given.needsLevelFour(), operations, () -> LevelThree.required(() -> operations.change(command)));
         var done = (setsSettings || setsOptions) && !visibility.equals(before)
                 ? visibility.setBefore(change, label, operations)
                 : change.get();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.DashedWords;
@@ -20,12 +21,15 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "show",
         description = {
-            "Show a queue's item counts, traffic and settings.",
+            "Show a queue's item counts, traffic, settings and outcomes.",
             "Ready items ('size' in JSON and CSV) can be taken now, unless their group or a limit holds them",
             "back. Workers hold leased items, delayed items become ready later, dead items are in the",
             "dead-letter queue. 'Waiting' counts the consumers that wait at the answering node, usually the",
             "leader. Push and pop rates are averages over the last 10 to 20 seconds.",
             "A table shows a pause, limits and the visibility timeout for SQS only if they were set.",
+            "Outcomes are counted from level 4 on: items acknowledged, failed attempts, items dead-lettered and",
+            "dropped. 'done' items are kept now ('queue set --keep-done'); 'doneEvicted' ones were deleted",
+            "early, because space was short. A table leaves the outcomes out while all are 0.",
             "Plain output has the first seven columns, separated by tabs.",
             "Needs a cluster at level 2 ('ftq cluster upgrade')."
         },
@@ -70,6 +74,15 @@ final class QueueShow extends ShellCommand implements DashedWords {
         fields.add(described.done().position());
         fields.addAll(SettingsColumns.fields(
                 details.settings(), VisibilityTimeout.read(described, query -> operations.read(query, read.stale()))));
+        List<Field> outcomes = OutcomeColumns.fields(details.outcomes());
+        if (!shell.output().forPeople()) {
+            fields.addAll(outcomes);
+        } else if (!details.outcomes().equals(QueueOutcomes.NONE)) {
+            // One line has no space for both.
+            shell.print(Result.one(fields));
+            shell.output().tell("");
+            return shell.print(Result.one(outcomes));
+        }
         return shell.print(Result.one(fields));
     }
 }

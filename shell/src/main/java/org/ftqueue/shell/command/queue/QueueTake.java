@@ -102,7 +102,10 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 Column.everywhere("item"),
                 taken.newer() ? Column.notPlain("id").rank(1) : Column.onlyData("id"),
                 Column.onlyData("attributes"),
-                grouped ? Column.notPlain("group") : Column.onlyData("group"));
+                grouped ? Column.notPlain("group") : Column.onlyData("group"),
+                records.stream().anyMatch(each -> each.item().batch().isPresent())
+                        ? Column.notPlain("batch")
+                        : Column.onlyData("batch"));
         return operations.print(done, Result.rows("items", columns, rows, done.position(), done.requestId()));
     }
 
@@ -114,7 +117,8 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 item.body(),
                 item.id(),
                 ItemColumns.attributes(item.attributes()),
-                item.group());
+                item.group(),
+                item.batch());
     }
 
     private static List<Cell> row(LeasedItem item) {
@@ -124,6 +128,7 @@ final class QueueTake extends ShellCommand implements DashedWords {
                 item.item(),
                 Cell.ABSENT,
                 ItemColumns.attributes(Attributes.NONE),
+                Cell.ABSENT,
                 Cell.ABSENT);
     }
 }

@@ -9,39 +9,76 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.Rate;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.Invocation;
 import org.ftqueue.text.Durations;
 import org.ftqueue.wire.queue.OptionRow;
+import org.ftqueue.wire.queue.PushTable;
+import org.ftqueue.wire.queue.SettingTable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of a command that follow from the rows of a table, and what was typed for them. A wrong value is a {@link Failure}. */
-final class RowOptions implements OptionRow.Values {
+public final class RowOptions implements OptionRow.Values {
     private final Map<String, OptionSpec> byFlag = new LinkedHashMap<>();
+    private final List<OptionRow> rows;
 
-    RowOptions(List<OptionRow> rows) {
+    public RowOptions(List<OptionRow> rows) {
+        this.rows = rows;
         for (OptionRow row : rows) {
             row.flags()
-                    .forEach(flag ->
-                            byFlag.put(flag.name(), option(row.kind(), flag).build()));
+                    .forEach(flag -> byFlag.put(flag.name(), option(row, flag).build()));
         }
     }
 
-    private static OptionSpec.Builder option(OptionRow.Kind kind, OptionRow.Flag flag) {
+    private static OptionSpec.Builder option(OptionRow row, OptionRow.Flag flag) {
         OptionSpec.Builder option = OptionSpec.builder(flag.name()).description(flag.help());
-        return switch (kind) {
+        return switch (row.kind()) {
             case SWITCH -> option.type(boolean.class).initialValue(false);
             case COUNT -> option.paramLabel("N").type(Long.class).converters(new NumberOrNone.OfQueue());
             case BYTES -> option.paramLabel("SIZE").type(Long.class).converters(new NumberOrNone.BytesOfQueue());
-            case MILLIS -> option.paramLabel("DURATION").type(Duration.class);
-            case RATE, KEY, TIME -> option.paramLabel(kind.name()).type(String.class);
+            case MILLIS -> {
+                option.paramLabel("DURATION").type(Duration.class);
+                yield SettingTable.rows().contains(row) ? option.converters(RowOptions::durationOrNone) : option;
+            }
+            case KEY ->
+                option.paramLabel(row.name().equals("batch") ? "BATCH" : "KEY").type(String.class);
+            case RATE, TIME -> option.paramLabel(row.kind().name()).type(String.class);
             case ATTRIBUTES -> option.paramLabel("NAME=VALUE").type(List.class).auxiliaryTypes(String.class);
         };
     }
 
-    void addTo(CommandSpec command) {
+    private static Duration durationOrNone(String text) {
+        try {
+            return text.equalsIgnoreCase("none") ? Duration.ZERO : Durations.parse(text);
+        } catch (IllegalArgumentException wrong) {
+            throw new TypeConversionException(wrong.getMessage() + "; 'none' turns it off");
+        }
+    }
+
+    /** Returns the values of rows of the {@link PushTable}. */
+    public PushOptions pushOptions() {
+        PushOptions options = Invocation.checked(() -> PushTable.options(this));
+        if (has("--ttl") && options.ttlMillis() == 0) {
+            throw Failure.usage("--ttl 0 leaves no time to take an item; leave it out for no limit");
+        }
+        return options;
+    }
+
+    /** Returns whether a flag was typed that begins at level 4. */
+    boolean needsLevelFour() {
+        return rows.stream()
+                .filter(row -> row.level().isAtLeast(Level.FOURTH))
+                .flatMap(row -> row.flags().stream())
+                .anyMatch(flag -> has(flag.name()));
+    }
+
+    /** Declares the flags; called once, before parsing. */
+    public void addTo(CommandSpec command) {
         byFlag.values().forEach(command::addOption);
     }
 
@@ -81,8 +118,11 @@ final class RowOptions implements OptionRow.Values {
 
     @Override
     public <T> Optional<T> value(OptionRow row, Class<T> type) {
-        List<String> typed =
-                row.flags().stream().map(OptionRow.Flag::name).filter(this::has).toList();
+        List<String> typed = row.flags().stream()
+                .map(OptionRow.Flag::name)
+                .filter(byFlag::containsKey)
+                .filter(this::has)
+                .toList();
         if (typed.size() > 1) {
             throw Failure.usage(String.join(" and ", typed) + " are given; use one of them");
         }
@@ -118,7 +158,8 @@ final class RowOptions implements OptionRow.Values {
         return value.toMillis();
     }
 
-    private static Label key(String flag, String text) {
+    /** Returns a key or name; a failure calls it {@code flag}. */
+    public static Label key(String flag, String text) {
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > Label.MAX_BYTES) {
             throw Failure.usage(flag + " takes 1 to " + Label.MAX_BYTES + " bytes of UTF-8, not " + bytes);

@@ -54,7 +54,8 @@ final class SettingsColumns {
         return fields;
     }
 
-    private static Column column(String name, boolean inTable) {
+    /** Returns a column of JSON and CSV, which a table may have too. */
+    static Column column(String name, boolean inTable) {
         return inTable ? Column.notPlain(name) : Column.onlyData(name);
     }
 }

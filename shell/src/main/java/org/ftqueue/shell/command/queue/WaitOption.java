@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** {@code --wait}, on commands that take items. */
 final class WaitOption {
-    private static final String TEN_YEARS = "87600h";
+    static final String TEN_YEARS = "87600h";
 
     @Option(
             names = "--wait",

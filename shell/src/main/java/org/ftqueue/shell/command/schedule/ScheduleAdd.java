@@ -2,9 +2,11 @@ package org.ftqueue.shell.command.schedule;
 
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.AddSchedule;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.ScheduleDefinition;
@@ -12,15 +14,19 @@ import org.ftqueue.api.Timetable;
 import org.ftqueue.schedule.DueTimes;
 import org.ftqueue.schedule.Zones;
 import org.ftqueue.shell.command.queue.LevelThree;
+import org.ftqueue.shell.command.queue.RowOptions;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Field;
+import org.ftqueue.wire.queue.PushTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,14 +35,16 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add a schedule, which pushes one item to a queue at each due time.",
             "After an outage it pushes once, not once for each missed time.",
-            "Adding the same schedule again changes nothing."
+            "Adding the same schedule again changes nothing.",
+            "--unique, --ttl, --group and --attr need a cluster at level 4."
         },
         footer = {
             "",
             "Examples:",
             "  ftq schedule add report --cron '0 9 * * MON-FRI' --zone Europe/Berlin jobs daily",
             "  ftq schedule add cleanup --every 5m jobs clean",
-            "  ftq schedule add cleanup --every 1h jobs clean --replace"
+            "  ftq schedule add cleanup --every 1h jobs clean --replace",
+            "  ftq schedule add sync --every 1m jobs sync --unique --attr tenant=acme"
         })
 final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Parameters(index = "0", paramLabel = "SCHEDULE", description = "Name of the schedule, such as daily-report.")
@@ -70,6 +78,20 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     @Option(names = "--replace", description = "Replace the schedule of this name, if there is one.")
     private boolean replace;
 
+    @Option(
+            names = "--unique",
+            description = "Skip a run while the item of an earlier run waits for its first delivery.")
+    private boolean unique;
+
+    private final RowOptions given = new RowOptions(PushTable.rows().stream()
+            .filter(row -> List.of("attributes", "ttlMillis", "group").contains(row.name()))
+            .toList());
+
+    @Override
+    public void addOptions(CommandSpec command) {
+        given.addTo(command);
+    }
+
     /** The names of time zones, for completion. */
     static final class ZoneNames implements Iterable<String> {
         @Override
@@ -82,17 +104,20 @@ final class ScheduleAdd extends ShellCommand implements DashedWords {
     protected ExitCode run(Invocation shell) {
         Timetable timetable = Invocation.checked(() -> DueTimes.portable(timetable()));
         DueTimes times = Invocation.checked(() -> DueTimes.of(timetable));
-        AddSchedule add = Invocation.checked(() ->
-                new AddSchedule(new ScheduleDefinition(name, timetable, Label.of(label), Item.of(item)), replace));
+        ScheduleDefinition schedule = Invocation.checked(
+                () -> new ScheduleDefinition(name, timetable, Label.of(label), Item.of(item), given.pushOptions()));
+        AddSchedule add = Invocation.checked(() -> new AddSchedule(unique ? schedule.unique() : schedule, replace));
+        boolean hasOptions = unique || !schedule.options().equals(PushOptions.NONE);
         Operations operations = new Operations(shell);
         Operations.Done done;
         try {
-            done = LevelThree.required(() -> operations.change(add));
+            done = LevelFour.requiredIf(
+                    hasOptions, operations, () -> LevelThree.required(() -> operations.change(add)));
         } catch (Failure failure) {
             throw failure.isRejected(Reason.SCHEDULE_EXISTS)
-                    ? failure.because(
-                            "schedule '" + name + "' exists with other times, another queue or another item; add"
-                                    + " --replace, or choose another name (" + Reason.SCHEDULE_EXISTS + ")")
+                    ? failure.because("schedule '" + name
+                            + "' exists with other times or options, another queue or another item; add"
+                            + " --replace, or choose another name (" + Reason.SCHEDULE_EXISTS + ")")
                     : failure;
         }
         if (timetable instanceof Timetable.Cron stored

@@ -1,6 +1,7 @@
 package org.ftqueue.shell.command.schedule;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -8,10 +9,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand.Query.ListSchedules;
 import org.ftqueue.api.ScheduleInfo;
 import org.ftqueue.api.ScheduleInfo.Run;
 import org.ftqueue.api.Timetable;
+import org.ftqueue.shell.command.queue.ItemColumns;
 import org.ftqueue.shell.command.queue.LevelThree;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.invocation.Invocation;
@@ -19,7 +22,10 @@ import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
+import org.ftqueue.shell.render.Fitting;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.text.Durations;
+import org.ftqueue.text.ShellWord;
 import org.ftqueue.wire.queue.QueueOps;
 import picocli.CommandLine.Command;
 
@@ -32,6 +38,8 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Examples:", "  ftq schedule list", "  ftq schedule list -o json"})
 final class ScheduleList extends ShellCommand {
+    private static final int LONGEST_FLAGS = 200;
+
     private static final Table<ScheduleInfo> TABLE = new Table<ScheduleInfo>()
             .column(Column.everywhere("name"), info -> info.definition().name())
             .column(Column.everywhere("when").rank(1), info -> info.definition().timetable())
@@ -48,7 +56,15 @@ final class ScheduleList extends ShellCommand {
             .column(Column.onlyData("failures"), ScheduleInfo::failures)
             .column(Column.onlyData("lastItemId"), info -> info.last().flatMap(Run::item))
             .column(Column.onlyData("lastFailure"), info -> info.last().flatMap(run -> unlessEmpty(run.failure())))
-            .column(Column.onlyJson("nextTimes"), info -> new Cell.Names(next(info)));
+            .column(Column.onlyJson("nextTimes"), info -> new Cell.Names(next(info)))
+            .column(Column.onlyData("unique"), info -> options(info).unique().isPresent())
+            .column(
+                    Column.onlyData("ttlMillis"),
+                    info -> Optional.of(options(info).ttlMillis()).filter(millis -> millis > 0))
+            .column(Column.onlyData("group"), info -> options(info).group())
+            .column(
+                    Column.onlyData("attributes"),
+                    info -> ItemColumns.attributes(options(info).attributes()));
 
     @Override
     protected ExitCode run(Invocation shell) {
@@ -66,11 +82,29 @@ final class ScheduleList extends ShellCommand {
         } while (next.isPresent());
         ExitCode code = shell.print(TABLE.of("schedules", all, done.position()));
         if (shell.output().forPeople()) {
+            all.forEach(info -> unlessEmpty(flags(options(info)))
+                    .ifPresent(flags -> shell.output().remark(info.definition().name() + " pushes with " + flags)));
             all.forEach(info -> info.last()
                     .flatMap(run -> unlessEmpty(run.failure()))
                     .ifPresent(why -> shell.output().remark(info.definition().name() + " failed: " + why)));
         }
         return code;
+    }
+
+    private static PushOptions options(ScheduleInfo info) {
+        return info.definition().options();
+    }
+
+    /** Returns the options as they are typed, or their beginning. The table has no space for them. */
+    private static String flags(PushOptions options) {
+        List<String> words = new ArrayList<>();
+        options.unique().ifPresent(key -> words.add("--unique"));
+        if (options.ttlMillis() > 0) {
+            words.addAll(List.of("--ttl", Durations.format(Duration.ofMillis(options.ttlMillis()))));
+        }
+        options.group().ifPresent(group -> words.addAll(List.of("--group", group.toString())));
+        options.attributes().values().forEach((name, value) -> words.addAll(List.of("--attr", name + "=" + value)));
+        return Fitting.cut(ShellWord.line(words), LONGEST_FLAGS);
     }
 
     private static String result(Run run) {

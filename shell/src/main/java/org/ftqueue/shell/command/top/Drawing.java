@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.Lines.Title;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
 import org.ftqueue.shell.environment.ClusterView.Availability;
@@ -51,12 +52,23 @@ final class Drawing {
     /** @param wide only where there is much room */
     private record QueueColumn(Title title, boolean wide, Function<QueueRow, String> cell) {}
 
+    /** Shown, as {@link #FAILED}, only if an attempt has failed in some queue. */
+    private static final QueueColumn ACKNOWLEDGED = new QueueColumn(
+            new Title("acknowledged", 6, false, 12),
+            true,
+            queue -> Figures.whole(queue.outcome(QueueOutcomes::acknowledged)));
+
+    private static final QueueColumn FAILED = new QueueColumn(
+            new Title("failed", 2, false, 6), false, queue -> Figures.whole(queue.outcome(QueueOutcomes::failed)));
+
     private static final List<QueueColumn> QUEUE_COLUMNS = List.of(
             new QueueColumn(new Title("ready", 0, false, 9), false, queue -> Long.toString(queue.size())),
             new QueueColumn(new Title("leased", 2, false, 6), false, queue -> Figures.whole(queue.held(Held::leased))),
             new QueueColumn(
                     new Title("delayed", 2, false, 7), false, queue -> Figures.whole(queue.held(Held::delayed))),
             new QueueColumn(new Title("dead", 1, false, 5), false, queue -> Figures.whole(queue.held(Held::dead))),
+            ACKNOWLEDGED,
+            FAILED,
             new QueueColumn(
                     new Title("oldest", 1, false, 7),
                     false,
@@ -201,7 +213,10 @@ final class Drawing {
     }
 
     private List<Line> queues() {
+        boolean failures = overview.rows().stream()
+                .anyMatch(queue -> queue.outcome(QueueOutcomes::failed).orElse(0) > 0);
         List<QueueColumn> shown = QUEUE_COLUMNS.stream()
+                .filter(column -> failures || !List.of(ACKNOWLEDGED, FAILED).contains(column))
                 .filter(column -> columns >= WIDE_COLUMNS || !column.wide())
                 .toList();
         List<List<String>> cells = shownQueues().stream()

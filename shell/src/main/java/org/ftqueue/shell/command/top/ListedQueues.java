@@ -3,6 +3,7 @@ package org.ftqueue.shell.command.top;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueuePage;
 import org.ftqueue.api.QueuePage.QueueSummary;
 
@@ -21,7 +22,7 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
      *
      * @param waiting consumers at the node that was asked
      */
-    record Held(long leased, long delayed, long dead, long oldestReadyMillis, int waiting) {}
+    record Held(long leased, long delayed, long dead, long oldestReadyMillis, int waiting, QueueOutcomes outcomes) {}
 
     static ListedQueues of(QueuePage page) {
         return new ListedQueues(
@@ -47,6 +48,7 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
                 queue.delayed(),
                 queue.dead(),
                 queue.oldestReadyMillis(),
-                queue.traffic().waiting());
+                queue.traffic().waiting(),
+                queue.outcomes());
     }
 }

@@ -14,6 +14,7 @@ import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.client.Replies;
+import org.ftqueue.wire.queue.QueueOps;
 
 /**
  * Lists queues a bounded number at a time and goes on where it stopped, so that a look at a hundred thousand of them
@@ -29,6 +30,9 @@ final class Listing implements AutoCloseable {
 
     /** Nodes of the first release do not know the question. */
     private boolean tellsDetails;
+
+    /** Clusters below level 3 do not know the query that has outcomes. */
+    private boolean describes;
 
     private int afterId;
     private long roundStartedNanos;
@@ -65,7 +69,15 @@ final class Listing implements AutoCloseable {
 
     private ListedQueues ask() throws InterruptedException, ExecutionException, TimeoutException {
         Query.ListQueues page = new Query.ListQueues("*", afterId, Query.MAX_PAGE);
-        if (tellsDetails) {
+        if (describes) {
+            Outcome outcome = ask(new Query.DescribeAll(page));
+            if (outcome instanceof Outcome.Applied applied) {
+                return ListedQueues.of(QueueOps.DESCRIBE_ALL.decodeReply(applied.reply()));
+            }
+            describes = !(outcome instanceof Outcome.Rejected refusal
+                    && (refusal.reason() == Reason.MALFORMED || refusal.reason() == Reason.NOT_YET));
+        }
+        if (!describes && tellsDetails) {
             Outcome outcome = ask(new Query.ListDetails(page));
             if (outcome instanceof Outcome.Applied applied) {
                 return ListedQueues.of(Replies.detailsPage(applied));
@@ -94,6 +106,7 @@ final class Listing implements AutoCloseable {
                 ClientOptions.of(List.of(node)).withDeadline(PATIENCE).withFollowLeader(false)));
         connected = Optional.of(node);
         tellsDetails = true;
+        describes = true;
     }
 
     /** Another cluster: nothing that was seen is true of it. */

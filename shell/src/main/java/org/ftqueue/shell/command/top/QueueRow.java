@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
 
 /**
@@ -24,6 +25,11 @@ record QueueRow(
 
     double traffic() {
         return pushesPerSecond.orElse(0) + popsPerSecond.orElse(0);
+    }
+
+    /** Returns one of the outcomes; empty if the node does not tell. */
+    OptionalLong outcome(ToLongFunction<QueueOutcomes> number) {
+        return held(all -> number.applyAsLong(all.outcomes()));
     }
 
     /** One number of what is held. */

@@ -2,6 +2,7 @@ package org.ftqueue.shell.command.top;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.ListedQueues.Held;
 import org.ftqueue.shell.render.Cell;
 import org.ftqueue.shell.render.Column;
@@ -36,7 +37,13 @@ final class Samples {
             .column(Column.onlyData("delayed"), queue -> queue.held(Held::delayed))
             .column(Column.onlyData("dead"), queue -> queue.held(Held::dead))
             .column(Column.onlyData("oldestReadyMillis"), queue -> queue.held(Held::oldestReadyMillis))
-            .column(Column.onlyData("waiting"), queue -> queue.held(Held::waiting));
+            .column(Column.onlyData("waiting"), queue -> queue.held(Held::waiting))
+            .column(Column.onlyData("acknowledged"), queue -> queue.outcome(QueueOutcomes::acknowledged))
+            .column(Column.onlyData("failed"), queue -> queue.outcome(QueueOutcomes::failed))
+            .column(Column.onlyData("deadLettered"), queue -> queue.outcome(QueueOutcomes::deadLettered))
+            .column(Column.onlyData("dropped"), queue -> queue.outcome(QueueOutcomes::dropped))
+            .column(Column.onlyData("done"), queue -> queue.outcome(QueueOutcomes::done))
+            .column(Column.onlyData("doneEvicted"), queue -> queue.outcome(QueueOutcomes::doneEvicted));
 
     private Samples() {}
 

@@ -1,14 +1,11 @@
 package org.ftqueue.shell.command.work;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import org.ftqueue.api.QueueCommand;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.PermanentFailureException;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
@@ -18,13 +15,11 @@ import org.ftqueue.shell.environment.Failures;
 /**
  * Runs the program for an item: the item is its standard input, exit code 0 means that the work is done.
  *
- * @param to       where what it prints is pushed; empty if it is shown
  * @param rejectOn the exit codes that make a dead letter at once
  */
 record ItemProgram(
         Program program,
-        Optional<QueueRef> to,
-        Results.Cut cut,
+        OutputUse use,
         Set<Integer> rejectOn,
         QueueLabels labels,
         WorkReport report,
@@ -44,13 +39,13 @@ record ItemProgram(
 
     @Override
     public void handle(WorkItem item) throws ProgramFailure {
-        Results results = new Results();
+        Results results = use.newResults();
         ErrorTail errors = new ErrorTail(new WholeLines(report::complained));
         long number = oddItems.begin();
         ReaderWaits waits = new ReaderWaits(System::nanoTime);
         AtomicReference<CompletableFuture<Void>> lastWrite = new AtomicReference<>();
         try {
-            Printed output = to.isPresent() ? results : new WholeLines(text -> lastWrite.set(report.printed(text)));
+            Printed output = use.target(results, new WholeLines(text -> lastWrite.set(report.printed(text))));
             start(item, waits).await(output, errors, () -> waits.await(report::awaitWritten));
             awaitLastOutput(Optional.ofNullable(lastWrite.get()));
         } catch (ProgramFailure failure) {
@@ -64,10 +59,7 @@ record ItemProgram(
             throw new WorkerFaultException(Failures.of(ownFault).getMessage());
         }
         oddItems.succeeded(number);
-        List<byte[]> items = results.items(cut);
-        if (!items.isEmpty()) {
-            item.push(new QueueCommand.Push(to.orElseThrow(), items));
-        }
+        use.addTo(item, results);
     }
 
     /**
@@ -96,8 +88,8 @@ record ItemProgram(
         } catch (InterruptedException ended) {
             throw new WorkerFaultException(UNREAD);
         }
-        Map<String, String> variables =
-                ItemVariables.of(item.id(), item.deliveries(), labels.of(item), item.group(), item.attributes());
+        Map<String, String> variables = ItemVariables.of(
+                item.id(), item.deliveries(), labels.of(item), item.group(), item.batch(), item.attributes());
         ProgramRun run = program.start(item.bytes(), variables);
         report.started(item);
         return run;

@@ -13,12 +13,13 @@ final class ItemVariables {
     private static final String ATTRIBUTE = "FTQ_ATTR_";
     private static final String QUEUE = "FTQ_QUEUE";
     private static final String GROUP = "FTQ_GROUP";
+    private static final String BATCH = "FTQ_BATCH";
 
     private ItemVariables() {}
 
     /** Returns whether an inherited variable would pass for one of this item, as in a worker that another worker started. */
     static boolean isOfAnItem(String name) {
-        return name.startsWith(ATTRIBUTE) || name.equals(QUEUE) || name.equals(GROUP);
+        return name.startsWith(ATTRIBUTE) || name.equals(QUEUE) || name.equals(GROUP) || name.equals(BATCH);
     }
 
     /**
@@ -27,14 +28,21 @@ final class ItemVariables {
      *
      * @param queue empty if the label is not known
      * @param group empty if the item has none
+     * @param batch empty unless the item is a member of a batch that has not ended
      */
     static Map<String, String> of(
-            ItemId id, int deliveries, Optional<Label> queue, Optional<Label> group, Map<String, String> attributes) {
+            ItemId id,
+            int deliveries,
+            Optional<Label> queue,
+            Optional<Label> group,
+            Optional<Label> batch,
+            Map<String, String> attributes) {
         Map<String, String> variables = new TreeMap<>();
         variables.put("FTQ_ITEM", id.toString());
         variables.put("FTQ_DELIVERY", Integer.toString(deliveries));
         queue.ifPresent(label -> variables.put(QUEUE, withoutNul(label.toString())));
         group.ifPresent(name -> variables.put(GROUP, withoutNul(name.toString())));
+        batch.ifPresent(name -> variables.put(BATCH, withoutNul(name.toString())));
         Map<String, String> sorted = new TreeMap<>(attributes);
         add(variables, sorted, UnaryOperator.identity());
         add(variables, sorted, ItemVariables::underscored);

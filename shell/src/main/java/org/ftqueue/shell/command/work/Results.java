@@ -7,9 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.ftqueue.api.Item;
 
-/** What a program prints, to be pushed. */
+/** What a program prints, to be pushed or kept as a result. */
 final class Results implements Printed {
 
     /** How output becomes items. */
@@ -23,19 +24,44 @@ final class Results implements Printed {
     }
 
     private final ByteArrayOutputStream all = new ByteArrayOutputStream();
+    private final int mostBytes;
+    private final String limit;
+
+    /** For output that is only pushed. */
+    Results() {
+        this(Item.MAX_BYTES, "can be pushed at once");
+    }
+
+    /** @param limit ends the sentence "the most that …" */
+    Results(int mostBytes, String limit) {
+        this.mostBytes = mostBytes;
+        this.limit = limit;
+    }
 
     @Override
     public void add(byte[] bytes, int count) throws ProgramFailure {
         // A line end may be dropped.
-        if (all.size() + count > Item.MAX_BYTES + 1) {
-            throw ProgramFailure.of(
-                    "it printed more than " + Item.MAX_BYTES + " bytes, the most that can be pushed at once");
+        if (all.size() + count > mostBytes + 1) {
+            throw tooMuch();
         }
         all.write(bytes, 0, count);
     }
 
     @Override
     public void end() {}
+
+    private ProgramFailure tooMuch() {
+        return ProgramFailure.of("it printed more than " + mostBytes + " bytes, the most that " + limit);
+    }
+
+    /** Returns all output in one piece, or empty if nothing was printed; throws if it exceeds the limit. */
+    Optional<byte[]> whole(boolean raw) throws ProgramFailure {
+        Optional<byte[]> whole = items(raw ? Cut.RAW : Cut.WHOLE).stream().findFirst();
+        if (whole.isPresent() && whole.get().length > mostBytes) {
+            throw tooMuch();
+        }
+        return whole;
+    }
 
     /** None if nothing was printed. */
     List<byte[]> items(Cut cut) {

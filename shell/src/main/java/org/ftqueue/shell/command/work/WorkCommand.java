@@ -19,12 +19,12 @@ import org.ftqueue.client.Worker;
 import org.ftqueue.client.WorkerFaultException;
 import org.ftqueue.env.ChildProcesses;
 import org.ftqueue.shell.environment.ClusterChoice;
-import org.ftqueue.shell.environment.Environment;
 import org.ftqueue.shell.environment.ExitCode;
 import org.ftqueue.shell.environment.Failure;
 import org.ftqueue.shell.environment.Failures;
 import org.ftqueue.shell.invocation.DashedWords;
 import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.LevelFour;
 import org.ftqueue.shell.invocation.Operations;
 import org.ftqueue.shell.invocation.ShellCommand;
 import org.ftqueue.text.Durations;
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "",
             "Ctrl-C lets running programs finish; a second one ends them and gives their items back. What a",
             "program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
-            "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP if the item has a group, and FTQ_ATTR_NAME for each attribute.",
+            "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP and FTQ_BATCH if it has them, and FTQ_ATTR_NAME per attribute.",
             "FTQ_DELIVERY counts from 1 and, unlike 'ftq queue take', leaves out uncounted deliveries.",
             "",
             "Exit code 1 if items failed until --count or --until-empty ended it, 5 if it may not take items,",
@@ -60,6 +60,8 @@ import picocli.CommandLine.Spec;
             "  ftq work photos --parallel 4 -- ./resize.sh",
             "  ftq work urgent jobs -- python3 work.py          urgent ones first",
             "  ftq work pages --to words -- wc -w               push what it prints, exactly once",
+            "  ftq work reports --keep-output -- ./report.sh    for 'ftq queue status'",
+            "  ftq work dirs --to files --lines --same-batch -- ./list.sh",
             "  ftq work mail --reject-on 65 -- ./send.sh        no retry after exit code 65",
             "  ftq work jobs --until-empty -- cat               in a script",
             "  ftq work jobs -o json -- ./job.sh | jq .outcome  a line for each item"
@@ -88,8 +90,19 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
     @Option(names = "--lines", description = "With --to: each line is an item of its own.")
     private boolean lines;
 
-    @Option(names = "--raw", description = "With --to: push all bytes, also the line end behind a text.")
+    @Option(
+            names = "--raw",
+            description = "With --to or --keep-output: use all bytes, also the line end behind a text.")
     private boolean raw;
+
+    @Option(names = "--same-batch", description = "With --to: add the output to the batch of the item, if it has one.")
+    private boolean sameBatch;
+
+    @Option(
+            names = "--keep-output",
+            description = "Also store what the program prints as the item's result; more than 64 KiB is a failure. "
+                    + "Needs 'ftq queue set --keep-done'.")
+    private boolean keepOutput;
 
     @Option(names = "--count", paramLabel = "N", description = "End after so many items.")
     private Long count;
@@ -148,7 +161,10 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         if (labels.isEmpty() || programWords == 0) {
             throw Failure.usage("which queue, and which program? 'ftq work LABEL -- PROGRAM'");
         }
-        if ((lines || raw) && to == null || lines && raw) {
+        if (sameBatch && to == null) {
+            throw Failure.usage("--same-batch goes with --to, which names the queue of the new members");
+        }
+        if ((lines || raw && !keepOutput) && to == null || lines && raw) {
             throw Failure.usage(
                     "give --lines or --raw, not both, and only with --to: they say how the program's output is pushed");
         }
@@ -164,6 +180,9 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         Map<Integer, Label> byId = new HashMap<>();
         Stream.concat(labels.stream().map(Label::of), Stream.ofNullable(to))
                 .forEach(label -> byId.put(requireQueue(label, shell), label));
+        if (keepOutput) {
+            LevelFour.require("--keep-output", new Operations(shell));
+        }
         try (Program program =
                 Program.of(words.subList(labels.size(), words.size()), secrets(shell), shell.environment())) {
             return work(options, program, new QueueLabels(byId), shell);
@@ -227,11 +246,10 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
         FtqClient client = shell.client();
         shell.clients().usesSession(client);
         try (StopSignals signals = new StopSignals();
-                WorkReport report = new WorkReport(shell.output(), statusLine(shell), labels)) {
+                WorkReport report = new WorkReport(shell.output(), shell.statusLine(), labels)) {
             WorkHandler handler = new ItemProgram(
                     program,
-                    Optional.ofNullable(to).map(QueueRef::of),
-                    cut(),
+                    new OutputUse(Optional.ofNullable(to).map(QueueRef::of), cut(), sameBatch, keepOutput),
                     Set.copyOf(rejectOn),
                     labels,
                     report,
@@ -292,17 +310,5 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
 
     private Results.Cut cut() {
         return raw ? Results.Cut.RAW : lines ? Results.Cut.LINES : Results.Cut.WHOLE;
-    }
-
-    /** Where a person sees both streams, on a terminal that can erase a line. */
-    private static Optional<StatusLine> statusLine(Invocation shell) {
-        Environment environment = shell.environment();
-        boolean watched = shell.output().forPeople()
-                && environment.terminal().output()
-                && environment.terminal().error()
-                && !environment.variables().getOrDefault("TERM", "dumb").equals("dumb");
-        return watched
-                ? Optional.of(new StatusLine(environment.err(), environment.screen()::columns))
-                : Optional.empty();
     }
 }

@@ -18,6 +18,7 @@ import org.ftqueue.shell.render.ErrorLines;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Output;
 import org.ftqueue.shell.render.Result;
+import org.ftqueue.shell.render.StatusLine;
 import org.ftqueue.text.Durations;
 
 /**
@@ -180,6 +181,11 @@ final class WorkReport implements WorkListener, AutoCloseable {
     public void blocked(WorkItem item, Throwable why) {
         remark(name(item) + " is done, but its result cannot be pushed: " + why.getMessage()
                 + "; the worker keeps the lease and tries again");
+    }
+
+    @Override
+    public void resultNotKept(WorkItem item, String why) {
+        remark(name(item) + " is done, but its output is not kept: " + why);
     }
 
     @Override

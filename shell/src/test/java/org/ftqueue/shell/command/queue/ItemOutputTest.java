@@ -41,7 +41,10 @@ class ItemOutputTest {
                 Optional.empty(),
                 Attributes.NONE.with("a.b", text),
                 length,
-                body);
+                body,
+                Optional.of(Label.of(text.substring(0, Math.min(text.length(), 40)) + ".")),
+                Optional.of(NOW).filter(at -> state == ItemState.DONE),
+                Optional.of(body).filter(result -> state == ItemState.DONE));
     }
 
     private static QueuedItem item(ItemState state, String text) {
@@ -82,8 +85,32 @@ class ItemOutputTest {
                 .get(1);
         assertThat(row).contains(",\"{\"\"a.b\"\":\"\"=1+1\"\"}\",").doesNotContain(",=");
         assertThat(row.split(",'=1\\+1", -1))
-                .as("body, holder's names, reason, worker's names")
-                .hasSize(7);
+                .as("body, holder's names, reason, worker's names, batch")
+                .hasSize(8);
+        assertThat(printed(Format.CSV, OptionalInt.empty(), item(ItemState.DONE, "=1+1")))
+                .endsWith(",'=1+1\r\n");
+    }
+
+    @Test
+    void aBinaryResultIsShownAsText() {
+        QueuedItem item = item(ItemState.DONE, "x", new byte[] {-1, 27}, 2);
+        assertThat(table(item, Optional.of(ItemState.DONE), 80)).endsWith("| hex ff1b\n");
+        assertThat(ItemSheet.of(item, NOW, ZoneOffset.UTC))
+                .endsWith("result      2 bytes that are not UTF-8, in hex:", "            ff 1b");
+        assertThat(printed(Format.JSON, OptionalInt.empty(), item)).contains("\"result\":{\"base64\":\"/xs=\"}");
+        assertThat(printed(Format.CSV, OptionalInt.empty(), item)).endsWith(",/xs=\r\n");
+    }
+
+    @Test
+    void aTableShowsTheExceptionAndTheSheetItsFrames() {
+        QueuedItem item = item(ItemState.DEAD, "IOException: full\n\tat A.b(A.java:1)\n\t... 3 more", Item.of("x"), 1);
+        assertThat(table(item, Optional.of(ItemState.DEAD), 99)).endsWith("| IOException: full\n");
+        assertThat(ItemSheet.of(item, NOW, ZoneOffset.UTC))
+                .containsSequence("reason      IOException: full", "              at A.b(A.java:1)");
+        assertThat(ItemWords.summary("KeyError: 7\n  File \"a.py\", line 1, in f"))
+                .isEqualTo("KeyError: 7");
+        assertThat(ItemWords.summary("exit code 1: Traceback\n  File \"a.py\", line 1\n    f()\nKeyError: 7\n"))
+                .isEqualTo("KeyError: 7");
     }
 
     @ParameterizedTest

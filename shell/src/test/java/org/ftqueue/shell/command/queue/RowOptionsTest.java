@@ -22,9 +22,12 @@ class RowOptionsTest {
                 .withAttribute("a", "1")
                 .withAttribute("b", "2,3")
                 .expiringAfter(7_200_000)
-                .inGroup(Label.of("g"));
+                .inGroup(Label.of("g"))
+                .replacing(Label.of("u"))
+                .inBatch(Label.of("b"));
 
-        parser.parseArgs("--attr", "a=1", "--attr=b=2,3", "--ttl", "2 h", "--group=g");
+        parser.parseArgs(
+                "--attr", "a=1", "--attr=b=2,3", "--ttl", "2 h", "--group=g", "--unique=u", "--replace", "--batch=b");
         assertThat(PushTable.options(given)).isEqualTo(expected);
         parser.parseArgs(given.words().toArray(String[]::new));
         assertThat(PushTable.options(given)).isEqualTo(expected);

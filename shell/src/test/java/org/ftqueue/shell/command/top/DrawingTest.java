@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.shell.command.top.Drawing.View;
 import org.ftqueue.shell.environment.FullScreen.Emphasis;
 import org.ftqueue.shell.environment.FullScreen.Line;
@@ -40,7 +41,7 @@ class DrawingTest {
                         OptionalDouble.of(i % 5 * 100),
                         OptionalDouble.of(i % 3 * 2.5),
                         OptionalDouble.of(i % 5 * 100 - i % 3 * 2.5),
-                        Optional.of(new ListedQueues.Held(i % 4, i % 2, 0, 2_500L * i, i % 3))))
+                        Optional.of(new ListedQueues.Held(i % 4, i % 2, 0, 2_500L * i, i % 3, QueueOutcomes.NONE))))
                 .toList();
     }
 

@@ -13,7 +13,12 @@ class ItemVariablesTest {
 
     private static Map<String, String> of(Map<String, String> attributes) {
         return ItemVariables.of(
-                new ItemId(3, 7, 0), 2, Optional.of(Label.of("a\0b")), Optional.of(Label.of("$g\0")), attributes);
+                new ItemId(3, 7, 0),
+                2,
+                Optional.of(Label.of("a\0b")),
+                Optional.of(Label.of("$g\0")),
+                Optional.of(Label.of("b\0")),
+                attributes);
     }
 
     @Test
@@ -26,6 +31,8 @@ class ItemVariablesTest {
                         "2",
                         "FTQ_GROUP",
                         "$g\uFFFD",
+                        "FTQ_BATCH",
+                        "b\uFFFD",
                         "FTQ_QUEUE",
                         "a\uFFFDb",
                         "FTQ_ATTR_x_trace_id",
@@ -36,9 +43,11 @@ class ItemVariablesTest {
 
     @Test
     void anItemWithoutAGroupInheritsNone() {
-        assertThat(ItemVariables.of(new ItemId(3, 7, 0), 1, Optional.empty(), Optional.empty(), Map.of()))
+        assertThat(ItemVariables.of(
+                        new ItemId(3, 7, 0), 1, Optional.empty(), Optional.empty(), Optional.empty(), Map.of()))
                 .containsOnlyKeys("FTQ_ITEM", "FTQ_DELIVERY");
         assertThat(ItemVariables.isOfAnItem("FTQ_GROUP")).isTrue();
+        assertThat(ItemVariables.isOfAnItem("FTQ_BATCH")).isTrue();
     }
 
     @Test

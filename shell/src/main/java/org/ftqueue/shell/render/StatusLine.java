@@ -1,4 +1,4 @@
-package org.ftqueue.shell.command.work;
+package org.ftqueue.shell.render;
 
 import java.io.PrintStream;
 import java.util.OptionalInt;
@@ -7,10 +7,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.ftqueue.env.DaemonThreads;
-import org.ftqueue.shell.render.Visible;
 
 /** The last line of a terminal, which says how something goes, and makes room for whatever else is printed. */
-final class StatusLine implements AutoCloseable {
+public final class StatusLine implements AutoCloseable {
     private static final long REDRAW_MILLIS = 100;
     private static final String CLEAR = "\r\u001b[K";
     private static final int USUAL_COLUMNS = 80;
@@ -22,19 +21,19 @@ final class StatusLine implements AutoCloseable {
     private String text = "";
     private String drawn = "";
 
-    StatusLine(PrintStream terminal, Supplier<OptionalInt> columns) {
+    public StatusLine(PrintStream terminal, Supplier<OptionalInt> columns) {
         this.terminal = terminal;
         this.columns = columns;
         redraws.scheduleWithFixedDelay(this::draw, 0, REDRAW_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Soon. */
-    synchronized void show(String newText) {
+    public synchronized void show(String newText) {
         text = newText;
     }
 
     /** What is printed next begins a line. */
-    synchronized void clear() {
+    public synchronized void clear() {
         if (!drawn.isEmpty()) {
             terminal.print(CLEAR);
             terminal.flush();

@@ -1,0 +1,200 @@
+package org.ftqueue.it.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Outcomes, results, unique jobs and batches in the shell, on a real cluster. */
+class JobCommandsIT {
+    @RegisterExtension
+    static final Desk DESK = new Desk();
+
+    /** @param more words that may contain spaces */
+    private static FtqCommand.Ended run(String line, String... more) {
+        return DESK.inProcess()
+                .run(Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toList());
+    }
+
+    private static String done(String line, String... more) {
+        FtqCommand.Ended ended = run(line, more);
+        assertThat(ended.code()).as("%s: %s", line, ended.err()).isZero();
+        return ended.out();
+    }
+
+    private static Map<String, String> json(String line) throws IOException {
+        return JsonFields.of(done(line + " -o json")).values();
+    }
+
+    private static void assertOneLine(int code, String text, String line, String... more) {
+        FtqCommand.Ended ended = run(line, more);
+        assertThat(ended.err()).contains(text).hasLineCount(1);
+        assertThat(ended.code()).isEqualTo(code);
+    }
+
+    /** Creates a queue that keeps done items, and returns how the ids of its items begin. */
+    private static String keeping(String label) {
+        String id = done("queue create " + label).strip();
+        done("queue set " + label + " --keep-done 24h");
+        return id + "-";
+    }
+
+    @Test
+    void eachOutcomeIsCountedListedAndFoundById() throws IOException {
+        String ids = keeping("out");
+        done("queue push out good flaky bad");
+        done("queue push out later --delay 1h");
+        done("queue take out --count 3 --lease 1h");
+        assertThat(json("queue ack out " + ids + "0-1 --result 17")).containsEntry("resultsKept", "1");
+        done("queue release out " + ids + "1-1 --delay 1h --reason slow");
+        done("queue reject out " + ids + "2-1");
+
+        String outcomes =
+                "\"acknowledged\":1,\"failed\":2,\"deadLettered\":1,\"dropped\":0,\"done\":1,\"doneEvicted\":0";
+        for (String command : List.of("queue show out", "queue list out", "top --count 1 --interval 100ms")) {
+            // 'top' may ask a node that is behind.
+            Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                assertThat(done(command + " -o json")).contains(outcomes);
+                assertThat(done(command + " -o table")).contains("failed");
+            });
+        }
+        assertThat(done("queue items out --state retrying"))
+                .endsWith("\tslow\tflaky\n")
+                .hasLineCount(1);
+        assertThat(done("queue items out --state done")).isEqualTo(ids + "0\tdone\tout\t1\t-\t-\tgood\t17\n");
+        assertThat(done("queue items --state done")).contains("\tgood\t17\n");
+        assertThat(done("queue items out")).doesNotContain("good");
+        assertThat(json("queue status out " + ids + "0"))
+                .containsEntry("state", "done")
+                .containsEntry("result", "17")
+                .doesNotContainEntry("doneAt", "null");
+        assertThat(done("queue status out " + ids + "2 --wait")).isEqualTo(ids + "2\tdead\t-\n");
+        assertThat(run("queue status out " + ids + "1 --wait 1ms"))
+                .isEqualTo(new FtqCommand.Ended(
+                        3,
+                        ids + "1\tdelayed\t-\n",
+                        "ftq: item " + ids + "1 has not finished within 1ms; it is delayed\n"));
+        assertOneLine(1, "NO_SUCH_ITEM", "queue status out " + ids + "99");
+        assertThat(json("queue set out --keep-done none")).containsEntry("keepDoneMillis", "0");
+        assertOneLine(1, "ITEM_GONE", "queue status out " + ids + "0");
+    }
+
+    @Test
+    void aResultThatIsNotKeptIsReported() {
+        done("queue create forgets");
+        done("queue push forgets a b c");
+        String ack =
+                "queue ack forgets " + done("queue take forgets --lease 1h").split("\t", 2)[0] + " --result";
+        assertOneLine(2, "at most 65536 bytes", ack, "x".repeat(65_537));
+        assertOneLine(0, "its result is not kept", ack, "x");
+        assertOneLine(0, "its output is not kept", "work forgets --count 2 --keep-output -- cat");
+    }
+
+    @Test
+    void aWorkerKeepsOutputUpToTheLimit() throws IOException {
+        String ids = keeping("sizes");
+        done("queue push sizes 65536 65537");
+        CompletableFuture<String> waiting =
+                CompletableFuture.supplyAsync(() -> done("queue status sizes " + ids + "0 --wait 5m"));
+        FtqCommand.Ended worker = run(
+                "work sizes --count 2 --backoff 1h --keep-output -- sh -c",
+                "n=$(cat); printf %0${n}d 0; [ $n = 65537 ] || echo");
+        assertThat(worker.code()).isEqualTo(1);
+        assertThat(worker.out()).startsWith("0".repeat(65_536) + "\n");
+        assertThat(waiting.join()).isEqualTo(ids + "0\tdone\t" + "0".repeat(65_536) + "\n");
+        assertThat(json("queue status sizes " + ids + "1"))
+                .containsEntry("deliveries", "1")
+                .containsEntry(
+                        "failure.reason", "it printed more than 65536 bytes, the most that --keep-output can store");
+    }
+
+    @Test
+    void aDuplicateAnswersTheWaitingItem() throws IOException {
+        String id = keeping("once") + "0";
+        assertThat(json("queue push once v1 --unique k")).containsEntry("storedBefore", "false");
+        assertThat(json("queue push once v2 --unique k"))
+                .containsEntry("ids[]", id)
+                .containsEntry("pushed", "0")
+                .containsEntry("storedBefore", "true");
+        assertThat(done("queue push once v2 --unique k -o csv")).contains("\n0,,true," + id + ",");
+        assertOneLine(0, "nothing was pushed: item " + id + " waits", "queue push once v2 --unique k");
+        Path file = Files.writeString(DESK.home().resolve("items"), "v3\nv4\n");
+        assertOneLine(2, "--unique takes one item", "queue push once --unique k --replace --file", file.toString());
+        assertOneLine(
+                0, "now has the new body", "queue push once --unique k --replace --to-line 1 --file", file.toString());
+        assertThat(done("queue pop once --count 9")).isEqualTo("v3\n");
+    }
+
+    @Test
+    void workersAddToAClosedBatchAndOneFollowUpHasTheCounts() throws IOException {
+        String ids = keeping("dirs");
+        done("queue create files");
+        done("queue create ends");
+        done("batch open whole --then ends whole");
+        done("batch open tree --then ends -42 --within 7d --batch whole");
+        assertThat(json("batch open tree --then ends -42 --within 7d --batch whole"))
+                .containsEntry("changed", "false");
+        assertOneLine(1, "BATCH_CONFLICT", "batch open tree --then ends other");
+        done("queue push dirs a --batch tree");
+        done("queue push dirs b");
+        Path many = Files.writeString(DESK.home().resolve("many"), "x\n".repeat(10_001));
+        done("queue push files --batch tree --file", many.toString());
+        done("queue purge files --yes");
+        done("batch close tree");
+        assertOneLine(1, "BATCH_CLOSED", "queue push dirs late --batch tree");
+        assertOneLine(3, "it is closed", "batch show tree --wait 1ms");
+        assertThat(done("complete-words zsh -- queue push dirs --batch tr")).contains("tree");
+        assertThat(done("complete-words zsh -- batch show tree")).contains("tree");
+
+        CompletableFuture<String> waiting = CompletableFuture.supplyAsync(() -> done("batch show tree --wait 5m"));
+        done(
+                "work dirs --count 2 --to files --lines --same-batch --keep-output -- sh -c",
+                "echo ${FTQ_BATCH-none}; cat");
+        assertThat(json("queue status dirs " + ids + "0")).containsEntry("result", "tree\na");
+        assertThat(done("batch list")).contains("tree\tclosed\t2\t1\t10001\n", "whole\topen\t1\t0\t0\n");
+        assertThat(done("queue pop files --count 9")).isEqualTo("tree\na\nnone\nb\n");
+        assertThat(waiting.join()).isEqualTo("tree\tfinished\t0\t3\t10001\n");
+        assertThat(json("queue take ends"))
+                .containsEntry("items[].item", "-42")
+                .containsEntry("items[].batch", "whole")
+                .containsEntry("items[].attributes.done", "3");
+        done("batch remove tree");
+        done("batch remove whole");
+        assertOneLine(1, "NO_SUCH_BATCH", "batch show tree");
+    }
+
+    @Test
+    void aTerminalShowsTheBarAndABlockedFollowUpWhileItWaits() {
+        String name = "=1+1\u001b[2J";
+        done("queue create parts");
+        done("queue create missing");
+        done("batch open --then missing x", name);
+        done("queue push parts a b --batch", name);
+        done("batch close", name);
+        done("queue destroy missing");
+        done("queue pop parts");
+        assertThat(done("batch show -o csv", name)).contains("\n'=1+1");
+
+        TerminalSession terminal =
+                DESK.terminal(200, 24, Desk.XTERM, DESK.environment(), "batch", "show", name, "--wait");
+        awaitText(terminal, "[##########..........] closed: 1 pending, 1 done, 0 failed");
+        done("queue pop parts");
+        awaitText(terminal, "batch '=1+1\\u001b[2J' is blocked");
+        done("queue create missing");
+        awaitText(terminal, "=1+1\\u001b[2J | finished");
+        done("batch remove", name);
+    }
+
+    private static void awaitText(TerminalSession terminal, String text) {
+        terminal.await(text, screen -> screen.toString().contains(text));
+    }
+}

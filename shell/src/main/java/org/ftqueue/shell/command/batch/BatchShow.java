@@ -1,0 +1,65 @@
+package org.ftqueue.shell.command.batch;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Label;
+import org.ftqueue.shell.command.queue.EndWaitOption;
+import org.ftqueue.shell.environment.ExitCode;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.invocation.LevelFour;
+import org.ftqueue.shell.invocation.Operations;
+import org.ftqueue.shell.invocation.ShellCommand;
+import org.ftqueue.shell.render.Output;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "show",
+        description = {
+            "Show the progress of a batch.",
+            "It is open, closed, blocked (its follow-up was rejected, and is retried) or finished.",
+            "In the bar, # is done, x has failed and . is pending.",
+            "--wait returns when the batch is finished, also if members have failed; at the timeout it shows",
+            "the batch, with exit code 3.",
+            "Plain output has five columns, separated by tabs: name, state, pending, done, failed."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ftq batch show import-7",
+            "  ftq batch show import-7 --wait 1h -o json | jq .failed"
+        })
+final class BatchShow extends ShellCommand {
+    @Mixin
+    private BatchArgument argument = new BatchArgument();
+
+    @Mixin
+    private EndWaitOption wait = new EndWaitOption();
+
+    @Override
+    protected ExitCode run(Invocation shell) {
+        Label name = argument.name();
+        Operations operations = new Operations(shell);
+        BatchInfo batch = LevelFour.required(operations, () -> read(name, operations, shell));
+        Output output = shell.output();
+        output.print(BatchColumns.of(output.format()).one(batch));
+        if (output.forPeople()) {
+            output.remark(BatchColumns.followUp(batch));
+        }
+        return wait.exitCode(
+                batch.state() == BatchInfo.State.FINISHED,
+                "batch '" + name + "'",
+                batch.state().word());
+    }
+
+    private BatchInfo read(Label name, Operations operations, Invocation shell) {
+        Optional<Duration> time = wait.duration();
+        if (time.isEmpty()) {
+            return operations.readWaiting(client -> client.batches().show(name));
+        }
+        try (BatchWatch watch = new BatchWatch(name, shell)) {
+            return operations.readWaiting(client -> client.batches().show(name, time.get()), watch::refresh);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package org.ftqueue.shell.command.batch;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Outcome;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.client.Answer;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.shell.invocation.Invocation;
+import org.ftqueue.shell.render.Output;
+import org.ftqueue.shell.render.StatusLine;
+import org.ftqueue.wire.queue.JobOps;
+
+/**
+ * Shows a batch while a command waits for it: a bar on a terminal, and everywhere a line when it becomes blocked. It reads the state of
+ * the connected node, which adds nothing to the log. For one thread.
+ */
+final class BatchWatch implements AutoCloseable {
+    private final Query query;
+    private final FtqClient client;
+    private final Output output;
+    private final Optional<StatusLine> status;
+    private CompletableFuture<Answer> read;
+    private boolean blockageTold;
+
+    BatchWatch(Label name, Invocation shell) {
+        this.query = new Query.ShowBatch(name);
+        this.client = shell.client();
+        this.output = shell.output();
+        this.read = client.staleRead(query);
+        this.status = shell.statusLine();
+    }
+
+    /** Shows the last answer and asks again, without waiting for the node. A failed read is left to the wait to report. */
+    void refresh() {
+        if (!read.isDone()) {
+            return;
+        }
+        if (!read.isCompletedExceptionally() && read.join().outcome() instanceof Outcome.Applied applied) {
+            show(JobOps.SHOW_BATCH.decodeReply(applied.reply()));
+        }
+        read = client.staleRead(query);
+    }
+
+    private void show(BatchInfo batch) {
+        Optional<String> blockage = BatchColumns.blockage(batch);
+        if (blockage.isPresent() && !blockageTold) {
+            blockageTold = true;
+            status.ifPresent(StatusLine::clear);
+            output.remark(blockage.get());
+        }
+        status.ifPresent(
+                line -> line.show(BatchColumns.bar(batch) + " " + batch.state().word() + ": " + batch.pending()
+                        + " pending, " + batch.done() + " done, " + batch.failed() + " failed"));
+    }
+
+    @Override
+    public void close() {
+        status.ifPresent(StatusLine::close);
+    }
+}
