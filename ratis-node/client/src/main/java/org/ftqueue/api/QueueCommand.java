@@ -183,7 +183,7 @@ public sealed interface QueueCommand {
                         || operation instanceof CloseBatch
                         || operation instanceof Settlement)) {
                     throw new IllegalArgumentException(
-                            "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections, and can open and close batches");
+                            "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
                 }
             }
         }
