@@ -27,9 +27,11 @@ final class RandomUser extends Actor {
         QueueCommand command = commands.command(Level.NEWEST);
         if (sent++ >= world.conditions.randomCommands()) {
             stop();
-        } else if (command instanceof QueueCommand.SetLimits || world.dice.percent(15)) {
+        } else if (command instanceof QueueCommand.SetLimits || world.dice.percent(25)) {
             // Limits of a few items would hold for the jobs too.
-            client.send(world.dice.percent(50) ? commands.query() : commands.listing(), outcome -> proceed());
+            client.send(
+                    world.dice.oneOf(commands.query(), commands.listing(Level.NEWEST), commands.jobQuery()),
+                    outcome -> proceed());
         } else {
             client.send(command, outcome -> {
                 if (outcome instanceof Outcome.Applied applied) {

@@ -104,6 +104,8 @@ final class Referee {
             world.reached.add("request waits for a load");
         } else if (request.kind() == Envelope.Kind.SCHEDULE) {
             model.scheduled(Step.decode(request.command()));
+        } else if (request.kind() == Envelope.Kind.BACKLOG) {
+            model.backlogChanged(request.command());
         } else if (request.kind() == Envelope.Kind.READ) {
             model.read(QueueOps.decodeQuery(request.command()), outcome);
         } else if (request.kind() == Envelope.Kind.COMMAND

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -63,7 +64,9 @@ final class CommandsAtLimits {
         commands.add(() -> new QueueCommand.SetLimits(QueueLimits.DEFAULT));
         commands.add(() -> new QueueCommand.Create(LONGEST));
         commands.add(() -> new QueueCommand.Create(OTHER));
-        if (level.isAtLeast(Level.THIRD) && random.nextBoolean()) {
+        if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
+            commands.addAll(withResults());
+        } else if (level.isAtLeast(Level.THIRD) && random.nextBoolean()) {
             commands.addAll(withRecords());
         } else {
             commands.addAll(Collections.nCopies(2, () -> new Push(QUEUE, batch())));
@@ -86,6 +89,28 @@ final class CommandsAtLimits {
                         ? new QueueCommand.DeleteItems(QUEUE, mostIds())
                         : new QueueCommand.RetryItems(QUEUE, mostIds()),
                 () -> random.nextBoolean() ? takeWithRecords() : new Transaction(List.of(takeWithRecords(), take(1))));
+    }
+
+    /** The largest item replaces a unique one and ends its batch with the largest result. The follow-up is as large as it may be. */
+    private List<Supplier<?>> withResults() {
+        PushOptions member = PushOptions.NONE.inBatch(LONGEST).inGroup(LONGEST).replacing(LONGEST);
+        return List.of(
+                () -> QueueCommand.Configure.keepDone(QUEUE, PushOptions.MAX_MILLIS),
+                () -> new QueueCommand.OpenBatch(new BatchDefinition(
+                        LONGEST,
+                        LONGEST,
+                        new byte[BatchDefinition.MAX_ITEM_BYTES],
+                        PushOptions.MAX_MILLIS,
+                        Optional.empty())),
+                () -> new Push(QUEUE, List.of(new byte[0]), member),
+                () -> new Push(QUEUE, List.of(new byte[Item.MAX_BYTES]), member.withAttributes(LARGEST_ATTRIBUTES)),
+                () -> new QueueCommand.CloseBatch(LONGEST),
+                this::takeWithRecords,
+                () -> taken.isEmpty()
+                        ? pop(1)
+                        : new QueueCommand.AcknowledgeWith(
+                                taken.get(0).lease(), new byte[QueueCommand.AcknowledgeWith.MAX_RESULT_BYTES]),
+                () -> new QueueCommand.RemoveBatch(LONGEST));
     }
 
     private QueueCommand pushWithAttributes() {

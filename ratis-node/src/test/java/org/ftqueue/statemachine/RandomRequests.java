@@ -114,7 +114,10 @@ public final class RandomRequests {
     }
 
     QueueCommand.Query queueQuery(Level level) {
-        return level.isAtLeast(Level.THIRD) && random.nextBoolean() ? queues.listing() : queues.query();
+        if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
+            return queues.jobQuery();
+        }
+        return level.isAtLeast(Level.THIRD) && random.nextBoolean() ? queues.listing(level) : queues.query();
     }
 
     ChatCommand.Query chatQuery() {

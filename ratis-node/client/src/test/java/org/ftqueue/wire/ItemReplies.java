@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.TakenItem;
@@ -58,20 +59,27 @@ public final class ItemReplies {
                         last.reason().getBytes(StandardCharsets.UTF_8),
                         holder(last.worker())))
                 .orElse(new byte[0]);
-        return new ItemCodec.Head(
-                        item.id(),
-                        item.queue(),
-                        item.state(),
-                        item.deliveries(),
-                        millis(item.pushedAt()),
-                        millis(item.dueAt()),
-                        millis(item.expiresAt()),
-                        holder(item.holder()),
-                        failure,
-                        item.group(),
-                        item.attributes().storedBytes(),
-                        item.length())
-                .writeTo(out, item.body().length)
+        ItemCodec.Head head = new ItemCodec.Head(
+                item.id(),
+                item.queue(),
+                item.state(),
+                item.deliveries(),
+                millis(item.pushedAt()),
+                millis(item.dueAt()),
+                millis(item.expiresAt()),
+                holder(item.holder()),
+                failure,
+                item.group(),
+                item.attributes().storedBytes(),
+                item.length());
+        int bodyBytes = item.body().length;
+        if (item.state() == ItemState.DONE) {
+            return head.writeAsDone(out, bodyBytes, millis(item.doneAt()), item.result())
+                    .toByteArray();
+        }
+        return item.batch()
+                .map(batch -> head.writeAsMember(out, bodyBytes, batch))
+                .orElseGet(() -> head.writeTo(out, bodyBytes))
                 .toByteArray();
     }
 

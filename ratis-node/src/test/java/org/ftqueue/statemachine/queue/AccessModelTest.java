@@ -30,6 +30,9 @@ class AccessModelTest {
                 .contains("Items", "Items denied", "DeleteItems", "DeleteItems denied", "RetryItems denied")
                 .contains("GiveBack denied", "Pause denied", "Resume denied", "ForgetKey denied", "Configure denied")
                 .contains("AddSchedule", "AddSchedule denied", "RemoveSchedule", "RemoveSchedule denied")
+                .contains("OpenBatch denied", "CloseBatch denied", "RemoveBatch denied", "ShowBatch denied")
+                .contains("member denied", "follow-up", "follow-up denied", "follow-up allowed again")
+                .contains("AcknowledgeWith denied", "Status", "Status denied")
                 .contains("Enable", "Enable NO_ADMIN", "Enable denied", "Grant", "Grant denied")
                 .contains("Revoke", "Revoke NO_SUCH_GRANT", "Revoke NO_ADMIN", "Disable")
                 .contains("holder once locked out", "holder never locked out");

@@ -77,6 +77,7 @@ final class AccessRun {
 
     private final Map<Lease, Identity> holders = new HashMap<>();
     private final List<Lockout> lockouts = new ArrayList<>();
+    private final BatchRights batches = new BatchRights(this::has, query -> now(open, query, null));
     private boolean enabled;
     private long stampNanos;
     private Position at = Position.NONE;
@@ -117,6 +118,9 @@ final class AccessRun {
             access.entryBegins(stampNanos - nanos, stampNanos, Level.NEWEST);
             open.timePasses(stampNanos, name -> excusedBeforeNanos(name, seen));
             guarded.timePasses(stampNanos, access::excusedBeforeNanos);
+            open.runTasks(creator -> access.permissions(Optional.of(creator)));
+            guarded.runTasks(creator -> access.permissions(Optional.of(creator)));
+            batches.checkFollowUps(seed, seen);
             if (random.nextInt(5) == 0) {
                 changeRules(seen);
             }
@@ -125,15 +129,25 @@ final class AccessRun {
             boolean allowed = may(caller, command);
             byte[] bytes = QueueOps.encode(command);
             Outcome outcome = guarded.apply(at, stampNanos, bytes, access.permissions(Optional.of(caller)));
-            Permissions named = enabled && !caller.equals(Identity.UNKNOWN)
+            if (allowed && batches.forbidsMembers(caller, command, outcome)) {
+                allowed = false;
+                seen.add("member denied");
+            }
+            // With all rights, this caller would become the creator of the batch.
+            boolean onlyCloses =
+                    command instanceof QueueCommand.CloseBatch close && !batches.has(caller, Right.PUSH, close.name());
+            Permissions named = enabled && !onlyCloses && !caller.equals(Identity.UNKNOWN)
                     ? lenient.permissions(Optional.of(caller))
                     : Permissions.ALL;
             check(caller, command, allowed, outcome, allowed ? open.apply(at, stampNanos, bytes, named) : null, seen);
             if (outcome instanceof Outcome.Applied applied) {
                 commands.answered(command, applied.reply());
+                batches.applied(enabled ? caller : Identity.UNKNOWN, command);
                 RandomCommands.forEachStep(command, applied.reply(), (step, reply) -> noteHolder(caller, step, reply));
             }
+            batches.checkFollowUps(seed, seen);
             list(caller, seen);
+            askAboutJobs(caller, seen);
             Query query = commands.query();
             check(caller, query, may(caller, query), now(guarded, query, caller), now(open, query, null), seen);
         }
@@ -148,7 +162,7 @@ final class AccessRun {
 
     /** A listing of all states has the dead letters only for a caller who may read their queue. */
     private void list(Identity caller, Set<String> seen) {
-        Query.Items drawn = commands.listing();
+        Query.Items drawn = commands.listing(Level.NEWEST);
         Query.Items query = new Query.Items(drawn.queue(), drawn.filter(), Optional.empty(), Query.MAX_PAGE, 9);
         boolean seesDead = deadLettersOf(query.queue()).stream().allMatch(dead -> has(caller, Right.READ, dead));
         boolean allowed = has(caller, Right.READ, query.queue())
@@ -161,6 +175,24 @@ final class AccessRun {
                     .filter(item -> seesDead || item.state() != ItemState.DEAD)
                     .toList();
             expected = new Outcome.Applied(at, ItemReplies.page(new ItemPage(visible, Optional.empty())));
+        }
+        check(caller, query, allowed, now(guarded, query, caller), expected, seen);
+    }
+
+    private void askAboutJobs(Identity caller, Set<String> seen) {
+        Query query = commands.jobQuery();
+        Outcome expected = now(open, query, null);
+        boolean allowed = true;
+        if (query instanceof Query.Status status) {
+            allowed = has(caller, Right.READ, status.queue())
+                    && item(status.queue(), status.id()).stream()
+                            .allMatch(item -> has(caller, Right.READ, QueueRef.of(item.queue())));
+        } else if (query instanceof Query.ShowBatch show) {
+            allowed = batches.has(caller, Right.READ, show.name());
+        } else if (query instanceof Query.Describe describe) {
+            allowed = has(caller, Right.READ, describe.queue());
+        } else {
+            expected = new Outcome.Applied(at, batches.visible(caller, expected));
         }
         check(caller, query, allowed, now(guarded, query, caller), expected, seen);
     }
@@ -324,6 +356,12 @@ final class AccessRun {
                     .filter(each -> each.definition().name().equals(remove.name()))
                     .allMatch(each -> has(
                             caller, Right.MANAGE, QueueRef.of(each.definition().queue())));
+        } else if (command instanceof QueueCommand.OpenBatch opening) {
+            return batches.mayOpen(caller, opening.batch());
+        } else if (command instanceof QueueCommand.CloseBatch close) {
+            return batches.has(caller, Right.MANAGE, close.name());
+        } else if (command instanceof QueueCommand.RemoveBatch remove) {
+            return batches.has(caller, Right.MANAGE, remove.name());
         } else if (command instanceof QueueCommand.ForgetKey forget) {
             return has(caller, Right.PUSH, forget.queue());
         } else if (command instanceof QueueCommand.TakeItems take) {

@@ -59,6 +59,9 @@ class BookkeepingPropertyTest implements QueueChanges {
         long nowNanos = 0;
         for (int entry = 1; entry <= ENTRIES; entry++) {
             paging.step(running);
+            if (level.isAtLeast(Level.FOURTH)) {
+                paging.evictSometimes(running);
+            }
             checkWakeUps(running);
             StateMachine.Frozen frozen = running.freeze();
             byte[] snapshot = QueueModelTest.write(frozen);

@@ -1,5 +1,7 @@
 package org.ftqueue.statemachine.queue;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,6 +35,8 @@ import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
+import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
@@ -69,13 +73,15 @@ public final class FollowingModel {
 
     /** Lets time pass until the next entry. */
     public void entryBegins(long stampNanos, long dayMillis) {
-        state.timePasses(Math.max(state.nowNanos, stampNanos), dayMillis, false);
+        model.timePasses(Math.max(state.nowNanos, stampNanos), dayMillis, false);
     }
 
     /** Checks the first execution of a command. */
     public void apply(QueueCommand command, Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied) {
+            model.beginCommand(command);
             RandomCommands.forEachStep(command, applied.reply(), this::applyStep);
+            model.endCommand();
             return;
         }
         QueueCommand asNative = command instanceof SqsCommands.SqsReceive receive ? receive.asTake(1) : command;
@@ -192,7 +198,8 @@ public final class FollowingModel {
         if (added != null && added.nanos() == step.addedNanos() && step.run().isPresent()) {
             Instant due = Instant.ofEpochMilli(step.run().get().toMillis());
             require(added.runs().add(due), step, "is ordered twice");
-            PushOptions options = PushOptions.NONE
+            PushOptions options = added.definition()
+                    .options()
                     .withAttribute(ScheduleDefinition.NAME_ATTRIBUTE, step.name())
                     .withAttribute(ScheduleDefinition.DUE_ATTRIBUTE, due.toString());
             model.apply(new QueueCommand.Push(
@@ -203,9 +210,29 @@ public final class FollowingModel {
         }
     }
 
+    /** Follows a command for the backlog. Only an eviction changes what clients see. */
+    public void backlogChanged(byte[] command) {
+        evictionIn(command).ifPresent(evict -> {
+            state.evict(evict);
+            seen.add("eviction");
+        });
+    }
+
+    static Optional<BacklogCommand.Evict> evictionIn(byte[] command) {
+        try {
+            return command[Integer.BYTES] == BacklogCommand.EVICT
+                    ? Optional.of((BacklogCommand.Evict) BacklogCommand.decode(command, new HeapItemStore()))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Checks the answer to a query. */
     public void read(Query query, Outcome outcome) {
-        if (query instanceof Query.Items items) {
+        if (JobAnswers.covers(query)) {
+            new JobAnswers(model, seen).check(query, outcome);
+        } else if (query instanceof Query.Items items) {
             checkPage(items, outcome);
         } else if (!isStoppedSearch(outcome)) {
             compare(query, outcome, model.read(query));

@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
@@ -19,9 +23,25 @@ record LongQueueCommands(Random random, ModelState state) {
     static final List<Label> LABELS = List.of(Label.of(0), Label.of(1));
 
     private static final int LONG_ENOUGH = 4_000;
+    private static final Label BATCH = Label.of("long");
+
+    /** Must be applied when the level is raised. */
+    static final List<QueueCommand> AT_LEVEL_4 = List.of(
+            new QueueCommand.OpenBatch(new BatchDefinition(BATCH, LABELS.get(0), Item.of(1))),
+            QueueCommand.Configure.keepDone(QueueRef.of(LABELS.get(0)), 3_000),
+            QueueCommand.Configure.keepDone(QueueRef.of(LABELS.get(1)), 3_600_000));
 
     QueueCommand next() {
         List<ModelQueue> queues = List.copyOf(state.queues.values());
+        if (state.level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
+            List<QueueCommand> steps = queues.stream()
+                    .flatMap(LongQueueCommands::acknowledgements)
+                    .limit(QueueCommand.Transaction.MAX_OPERATIONS)
+                    .toList();
+            if (!steps.isEmpty()) {
+                return new QueueCommand.Transaction(steps);
+            }
+        }
         ModelQueue queue = queues.get(random.nextInt(queues.size()));
         QueueRef ref = QueueRef.of(queue.label);
         int count = 1 + random.nextInt(300);
@@ -45,6 +65,12 @@ record LongQueueCommands(Random random, ModelState state) {
                         List.of(take, push(ref), new QueueCommand.Acknowledge(new Lease(99, 0, 1))));
     }
 
+    private static Stream<QueueCommand> acknowledgements(ModelQueue queue) {
+        return queue.in(ItemState.LEASED).stream()
+                .map(item -> new QueueCommand.AcknowledgeWith(
+                        new Lease(queue.id, item.number, item.delivery), Item.of("of " + item.id)));
+    }
+
     private QueueCommand push(QueueRef queue) {
         boolean large = random.nextInt(5) == 0;
         PushOptions options = switch (random.nextInt(8)) {
@@ -56,7 +82,10 @@ record LongQueueCommands(Random random, ModelState state) {
         List<byte[]> items = IntStream.rangeClosed(0, random.nextInt(large ? 8 : 1_500))
                 .mapToObj(i -> Item.of(i + "x".repeat(random.nextInt(large ? 70_000 : 200))))
                 .toList();
-        return new QueueCommand.Push(queue, items, options);
+        return new QueueCommand.Push(
+                queue,
+                items,
+                state.level.isAtLeast(Level.FOURTH) && random.nextBoolean() ? options.inBatch(BATCH) : options);
     }
 
     /** Of neighbours, or of every second or third item; in their order or not. */

@@ -13,10 +13,10 @@ final class ModelItem {
     static final long NEVER = Long.MAX_VALUE;
 
     final ItemId id;
-    final byte[] body;
-    final Attributes attributes;
+    byte[] body;
+    Attributes attributes;
     final long pushedAtMillis;
-    private final long bytes;
+    private long bytes;
 
     Optional<Label> group = Optional.empty();
     long number;
@@ -53,12 +53,25 @@ final class ModelItem {
     /** The queue whose dead letter it is. */
     Optional<Label> origin = Optional.empty();
 
+    /** Whether it became a dead letter at level 4 or above. */
+    boolean originIsCounted;
+
+    /** Its unique key, until it is delivered, moves or expires. */
+    Optional<Label> unique = Optional.empty();
+
+    /** The id of its batch, which may have ended; 0 for none. */
+    int batch;
+
     ModelItem(ItemId id, byte[] body, Attributes attributes, long pushedAtMillis) {
         this.id = id;
-        this.body = body;
-        this.bytes = (long) body.length + attributes.storedBytes();
-        this.attributes = attributes;
         this.pushedAtMillis = pushedAtMillis;
+        setContent(body, attributes);
+    }
+
+    void setContent(byte[] newBody, Attributes newAttributes) {
+        body = newBody;
+        attributes = newAttributes;
+        bytes = (long) body.length + attributes.storedBytes();
     }
 
     long bytes() {
@@ -70,6 +83,7 @@ final class ModelItem {
         ModelItem moved = new ModelItem(id, body, attributes, pushedAtMillis);
         moved.failure = failure;
         moved.group = group;
+        moved.batch = batch;
         return moved;
     }
 
@@ -88,6 +102,8 @@ final class ModelItem {
         copy.expiresNanos = expiresNanos;
         copy.undeliveredExpiresNanos = undeliveredExpiresNanos;
         copy.origin = origin;
+        copy.originIsCounted = originIsCounted;
+        copy.unique = unique;
         return copy;
     }
 }

@@ -29,6 +29,11 @@ final class ModelQueue {
     QueueSettings settings = QueueSettings.DEFAULT;
     long pushed;
     long popped;
+    long acknowledged;
+    long failed;
+    long deadLettered;
+    long dropped;
+    ModelDone done = new ModelDone();
 
     /** The tokens of its rate, in nanoseconds of waiting, at {@link #filledAtNanos}. A delivery needs a bucket that is not in debt. */
     long tokenNanos = BUCKET_NANOS;
@@ -139,6 +144,11 @@ final class ModelQueue {
         copy.tokenNanos = tokenNanos;
         copy.filledAtNanos = filledAtNanos;
         copy.popped = popped;
+        copy.acknowledged = acknowledged;
+        copy.failed = failed;
+        copy.deadLettered = deadLettered;
+        copy.dropped = dropped;
+        copy.done = done.copy();
         return copy;
     }
 }

@@ -16,6 +16,7 @@ import org.ftqueue.api.ItemFilter;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemPage.Cursor;
 import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueuedItem;
 
@@ -67,7 +68,48 @@ final class ModelRecords {
                 item.group,
                 item.attributes,
                 item.body.length,
-                Arrays.copyOf(item.body, Math.min(bodyBytes, item.body.length)));
+                Arrays.copyOf(item.body, Math.min(bodyBytes, item.body.length)),
+                batchOf(item),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    Optional<Label> batchOf(ModelItem item) {
+        return state.batches.running(item.batch).map(batch -> batch.definition.name());
+    }
+
+    QueuedItem doneRecord(ModelQueue queue, ModelDone.Done done, int bodyBytes) {
+        ModelItem item = done.item();
+        return new QueuedItem(
+                item.id,
+                queue.label,
+                ItemState.DONE,
+                item.countedDeliveries,
+                pushedAt(item),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                item.failure,
+                item.group,
+                item.attributes,
+                item.body.length,
+                Arrays.copyOf(item.body, Math.min(bodyBytes, item.body.length)),
+                Optional.empty(),
+                ModelState.time(done.dayMillis()),
+                done.result());
+    }
+
+    /** Returns the done items whose time is not over. A search also finds the text of a result. */
+    List<ModelDone.Done> listDone(ModelQueue queue, ItemFilter filter) {
+        return queue.done
+                .since(state.nowMillis() - queue.settings.keepDoneMillis())
+                .filter(done -> passes(
+                        isInResult(filter.match(), done) ? filter.matching("") : filter, done.item(), ItemState.DONE))
+                .toList();
+    }
+
+    private static boolean isInResult(String text, ModelDone.Done done) {
+        return !text.isEmpty() && done.result().map(Item::text).orElse("").contains(text);
     }
 
     /** Returns the items of all pages from that of the query on. */
@@ -98,6 +140,7 @@ final class ModelRecords {
 
     private static boolean passes(ItemFilter filter, ModelItem item, ItemState shownAs) {
         return filter.state().orElse(shownAs) == shownAs
+                && (!filter.failed() || item.failure.isPresent())
                 && filter.id().orElse(item.id).equals(item.id)
                 && (filter.match().isEmpty() || texts(item).stream().anyMatch(text -> text.contains(filter.match())));
     }

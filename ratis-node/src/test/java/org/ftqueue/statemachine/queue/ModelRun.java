@@ -6,6 +6,7 @@ import static org.ftqueue.statemachine.queue.QueueModelTest.write;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
+import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.machine.StateMachine.Reading;
 import org.ftqueue.statemachine.queue.QueueModel.Expected;
 import org.ftqueue.statemachine.queue.view.Traffic;
@@ -48,6 +50,7 @@ final class ModelRun {
     private final Set<String> seen;
     private final Set<ItemId> givenIds = new HashSet<>();
     private final RandomPaging paging;
+    private final JobAnswers jobs;
     private boolean spills;
     private QueueStateMachine machine;
     private Position at = new Position(1, 0);
@@ -60,6 +63,7 @@ final class ModelRun {
         this.random = random;
         this.commands = commands;
         this.seen = seen;
+        this.jobs = new JobAnswers(model, seen);
         this.paging = new RandomPaging(seed, seen);
         this.machine = machine();
     }
@@ -95,6 +99,9 @@ final class ModelRun {
                 model.state.queues.values().forEach(queue -> paging.relistSometimes(machine, queue.id, queue.pushed));
             }
         }
+        if (model.state.level.isAtLeast(Level.FOURTH)) {
+            paging.evictSometimes(machine).forEach(model.state::evict);
+        }
         int dice = random.nextInt(300);
         long nanos = TimeUnit.MILLISECONDS.toNanos(dice == 0 ? 60_000 : dice < 60 ? 100L * random.nextInt(10) : 0);
         at = new Position(at.index() + 1, 0);
@@ -108,7 +115,8 @@ final class ModelRun {
         machine.entryBegins(logEra, crc, dayMillis);
         boolean holdersLostAccess = at.index() % 5 == 0;
         machine.timePasses(stampNanos, name -> holdersLostAccess ? Long.MAX_VALUE : 0);
-        model.state.timePasses(stampNanos, dayMillis, holdersLostAccess);
+        machine.runTasks(creator -> Permissions.ALL);
+        model.timePasses(stampNanos, dayMillis, holdersLostAccess);
     }
 
     void apply(QueueCommand command) {
@@ -119,11 +127,19 @@ final class ModelRun {
             RandomCommands.forEachStep(command, applied.reply(), this::learn);
         }
         assertAgree(command, outcome, model.apply(command));
+        if (model.state.level.isAtLeast(Level.FOURTH)) {
+            read(new Query.ListBatches(Optional.empty()));
+        }
     }
 
     private void learn(QueueCommand step, byte[] reply) {
         if (step instanceof QueueCommand.TakeItems) {
             ItemCodec.decodeTaken(reply).forEach(taken -> model.records.machineShowed(taken.item()));
+        } else if (step instanceof QueueCommand.PushForIds push
+                && ItemCodec.decodePushed(reply).ready() == QueueCommand.STORED_BEFORE) {
+            ItemCodec.decodePushed(reply)
+                    .ids()
+                    .forEach(id -> seen.add(push.push().options().replace() ? "replaced" : "duplicate"));
         } else if (step instanceof QueueCommand.PushForIds) {
             assertThat(ItemCodec.decodePushed(reply).ids()).as(about(step)).allMatch(givenIds::add);
         } else if (step instanceof QueueCommand.DeleteItems || step instanceof QueueCommand.RetryItems) {
@@ -134,7 +150,31 @@ final class ModelRun {
     }
 
     void read(Query query) {
-        assertAgree(query, answer(query), model.read(query));
+        if (JobAnswers.covers(query)) {
+            withSeed(() -> jobs.check(query, answer(query)));
+        } else {
+            assertAgree(query, answer(query), model.read(query));
+        }
+    }
+
+    private void withSeed(Runnable check) {
+        try {
+            check.run();
+        } catch (AssertionError e) {
+            throw new AssertionError(about(e.getMessage()).get(), e);
+        }
+    }
+
+    /** Compares all pages of done items as one: the model does not know their numbers. */
+    private void listDone(ModelQueue queue, Query.Items query) {
+        List<QueuedItem> items = new ArrayList<>();
+        for (Optional<Query.Items> next = Optional.of(query); next.isPresent(); ) {
+            ItemPage page = ItemCodec.decodePage(reply(next.get()));
+            items.addAll(page.items());
+            next = page.next().map(query::at);
+        }
+        items.stream().limit(2).forEach(item -> commands.saw(query.queue(), item.id()));
+        withSeed(() -> jobs.checkDone(queue, query, new ItemPage(items, Optional.empty())));
     }
 
     private Outcome answer(Query query) {
@@ -156,11 +196,17 @@ final class ModelRun {
         if (queue == null) {
             assertAgree(query, answer(query), Expected.refusal(Reason.NO_SUCH_QUEUE));
             return Optional.empty();
+        } else if (JobAnswers.covers(query)) {
+            listDone(queue, query);
+            return Optional.empty();
         }
         ItemPage page = ItemCodec.decodePage(reply(query));
         for (QueuedItem item : page.items()) {
             model.records.machineShowed(item);
-            seen.add("Items " + item.state().word());
+            seen.add("Items "
+                    + (query.filter().equals(query.filter().retrying())
+                            ? "retrying"
+                            : item.state().word()));
             item.failure().ifPresent(failure -> seen.add("Items " + failure.reason()));
             if (item.state() != ItemState.READY || item.failure().isPresent() || random.nextInt(4) == 0) {
                 commands.saw(query.queue(), item.id());
@@ -215,6 +261,7 @@ final class ModelRun {
                                 queue.options,
                                 queue.settings))
                         .toList());
+        withSeed(() -> shown.forEach(jobs::checkOutcomes));
         assertThat(machine.queueCount()).isEqualTo(model.state.queues.size());
         assertThat(machine.itemCount()).isEqualTo(model.itemCount());
     }
@@ -223,6 +270,14 @@ final class ModelRun {
     void listEverything() {
         for (int id : model.state.queues.keySet()) {
             listAll(new Query.Items(QueueRef.of(id), ItemFilter.ALL, Optional.empty(), Query.MAX_PAGE, Item.MAX_BYTES));
+            if (model.state.level.isAtLeast(Level.FOURTH)) {
+                listAll(new Query.Items(
+                        QueueRef.of(id),
+                        ItemFilter.ALL.in(ItemState.DONE),
+                        Optional.empty(),
+                        Query.MAX_PAGE,
+                        Item.MAX_BYTES));
+            }
         }
     }
 

@@ -13,13 +13,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem.Failure;
+import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.jspecify.annotations.Nullable;
 
 /** The queues and clocks of the {@link QueueModel}, and what happens to items that fail or whose time comes. */
@@ -28,6 +31,8 @@ final class ModelState {
     private static final int MOST_DUE_IN_AN_ENTRY = 10_000;
 
     final Map<Integer, ModelQueue> queues = new TreeMap<>();
+    final ModelBatches batches = new ModelBatches(this);
+    final List<ItemId> givenIds = new ArrayList<>();
     QueueLimits limits = QueueLimits.DEFAULT;
     Level level = Level.NEWEST;
     int created;
@@ -61,11 +66,13 @@ final class ModelState {
     }
 
     boolean fits(ModelQueue queue, List<ModelItem> added) {
-        return isWithin((long) queue.items.size() + added.size(), limits.maxItemsPerQueue(), queue.settings.maxItems())
+        return fits(queue, added.size(), ModelQueue.bytes(added));
+    }
+
+    boolean fits(ModelQueue queue, long items, long bytes) {
+        return isWithin(queue.items.size() + items, limits.maxItemsPerQueue(), queue.settings.maxItems())
                 && isWithin(
-                        ModelQueue.bytes(queue.items) + ModelQueue.bytes(added),
-                        limits.maxBytesPerQueue(),
-                        queue.settings.maxBytes());
+                        ModelQueue.bytes(queue.items) + bytes, limits.maxBytesPerQueue(), queue.settings.maxBytes());
     }
 
     private static boolean isWithin(long amount, long ofCluster, long ofQueue) {
@@ -76,14 +83,62 @@ final class ModelState {
     Runnable undo() {
         List<ModelQueue> before = queues.values().stream().map(ModelQueue::copy).toList();
         int createdBefore = created;
+        int givenBefore = givenIds.size();
+        List<Runnable> ofBatches = batches.all.stream().map(ModelBatch::undo).toList();
         return () -> {
             queues.clear();
             before.forEach(queue -> queues.put(queue.id, queue));
             created = createdBefore;
+            givenIds.subList(givenBefore, givenIds.size()).clear();
+            ofBatches.forEach(Runnable::run);
         };
     }
 
+    // ---- outcomes
+
+    /** Returns what an outcome adds to its counter: nothing below level 4. */
+    int counted() {
+        return level.isAtLeast(Level.FOURTH) ? 1 : 0;
+    }
+
+    /** Removes items that are popped or acknowledged. */
+    void consume(ModelQueue queue, List<ModelItem> items) {
+        queue.pop(items);
+        items.forEach(batches::consumed);
+    }
+
+    /** Returns whether the item is kept. */
+    boolean acknowledge(ModelQueue queue, ModelItem item, QueueCommand.Settlement how) {
+        consume(queue, List.of(item));
+        queue.acknowledged += counted();
+        if (queue.settings.keepDoneMillis() == 0) {
+            return false;
+        } else if (how instanceof QueueCommand.AcknowledgeUnkept) {
+            queue.done.countUnkept();
+            return false;
+        }
+        item.holder = Optional.empty();
+        queue.done.add(new ModelDone.Done(
+                item,
+                nowMillis(),
+                dayMillis,
+                how instanceof QueueCommand.AcknowledgeWith with ? Optional.of(with.result()) : Optional.empty()));
+        return true;
+    }
+
+    void evict(BacklogCommand.Evict evict) {
+        if (evict.queueId() == 0) {
+            batches.evict(evict.kept());
+        } else if (queues.containsKey(-evict.queueId())) {
+            queues.get(-evict.queueId()).done.evict(evict.kept());
+        }
+    }
+
     // ---- time
+
+    long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(nowNanos);
+    }
 
     long after(long millis) {
         return nowNanos + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -95,6 +150,7 @@ final class ModelState {
 
     void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
         nowNanos = stampNanos;
+        queues.values().forEach(queue -> queue.done.timePasses(queue.settings.keepDoneMillis(), nowMillis()));
         long standstillMillis = level.isAtLeast(Level.FOURTH) ? MINUTE_MILLIS : 60 * MINUTE_MILLIS;
         if (leaderMillis > dayMillis || (leaderMillis != 0 && dayMillis - leaderMillis > standstillMillis)) {
             dayMillis = leaderMillis;
@@ -138,8 +194,10 @@ final class ModelState {
             fail(queue, item, "", Failure.LEASE_EXPIRED);
             giveBack(queue, item, 0);
         } else if (queue.isExhausted(item) && leased) {
+            queue.failed += counted();
             giveUp(queue, item, "", Failure.LEASE_EXPIRED, 0);
         } else if (leased) {
+            queue.failed += counted();
             fail(queue, item, "", Failure.LEASE_EXPIRED);
             makeReady(item);
         } else if (!queue.isExhausted(item) || !die(queue, item)) {
@@ -148,7 +206,9 @@ final class ModelState {
     }
 
     private void expire(ModelQueue queue, ModelItem item) {
+        item.unique = Optional.empty();
         if (queue.settings.dropExpired()) {
+            queue.dropped += counted();
             queue.items.remove(item);
         } else if (giveUp(queue, item, "", Failure.EXPIRED, 0).deadLetters().isEmpty()) {
             item.expiresNanos = item.dueNanos;
@@ -229,6 +289,8 @@ final class ModelState {
         }
         ModelItem letter = item.moved();
         letter.origin = Optional.of(queue.label);
+        letter.originIsCounted = counted() > 0;
+        queue.deadLettered += counted();
         letter.failure = item.failure.map(
                 last -> new Failure(last.reason(), last.at(), last.worker(), queue.label, item.countedDeliveries));
         queue.pop(List.of(item));

@@ -4,9 +4,11 @@ import static org.ftqueue.statemachine.queue.ModelItem.NEVER;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -55,7 +57,9 @@ import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.wire.ItemReplies;
 import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the queue machine does at the newest level, said in the dumbest way: lists of items that are searched from the start, and
@@ -70,6 +74,9 @@ public final class QueueModel {
 
     /** Of the ids that are given now. */
     int era;
+
+    /** The batches of the members that the running command acknowledges; null between commands. */
+    private @Nullable Set<Integer> batchesOfWorker;
 
     /** An answer: the reply's bytes, or the reason of a refusal. */
     public record Expected(byte[] reply, Reason reason) {
@@ -96,7 +103,43 @@ public final class QueueModel {
 
     // ---- commands
 
+    void timePasses(long stampNanos, long leaderMillis, boolean holdersLostAccess) {
+        state.timePasses(stampNanos, leaderMillis, holdersLostAccess);
+        endCommand();
+    }
+
     public Expected apply(QueueCommand command) {
+        if (batchesOfWorker != null) {
+            return step(command);
+        }
+        beginCommand(command);
+        Expected answer = step(command);
+        endCommand();
+        return answer;
+    }
+
+    /** Until {@link #endCommand}, all that is applied is a step of this command, and no batch ends. */
+    void beginCommand(QueueCommand command) {
+        batchesOfWorker = new HashSet<>();
+        for (QueueCommand step : QueueOps.steps(command)) {
+            if (acknowledges(step)) {
+                itemOf(((Settlement) step).lease()).ifPresent(item -> batchesOfWorker.add(item.batch));
+            }
+        }
+    }
+
+    void endCommand() {
+        batchesOfWorker = null;
+        state.batches.endDue(this::step);
+    }
+
+    static boolean acknowledges(QueueCommand step) {
+        return step instanceof Acknowledge
+                || step instanceof QueueCommand.AcknowledgeWith
+                || step instanceof QueueCommand.AcknowledgeUnkept;
+    }
+
+    private Expected step(QueueCommand command) {
         if (command instanceof Create create) {
             return create(create.label());
         } else if (command instanceof SetLimits set) {
@@ -142,6 +185,12 @@ public final class QueueModel {
             return schedules.remove(remove.name()) != null
                     ? Expected.NOTHING
                     : Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.NO_SUCH_SCHEDULE);
+        } else if (command instanceof QueueCommand.OpenBatch open) {
+            return state.batches.open(open.batch());
+        } else if (command instanceof QueueCommand.CloseBatch close) {
+            return state.batches.close(close.name());
+        } else if (command instanceof QueueCommand.RemoveBatch remove) {
+            return state.batches.remove(remove.name());
         } else if (command instanceof ForgetKey forget) {
             return on(forget.queue(), queue -> forget(queue, forget.key()));
         } else if (command instanceof DeleteItems delete) {
@@ -184,6 +233,9 @@ public final class QueueModel {
     }
 
     private Expected configure(ModelQueue queue, Configure change) {
+        if (change.keepDoneMillis().orElse(0) > 0 && state.dayMillis == 0) {
+            return Expected.refusal(Reason.NOT_YET);
+        }
         QueueSettings old = queue.settings;
         queue.options = change.options().orElse(queue.options);
         queue.settings = new QueueSettings(
@@ -192,7 +244,9 @@ public final class QueueModel {
                 change.maxItems().orElse(old.maxItems()),
                 change.maxBytes().orElse(old.maxBytes()),
                 change.rate().orElse(old.rate()),
-                change.maxLeased().orElse(old.maxLeased()));
+                change.maxLeased().orElse(old.maxLeased()),
+                change.keepDoneMillis().orElse(old.keepDoneMillis()));
+        queue.done.expire(queue.settings.keepDoneMillis(), state.nowMillis());
         queue.fill(state.nowNanos);
         queue.tokenNanos = queue.settings.rate().limits()
                 ? Math.max(queue.tokenNanos, -queue.spacingNanos())
@@ -221,22 +275,36 @@ public final class QueueModel {
         if (options.key().isPresent() && remembers(queue, options.key().get())) {
             return pushed(QueueCommand.STORED_BEFORE, List.of(), forIds);
         }
+        Optional<Reason> refusal =
+                options.batch().flatMap(name -> state.batches.refusalOfMembers(name, batchesOfWorker::contains));
+        if (refusal.isPresent()) {
+            return Expected.refusal(refusal.get());
+        }
+        Optional<ModelItem> waiting = options.unique()
+                .flatMap(key -> queue.items.stream()
+                        .filter(item -> item.unique.equals(options.unique()))
+                        .findFirst());
         long dueDay = options.dueAt().map(Instant::toEpochMilli).orElse(0L);
         List<ModelItem> added = new ArrayList<>();
         for (byte[] body : push.items()) {
             ItemId id = new ItemId(queue.id, queue.pushed + added.size(), era);
             added.add(new ModelItem(id, body, options.attributes(), state.dayMillis));
         }
-        if (!state.fits(queue, added)) {
+        if (waiting.isEmpty() && !state.fits(queue, added)) {
             return Expected.refusal(Reason.LIMIT_EXCEEDED);
         } else if (dueDay > state.dayMillis + PushOptions.MAX_MILLIS) {
             return Expected.refusal(state.dayMillis == 0 ? Reason.NOT_YET : Reason.LIMIT_EXCEEDED);
+        } else if (waiting.isPresent()) {
+            return merge(queue, waiting.get(), added.get(0), options, forIds);
         }
         options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
         for (ModelItem item : added) {
             queue.add(item);
             item.ttlNanos = TimeUnit.MILLISECONDS.toNanos(options.ttlMillis());
             item.group = options.group();
+            item.unique = options.unique();
+            options.batch().ifPresent(name -> state.batches.join(item, name));
+            state.givenIds.add(item.id);
             if (dueDay > state.dayMillis) {
                 item.state = ItemState.DELAYED;
                 item.dueDayMillis = dueDay;
@@ -245,6 +313,22 @@ public final class QueueModel {
             }
         }
         return pushed(queue.ready().size(), added, forIds);
+    }
+
+    private Expected merge(
+            ModelQueue queue, ModelItem waiting, ModelItem duplicate, PushOptions options, boolean forIds) {
+        Optional<Label> itsBatch = records.batchOf(waiting);
+        long moreBytes = duplicate.bytes() - waiting.bytes();
+        if (options.batch().isPresent() && itsBatch.isPresent() && !itsBatch.equals(options.batch())) {
+            return Expected.refusal(Reason.BATCH_CONFLICT);
+        } else if (options.replace() && moreBytes > 0 && !state.fits(queue, 0, moreBytes)) {
+            return Expected.refusal(Reason.LIMIT_EXCEEDED);
+        } else if (options.replace()) {
+            waiting.setContent(duplicate.body, duplicate.attributes);
+        }
+        options.batch().ifPresent(name -> state.batches.join(waiting, name));
+        options.key().ifPresent(key -> queue.keys.put(key, state.after(options.keyMillis())));
+        return pushed(QueueCommand.STORED_BEFORE, List.of(waiting), forIds);
     }
 
     private static Expected pushed(long ready, List<ModelItem> added, boolean forIds) {
@@ -278,7 +362,7 @@ public final class QueueModel {
                 && taken.stream().anyMatch(item -> Item.asInt(item.body).isEmpty())) {
             return Expected.refusal(Reason.NOT_AN_INT);
         }
-        queue.pop(taken);
+        state.consume(queue, taken);
         queue.spend(taken.size());
         return Expected.reply(
                 ItemReplies.items(taken.stream().map(item -> item.body).toList()));
@@ -323,7 +407,7 @@ public final class QueueModel {
             reply.add(lease(queue, item, worker.orElse(""), take.leaseMillis()));
         }
         if (take.leaseMillis() == 0) {
-            queue.pop(taken);
+            state.consume(queue, taken);
         }
         return Expected.reply(
                 worker.isPresent()
@@ -336,6 +420,7 @@ public final class QueueModel {
 
     TakenItem lease(ModelQueue queue, ModelItem item, String worker, long leaseMillis) {
         item.delivery++;
+        item.unique = Optional.empty();
         item.countedDeliveries++;
         item.holder = Optional.of(new Holder("", worker, ModelState.time(state.dayMillis)));
         item.state = ItemState.LEASED;
@@ -346,20 +431,23 @@ public final class QueueModel {
         return new TakenItem(new Lease(queue.id, item.number, item.delivery), record);
     }
 
+    private Optional<ModelItem> itemOf(Lease lease) {
+        return Optional.ofNullable(state.queues.get(lease.queueId()))
+                .flatMap(queue -> queue.items.stream()
+                        .filter(each -> each.number == lease.item())
+                        .findFirst());
+    }
+
     private Expected settle(Settlement settlement) {
         Lease lease = settlement.lease();
         ModelQueue queue = state.queues.get(lease.queueId());
-        ModelItem item = queue == null
-                ? null
-                : queue.items.stream()
-                        .filter(each -> each.number == lease.item())
-                        .findFirst()
-                        .orElse(null);
+        ModelItem item = itemOf(lease).orElse(null);
         if (item == null || item.holder.isEmpty() || item.delivery != lease.delivery()) {
             return Expected.refusal(Reason.LEASE_LOST);
         }
-        if (settlement instanceof Acknowledge) {
-            queue.pop(List.of(item));
+        if (acknowledges(settlement)) {
+            boolean kept = state.acknowledge(queue, item, settlement);
+            return settlement instanceof Acknowledge ? Expected.NOTHING : Expected.number(kept ? 1 : 0);
         } else if (settlement instanceof Extend extend) {
             if (item.state != ItemState.LEASED && queue.freeLeases() == 0) {
                 return Expected.refusal(Reason.LEASE_LOST);
@@ -377,6 +465,8 @@ public final class QueueModel {
     }
 
     private GivenBack giveBack(ModelQueue queue, ModelItem item, GiveBack back) {
+        // An expired lease has been counted.
+        queue.failed += back.how() != GiveBack.How.UNCOUNTED && item.state == ItemState.LEASED ? state.counted() : 0;
         if (back.how() == GiveBack.How.REJECT) {
             return state.giveUp(queue, item, back.reason(), Failure.REJECTED, back.delayMillis());
         } else if (back.how() == GiveBack.How.UNCOUNTED) {
@@ -391,9 +481,9 @@ public final class QueueModel {
     }
 
     /** An item, the queue that holds it, and its state as seen from the queue that was named. */
-    private record Found(ModelQueue queue, ModelItem item, ItemState state) {}
+    record Found(ModelQueue queue, ModelItem item, ItemState state) {}
 
-    private Optional<Found> find(ModelQueue queue, ItemId id) {
+    Optional<Found> find(ModelQueue queue, ItemId id) {
         return queue.item(id)
                 .map(item -> new Found(queue, item, item.state))
                 .or(() -> state.deadLettersOf(queue)

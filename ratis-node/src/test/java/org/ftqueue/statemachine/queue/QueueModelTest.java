@@ -86,6 +86,14 @@ class QueueModelTest {
                         "SetOptions")
                 .contains("PushForIds", "Push NOT_YET", "TakeItems", "GiveBack", "GiveBack LEASE_LOST")
                 .contains("Pause", "Resume", "ForgetKey", "Configure")
+                .contains("dropped", "dead letters of others", "Items retrying")
+                .contains("AcknowledgeWith", "AcknowledgeUnkept", "Items with a result", "evicted", "backlog opcode 9")
+                .contains("Status ready", "Status leased", "Status delayed", "Status dead", "Status done")
+                .contains("Status NO_SUCH_ITEM", "Status ITEM_GONE", "duplicate", "replaced")
+                .contains("OpenBatch BATCH_CONFLICT", "OpenBatch BATCH_CLOSED", "CloseBatch", "RemoveBatch")
+                .contains("Push NO_SUCH_BATCH", "Push BATCH_CLOSED", "Push BATCH_CONFLICT")
+                .contains("batch closed", "batch timed out", "batch complete with failures", "child batch finished")
+                .contains("batch blocked NO_SUCH_QUEUE", "batch blocked LIMIT_EXCEEDED")
                 .contains(
                         "AddSchedule",
                         "AddSchedule SCHEDULE_EXISTS",
@@ -130,6 +138,9 @@ class QueueModelTest {
                     run.setLevel(Level.NEWEST);
                 }
                 run.nextEntry(true, i % 50 == 0);
+                if (i == upgradeAt) {
+                    LongQueueCommands.AT_LEVEL_4.forEach(run::apply);
+                }
                 run.apply(commands.next());
                 if (random.nextInt(12) == 0) {
                     run.listEverything();
@@ -163,7 +174,7 @@ class QueueModelTest {
     }
 
     /** With few queues, they often share dead-letter queues, and form chains and rings. Some seeds have no time of day. */
-    private static void run(long seed, TreeSet<String> seen) throws IOException {
+    static void run(long seed, TreeSet<String> seen) throws IOException {
         Random random = new Random(new Random(seed).nextLong());
         Dice options = new Dice(seed);
         boolean spills = options.percent(50);
@@ -187,11 +198,15 @@ class QueueModelTest {
                 run.setLevel(Level.NEWEST);
             }
             run.nextEntry(hasTimeOfDay, random.nextInt(500) == 0);
-            run.apply(commands.command(Level.NEWEST));
+            Level level = run.model.state.level;
+            run.apply(commands.command(level));
+            if (level.isAtLeast(Level.FOURTH)) {
+                run.read(commands.jobQuery());
+            }
             run.read(commands.query());
             // Not always: a listing freezes the queues, and the next change then works on a copy.
             if (random.nextInt(4) > 0) {
-                nextPage = run.list(nextPage.orElseGet(commands::listing));
+                nextPage = run.list(nextPage.orElseGet(() -> commands.listing(level)));
             }
             if (random.nextInt(20) == 0) {
                 run.listEverything();

@@ -54,6 +54,7 @@ public final class RandomCommands {
 
     private final Random random;
     private final int labels;
+    private final RandomJobs jobs;
     private final List<Lease> leases = new ArrayList<>();
     private final List<Known> known = new ArrayList<>();
     private int lastItem;
@@ -66,7 +67,7 @@ public final class RandomCommands {
     private boolean single;
 
     /** An item, and a queue through which it could once be reached. */
-    private record Known(QueueRef queue, ItemId id) {}
+    record Known(QueueRef queue, ItemId id) {}
 
     public RandomCommands(Random random) {
         this(random, LABELS);
@@ -76,6 +77,7 @@ public final class RandomCommands {
     public RandomCommands(Random random, int labels) {
         this.random = random;
         this.labels = labels;
+        this.jobs = new RandomJobs(random, this);
     }
 
     /** From now on, the items that are no numbers are so long that a leased or delayed one can have its body on disk. */
@@ -112,6 +114,7 @@ public final class RandomCommands {
     /** Remembers the leases and ids of a reply, for later commands. */
     public void answered(QueueCommand command, byte[] reply) {
         forEachStep(command, reply, (step, bytes) -> {
+            jobs.answered(step, bytes);
             leasesIn(step, bytes).forEach(lease -> remember(leases, lease, LEASES_KNOWN));
             if (step instanceof QueueCommand.TakeItems) {
                 ItemCodec.decodeTaken(bytes)
@@ -165,6 +168,9 @@ public final class RandomCommands {
         if (!level.isAbove(Level.FIRST)) {
             return ofFirstLevel();
         }
+        if (level.isAtLeast(Level.FOURTH) && random.nextInt(3) == 0) {
+            return jobs.command();
+        }
         boolean records = level.isAtLeast(Level.THIRD);
         int dice = random.nextInt(records ? 120 : 100);
         if (dice >= 100) {
@@ -206,7 +212,7 @@ public final class RandomCommands {
                 new QueueLimits(1 + random.nextInt(LABELS + 1), 1 + random.nextInt(100), 1 + random.nextInt(1_000)));
     }
 
-    private QueueCommand take(boolean records) {
+    QueueCommand take(boolean records) {
         List<QueueRef> queues = random.nextInt(4) == 0 ? List.of(queue(), queue()) : List.of(queue());
         QueueCommand.Take take = new QueueCommand.Take(queues, count(3), random.nextInt(4) * 1_000L);
         return records && random.nextBoolean() ? new QueueCommand.TakeItems(take, word()) : take;
@@ -226,7 +232,7 @@ public final class RandomCommands {
         return random.nextBoolean() ? PushOptions.NONE.delayedBy(millis()) : PushOptions.NONE.onceFor(key(), millis());
     }
 
-    private QueueCommand taggedPush() {
+    PushOptions taggedOptions() {
         PushOptions options = random.nextInt(3) == 0 ? options() : PushOptions.NONE;
         for (int left = random.nextInt(3); left > 0; left--) {
             options = options.withAttribute(random.nextBoolean() ? "a" : "b.re", word());
@@ -241,6 +247,11 @@ public final class RandomCommands {
         if (random.nextInt(10) < grouped) {
             options = (random.nextBoolean() ? options : PushOptions.NONE).inGroup(oneOf(GROUPS));
         }
+        return options;
+    }
+
+    private QueueCommand taggedPush() {
+        PushOptions options = taggedOptions();
         QueueCommand.Push push = new QueueCommand.Push(queue(), items(), options);
         return random.nextBoolean() ? push : new QueueCommand.PushForIds(push);
     }
@@ -323,17 +334,22 @@ public final class RandomCommands {
         };
     }
 
-    /** The first page of any listing of items. */
-    public Query.Items listing() {
+    /** Any query for outcomes, the status of an item, or batches. From level 4 on. */
+    public Query jobQuery() {
+        return jobs.query();
+    }
+
+    /** The first page of any listing of items that a cluster at this level knows. */
+    public Query.Items listing(Level level) {
         Known one = known();
         boolean byId = random.nextInt(6) == 0;
         ItemFilter filter = new ItemFilter(
-                sometimes(oneOf(List.of(ItemState.values()))),
+                sometimes(oneOf(List.of(ItemState.READY, ItemState.LEASED, ItemState.DELAYED, ItemState.DEAD))),
                 random.nextInt(3) == 0 ? word() : "",
                 byId ? Optional.of(one.id()) : Optional.empty());
         return new Query.Items(
                 byId ? one.queue() : queue(),
-                filter,
+                level.isAtLeast(Level.FOURTH) ? jobs.varied(filter) : filter,
                 Optional.empty(),
                 1 + random.nextInt(8),
                 random.nextBoolean() ? Item.MAX_BYTES : random.nextInt(3));
@@ -341,15 +357,15 @@ public final class RandomCommands {
 
     // ---- parts
 
-    private <T> T oneOf(List<T> choices) {
+    <T> T oneOf(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private <T> Optional<T> sometimes(T value) {
+    <T> Optional<T> sometimes(T value) {
         return random.nextBoolean() ? Optional.of(value) : Optional.empty();
     }
 
-    private String word() {
+    String word() {
         return oneOf(WORDS);
     }
 
@@ -358,7 +374,7 @@ public final class RandomCommands {
         return random.nextBoolean() ? 1_000 : 1 + random.nextInt(3_000);
     }
 
-    private Known known() {
+    Known known() {
         if (known.isEmpty() || random.nextInt(10) == 0) {
             int queueId = 1 + random.nextInt(labels);
             return new Known(QueueRef.of(queueId), new ItemId(queueId, random.nextInt(20), 0));
@@ -366,11 +382,11 @@ public final class RandomCommands {
         return oneOf(known);
     }
 
-    private Label key() {
+    Label key() {
         return Label.of(random.nextInt(3));
     }
 
-    private Label label() {
+    Label label() {
         return Label.of(random.nextInt(labels) + (random.nextInt(5) == 0 ? ".dead" : ""));
     }
 
@@ -378,7 +394,7 @@ public final class RandomCommands {
         return random.nextInt(4) > 0 ? QueueRef.of(label()) : QueueRef.of(random.nextInt(3 * labels));
     }
 
-    private List<byte[]> items() {
+    List<byte[]> items() {
         List<byte[]> items = new ArrayList<>();
         for (int left = random.nextInt(4) == 0 ? random.nextInt(6) : 0; left >= 0; left--) {
             lastItem++;

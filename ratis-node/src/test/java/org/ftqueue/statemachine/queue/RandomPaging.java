@@ -61,6 +61,25 @@ final class RandomPaging {
         }
     }
 
+    /** Sometimes evicts done items or finished batches, as planned or blindly. Returns what it has applied. From level 4 on. */
+    List<BacklogCommand.Evict> evictSometimes(QueueStateMachine machine) {
+        if (random.nextInt(60) > 0) {
+            return List.of();
+        }
+        Backlog.History history = machine.backlog().history();
+        List<byte[]> commands = switch (random.nextInt(3)) {
+            case 0 -> history.shrinkHeap(random.nextLong(history.heapBytes() + 1));
+            case 1 -> history.shrinkDisk(random.nextLong(history.diskBytes() + 1));
+            default ->
+                List.of(new BacklogCommand.Evict(2 - random.nextInt(8), random.nextInt(100))
+                        .encode(new HeapItemStore()));
+        };
+        commands.forEach(command -> apply(machine, command));
+        return commands.stream()
+                .flatMap(command -> FollowingModel.evictionIn(command).stream())
+                .toList();
+    }
+
     /** Asks until the answer needs no load. */
     Outcome answer(QueueStateMachine machine, Object asked, Supplier<Outcome> asking) {
         for (int round = 0; round < MOST_ROUNDS; round++) {

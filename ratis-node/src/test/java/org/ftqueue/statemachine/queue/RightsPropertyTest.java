@@ -20,6 +20,7 @@ import org.ftqueue.Slow;
 import org.ftqueue.Tier;
 import org.ftqueue.api.AccessCommand;
 import org.ftqueue.api.AccessGrant;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -71,7 +72,18 @@ class RightsPropertyTest {
         Set<String> seen = new TreeSet<>();
         List<String> violations = violations(Level.NEWEST, seen);
         assertThat(violations).isEmpty();
-        assertThat(seen).containsExactly("adds", "dead-letters", "lists", "moves", "reads", "redirects", "removes");
+        assertThat(seen)
+                .containsExactly(
+                        "adds",
+                        "dead-letters",
+                        "follows up",
+                        "lists",
+                        "looks up",
+                        "moves",
+                        "reads",
+                        "redirects",
+                        "removes",
+                        "replaces");
     }
 
     /** Level 2 must answer as FTQueue 0.2.0 does, and so shows that this test finds both of its ways round the rights. */
@@ -105,6 +117,13 @@ class RightsPropertyTest {
         private final AccessStateMachine access = new AccessStateMachine();
         private final Set<List<Object>> granted = new HashSet<>();
         private final List<Lease> leases = new ArrayList<>();
+
+        /** Who asked for each follow-up, by its body. */
+        private final Map<String, String> openers = new HashMap<>();
+
+        /** Also knows the items that are done. */
+        private final Map<String, String> lastQueueOfItem = new HashMap<>();
+
         private Position at = new Position(1, 0);
         private String name = ADMIN;
         private Object asked = "";
@@ -133,9 +152,13 @@ class RightsPropertyTest {
                 queues.timePasses(stampNanos);
                 name = NAMES.get(random.nextInt(NAMES.size()));
                 Contents before = contents();
+                before.queueOfItem().forEach(this::noteQueue);
                 query(before);
+                if (level.isAtLeast(Level.FOURTH)) {
+                    status();
+                }
                 if (level.isAtLeast(Level.THIRD)) {
-                    list(before);
+                    list();
                 }
                 command(before, stampNanos);
             }
@@ -173,8 +196,32 @@ class RightsPropertyTest {
             }
         }
 
-        private void list(Contents contents) {
-            Query.Items drawn = commands.listing();
+        /** A follow-up is added in the name of its batch's creator, whichever command or time ends the batch. */
+        private void noteQueue(String item, String queue) {
+            if (lastQueueOfItem.put(item, queue) == null && openers.containsKey(item)) {
+                String opener = openers.get(item);
+                require(
+                        "follows up",
+                        queue,
+                        opener.equals(ADMIN) || granted.contains(List.of(opener, Right.PUSH, queue)));
+            }
+        }
+
+        private void status() {
+            Query query = commands.jobQuery();
+            asked = query;
+            if (query instanceof Query.Status
+                    && queues.read(at, QueueOps.encode(query), access.permissions(Optional.of(Identity.client(name))))
+                            instanceof Reading.Later later
+                    && later.evaluation().get() instanceof Outcome.Applied found) {
+                String queue = lastQueueOfItem.get(
+                        Item.text(ItemCodec.decodeStatus(found.reply()).body()));
+                require("looks up", queue, has(Right.READ, queue));
+            }
+        }
+
+        private void list() {
+            Query.Items drawn = commands.listing(level);
             Query.Items query =
                     new Query.Items(drawn.queue(), drawn.filter(), drawn.from(), drawn.count(), Item.MAX_BYTES);
             asked = query;
@@ -184,7 +231,7 @@ class RightsPropertyTest {
                                 ((Outcome.Applied) later.evaluation().get()).reply())
                         .items()) {
                     commands.saw(query.queue(), item.id());
-                    String queue = contents.queueOfItem().get(Item.text(item.body()));
+                    String queue = lastQueueOfItem.get(Item.text(item.body()));
                     require("lists", queue, has(Right.READ, queue));
                 }
             }
@@ -226,7 +273,21 @@ class RightsPropertyTest {
                         QueueRef.of(1 + random.nextInt(now.lastId())),
                         new QueueOptions(random.nextInt(3), dead.filter(label -> random.nextBoolean())));
             }
-            return commands.command(level);
+            QueueCommand command = commands.command(level);
+            if (command instanceof QueueCommand.OpenBatch open) {
+                BatchDefinition drawn = open.batch();
+                String body = "then " + at;
+                openers.put(body, name);
+                return new QueueCommand.OpenBatch(new BatchDefinition(
+                        drawn.name(), drawn.queue(), Item.of(body), drawn.withinMillis(), drawn.parent()));
+            }
+            return command;
+        }
+
+        private boolean asksToReplaceIn(String queue) {
+            return RandomJobs.pushesIn((QueueCommand) asked)
+                    .anyMatch(push -> push.options().replace()
+                            && queues.idOf(push.queue()).equals(queues.idOf(QueueRef.of(Label.of(queue)))));
         }
 
         private static List<byte[]> itemsIn(QueueCommand step, byte[] reply) {
@@ -247,7 +308,9 @@ class RightsPropertyTest {
         private void compare(Contents before, Contents after) {
             before.queueOfItem().forEach((item, from) -> {
                 String to = after.queueOfItem().get(item);
-                if (to == null) {
+                if (to == null && asksToReplaceIn(from)) {
+                    require("replaces", from, has(Right.PUSH, from));
+                } else if (to == null) {
                     require("removes", from, has(Right.TAKE, from) || has(Right.MANAGE, from));
                 } else if (to.equals(before.deadLetters().get(from)) && !to.equals(from)) {
                     require("dead-letters", from, has(Right.TAKE, from));
@@ -256,7 +319,8 @@ class RightsPropertyTest {
                 }
             });
             after.queueOfItem().forEach((item, to) -> {
-                if (!before.queueOfItem().containsKey(item)) {
+                noteQueue(item, to);
+                if (!before.queueOfItem().containsKey(item) && !openers.containsKey(item)) {
                     require("adds", to, has(Right.PUSH, to));
                 }
             });
@@ -298,6 +362,9 @@ class RightsPropertyTest {
                             new SqsMemory(new QueueTable(store)),
                             schedule -> {},
                             queue -> {
+                                if (queue.holdsDone()) {
+                                    return;
+                                }
                                 String label = queue.label().toString();
                                 deadLetters.put(
                                         label, queue.deadLetters().orElseThrow().toString());

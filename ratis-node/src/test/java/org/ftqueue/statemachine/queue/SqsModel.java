@@ -126,7 +126,7 @@ final class SqsModel {
         boolean late = change.seconds() == Change.DELETE && item != null && !isHeld(queue, lease);
         Status expected;
         if (late && item.group.isEmpty()) {
-            queue.pop(List.of(item));
+            model.state.acknowledge(queue, item, new QueueCommand.Acknowledge(lease));
             expected = Status.DONE;
         } else {
             expected = late && !queue.deliverable(true).contains(item) ? Status.LEASE_LOST : settleAsNative(change);

@@ -1,0 +1,161 @@
+package org.ftqueue.statemachine.queue;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.ftqueue.api.BatchDefinition;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemState;
+import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
+import org.ftqueue.api.PushOptions;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.ScheduleDefinition;
+import org.ftqueue.api.Timetable;
+import org.ftqueue.wire.queue.ItemCodec;
+import org.ftqueue.wire.queue.QueueOps;
+import org.jspecify.annotations.Nullable;
+
+/** The part of {@link RandomCommands} that begins at level 4: results, unique keys, options of schedules, and batches. */
+final class RandomJobs {
+    private static final List<Label> NAMES = List.of(Label.of("b"), Label.of("größe"), Label.of("c (d)"));
+    private static final List<Long> KEEP_MILLIS = List.of(0L, 500L, 3_000L, 100_000L, 100_000L, PushOptions.MAX_MILLIS);
+    private static final List<Long> WITHIN_MILLIS =
+            List.of(1_000L, 10_000L, 100_000L, BatchDefinition.DEFAULT_WITHIN_MILLIS);
+
+    private final Random random;
+    private final RandomCommands commands;
+
+    /** The leases of the last take that it has not used yet. */
+    private final Deque<Lease> leases = new ArrayDeque<>();
+
+    private @Nullable BatchDefinition lastOpened;
+    private Label batchOfLastMember = NAMES.get(0);
+
+    RandomJobs(Random random, RandomCommands commands) {
+        this.random = random;
+        this.commands = commands;
+    }
+
+    void answered(QueueCommand step, byte[] reply) {
+        List<Lease> taken = RandomCommands.leasesIn(step, reply);
+        if (!taken.isEmpty()) {
+            leases.clear();
+            leases.addAll(taken);
+        }
+        if (step instanceof QueueCommand.OpenBatch open) {
+            lastOpened = open.batch();
+        } else if (step instanceof QueueCommand.TakeItems) {
+            ItemCodec.decodeTaken(reply)
+                    .forEach(each -> batchOfLastMember = each.item().batch().orElse(batchOfLastMember));
+        }
+    }
+
+    QueueCommand command() {
+        int dice = random.nextInt(100);
+        if (dice < 12) {
+            return new QueueCommand.OpenBatch(lastOpened != null && dice < 2 ? lastOpened : definition());
+        } else if (dice < 17) {
+            return new QueueCommand.CloseBatch(name());
+        } else if (dice < 21) {
+            return new QueueCommand.RemoveBatch(name());
+        } else if (dice < 28) {
+            return QueueCommand.Configure.keepDone(commands.queue(), commands.oneOf(KEEP_MILLIS));
+        } else if (dice < 30) {
+            return schedule();
+        } else if (dice < 70) {
+            return push(dice < 55 ? Optional.of(name()) : Optional.empty());
+        } else if (leases.isEmpty()) {
+            return dice < 97 ? commands.take(true) : acknowledgement(new Lease(1, random.nextInt(10), 1));
+        }
+        return dice < 85 ? acknowledgement(leases.remove()) : transaction();
+    }
+
+    private Label name() {
+        return commands.oneOf(NAMES);
+    }
+
+    private BatchDefinition definition() {
+        Label name = name();
+        return new BatchDefinition(
+                name,
+                commands.label(),
+                commands.items().get(0),
+                commands.oneOf(WITHIN_MILLIS),
+                commands.sometimes(name()).filter(parent -> !parent.equals(name)));
+    }
+
+    private QueueCommand schedule() {
+        PushOptions drawn = commands.taggedOptions();
+        PushOptions options = new PushOptions(
+                0, Optional.empty(), 0, drawn.attributes(), Optional.empty(), drawn.ttlMillis(), drawn.group());
+        ScheduleDefinition schedule = new ScheduleDefinition(
+                "s" + random.nextInt(2), new Timetable.Every(1_000), commands.label(), Item.of(7), options);
+        return new QueueCommand.AddSchedule(random.nextBoolean() ? schedule.unique() : schedule, random.nextBoolean());
+    }
+
+    private QueueCommand push(Optional<Label> batch) {
+        PushOptions options = random.nextBoolean() ? commands.taggedOptions() : PushOptions.NONE;
+        List<byte[]> items = commands.items();
+        if (batch.isEmpty() || random.nextInt(3) == 0) {
+            options = random.nextBoolean() ? options.uniqueBy(commands.key()) : options.replacing(commands.key());
+            items = items.subList(0, 1);
+        }
+        QueueCommand.Push push = new QueueCommand.Push(
+                commands.queue(), items, batch.map(options::inBatch).orElse(options));
+        return random.nextBoolean() ? push : new QueueCommand.PushForIds(push);
+    }
+
+    private QueueCommand acknowledgement(Lease lease) {
+        return switch (random.nextInt(5)) {
+            case 0 -> new QueueCommand.Acknowledge(lease);
+            case 1 -> new QueueCommand.AcknowledgeUnkept(lease);
+            default -> new QueueCommand.AcknowledgeWith(lease, Item.of(commands.word()));
+        };
+    }
+
+    /** A worker adds members before or after its acknowledgement. A further step may undo both. */
+    private QueueCommand transaction() {
+        List<QueueCommand> steps =
+                new ArrayList<>(List.of(acknowledgement(leases.remove()), push(commands.sometimes(batchOfLastMember))));
+        if (random.nextBoolean()) {
+            steps.add(commands.oneOf(List.of(
+                    commands.take(true), push(Optional.of(name())), new QueueCommand.Pop(commands.queue(), 1, false))));
+        }
+        Collections.shuffle(steps, random);
+        return new QueueCommand.Transaction(steps);
+    }
+
+    Query query() {
+        RandomCommands.Known item = commands.known();
+        return switch (random.nextInt(8)) {
+            case 0 -> new Query.ShowBatch(name());
+            case 1 -> new Query.ListBatches(commands.sometimes(name()));
+            case 2 -> new Query.Describe(commands.queue());
+            case 3 -> new Query.Status(commands.queue(), item.id());
+            default -> new Query.Status(item.queue(), item.id());
+        };
+    }
+
+    /** Returns the filter, or one like it for done, retrying or failed items. */
+    ItemFilter varied(ItemFilter filter) {
+        ItemFilter other =
+                commands.oneOf(List.of(filter, filter, filter, filter.in(ItemState.DONE), filter.retrying()));
+        return random.nextInt(10) == 0 ? new ItemFilter(other.state(), other.match(), other.id(), true) : other;
+    }
+
+    /** Returns the pushes among the steps of a command. */
+    static Stream<QueueCommand.Push> pushesIn(QueueCommand command) {
+        return QueueOps.steps(command).stream()
+                .map(step -> step instanceof QueueCommand.PushForIds forIds ? forIds.push() : step)
+                .filter(QueueCommand.Push.class::isInstance)
+                .map(QueueCommand.Push.class::cast);
+    }
+}
