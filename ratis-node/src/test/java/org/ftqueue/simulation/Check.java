@@ -22,6 +22,10 @@ enum Check {
     SMALL_QUEUE_ACCEPTS(true),
     /** A small queue delivers its items, whatever the other queues hold. */
     SMALL_QUEUE_DELIVERS(true),
+    /** A follow-up comes when its batch is complete or out of time, also without requests, and while heap or disk are full. */
+    FOLLOW_UPS(true),
+    /** Done items alone do not keep heap or disk full, and none is evicted while both have plenty of space. */
+    EVICTION(true),
     /** The state fits the heap, and the files fit the disk. Both are free again when all queues are gone. */
     BOUNDS(true),
     /** Without requests, the state does not grow past the heap limit that admitted its items. */

@@ -58,6 +58,24 @@ record Conditions(
     }
 
     /**
+     * What the cluster tracks of the jobs of one queue. A count or time of 0 turns its feature off.
+     *
+     * @param batchMillis the time limit of a batch that has the name of the queue, and all its native pushes as members
+     */
+    record Tracking(int keepDoneMillis, int resultBytes, int uniqueKeys, boolean replace, int batchMillis) {
+        static final Tracking NONE = new Tracking(0, 0, 0, false, 0);
+
+        static Tracking draw(Dice dice) {
+            return new Tracking(
+                    dice.oneOf(0, 0, 0, 5_000, 86_400_000, 86_400_000),
+                    dice.oneOf(0, 20, 2_000),
+                    dice.oneOf(0, 0, 0, 0, 0, 0, 200, 2_000),
+                    dice.percent(50),
+                    dice.oneOf(0, 0, 0, 10_000, 86_400_000, 86_400_000));
+        }
+    }
+
+    /**
      * One queue with its producer and workers. A count or time of 0 turns its feature off.
      *
      * @param sqsPercent   of the requests that are SQS commands, where SQS can express them
@@ -82,7 +100,8 @@ record Conditions(
             boolean lateWorkers,
             int holdMillis,
             int reasonBytes,
-            Handling drain) {
+            Handling drain,
+            Tracking tracking) {
 
         static Jobs draw(Label queue, Dice dice) {
             List<Handling> workers = Stream.generate(() -> dice.percent(50)
@@ -107,18 +126,20 @@ record Conditions(
                     dice.percent(50),
                     dice.oneOf(2_000, 40_000),
                     dice.oneOf(0, 900, 900),
-                    dice.oneOf(Handling.ACKNOWLEDGE, Handling.FORWARD, Handling.POP, Handling.MOVE));
+                    dice.oneOf(Handling.ACKNOWLEDGE, Handling.FORWARD, Handling.POP, Handling.MOVE),
+                    Tracking.draw(dice));
         }
 
         QueueRef ref() {
             return QueueRef.of(queue);
         }
 
-        /** Returns whether its items have no groups, times or failures. */
+        /** Returns whether its items have no groups, times, keys or failures. */
         boolean isPlain() {
             return groups == 0
                     && delayMillis == 0
                     && ttlMillis == 0
+                    && tracking.uniqueKeys() == 0
                     && Collections.disjoint(workers, List.of(Handling.RETRY, Handling.REJECT, Handling.ABANDON));
         }
     }

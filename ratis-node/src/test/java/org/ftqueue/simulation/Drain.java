@@ -1,7 +1,13 @@
 package org.ftqueue.simulation;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.ftqueue.api.ItemFilter;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemPage;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand;
@@ -40,17 +46,33 @@ final class Drain {
 
     /** Lists the items of a queue and its dead letters, unless the cluster refuses reads. */
     void list(Conditions.Jobs jobs) {
-        long readBefore = cluster.readBytes();
         long bytes = model.storedBytes(jobs.queue())
                 + model.storedBytes(
                         QueueOptions.DEFAULT.deadLettersOf(jobs.queue()).orElseThrow());
+        list(jobs, ItemFilter.ALL, bytes);
+        list(jobs, ItemFilter.ALL.retrying(), bytes);
+    }
+
+    /** The same for its done items. */
+    void listDone(Conditions.Jobs jobs) {
+        list(jobs, ItemFilter.ALL.in(ItemState.DONE), model.doneBytes(jobs.queue()));
+    }
+
+    /** Also asks for the outcomes, and for the status of one item of each page. */
+    private void list(Conditions.Jobs jobs, ItemFilter filter, long bytes) {
+        operator.call(new QueueCommand.Query.Describe(jobs.ref()));
+        long readBefore = cluster.readBytes();
+        List<ItemId> ids = new ArrayList<>();
         QueueCommand.Query.Items first =
-                new QueueCommand.Query.Items(jobs.ref(), ItemFilter.ALL, Optional.empty(), PAGE_ITEMS, 16);
+                new QueueCommand.Query.Items(jobs.ref(), filter, Optional.empty(), PAGE_ITEMS, 16);
         Optional<QueueCommand.Query.Items> next = Optional.of(first);
-        while (next.isPresent() && operator.call(next.get()) instanceof Outcome.Applied page) {
-            next = ItemCodec.decodePage(page.reply()).next().map(first::at);
+        while (next.isPresent() && operator.call(next.get()) instanceof Outcome.Applied answer) {
+            ItemPage page = ItemCodec.decodePage(answer.reply());
+            page.items().stream().skip(page.items().size() / 2).findFirst().ifPresent(item -> ids.add(item.id()));
+            next = page.next().map(first::at);
         }
         checkReads("listing", jobs, cluster.readBytes() - readBefore, bytes);
+        ids.forEach(id -> operator.call(new QueueCommand.Query.Status(jobs.ref(), id)));
     }
 
     /** Has one healthy consumer empty the queue. */
@@ -65,7 +87,12 @@ final class Drain {
         }
         long entries = cluster.entriesWithRequests() - entriesBefore;
         long batches = Math.round(model.fullBatches() - batchesBefore);
+        // A chunk of done items takes one spill.
+        long doneBytes = jobs.tracking().keepDoneMillis() == 0
+                ? 0
+                : bytes + items * jobs.tracking().resultBytes();
         long allowed = SPARE_ENTRIES
+                + ENTRIES_PER_ITEM_MEMORY / 4 * doneBytes / world.conditions.itemMemoryBytes()
                 + ENTRIES_PER_BATCH * batches
                 + ENTRIES_PER_ITEM_MEMORY * bytes / world.conditions.itemMemoryBytes();
         if (entries > allowed) {
@@ -114,8 +141,15 @@ final class Drain {
         return world.conditions.jobs().stream().allMatch(Conditions.Jobs::isPlain) ? Check.PLAIN_COST : otherwise;
     }
 
+    /** Removes the other queues, the largest first. */
+    void removeAllBut(Set<Label> kept) {
+        while (model.largestQueueBut(kept).isPresent()) {
+            remove(model.largestQueueBut(kept).orElseThrow());
+        }
+    }
+
     /** Pops all that a queue delivers, and destroys it with the rest. */
-    void remove(Label label) {
+    private void remove(Label label) {
         QueueRef queue = QueueRef.of(label);
         operator.call(new QueueCommand.Resume(queue));
         operator.call(QueueCommand.Configure.pace(queue, Rate.NONE, 0));

@@ -39,7 +39,8 @@ final class FullCluster {
     private final Cluster cluster;
     private final QueueCommand push;
 
-    FullCluster(Resource full) {
+    /** {@code first} is applied while there is still space. */
+    FullCluster(Resource full, QueueCommand... first) {
         boolean heap = full == Resource.HEAP;
         world = new World(
                 new Dice(1),
@@ -51,6 +52,7 @@ final class FullCluster {
         client.send(Rig.founding(), founded -> client.send(Rig.raiseLevel(), raised -> {}));
         client.awaitIdle();
         Stream.of("jobs", "jobs.dead", "other", "small").map(Rig::create).forEach(client::insist);
+        Stream.of(first).forEach(client::insist);
         push = new QueueCommand.Push(
                 JOBS,
                 Collections.nCopies(BATCH, new byte[heap ? 100 : 800]),

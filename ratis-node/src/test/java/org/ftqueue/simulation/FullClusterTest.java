@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.simulation.FullCluster.JOBS;
 import static org.ftqueue.simulation.FullCluster.SMALL;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ftqueue.Slow;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.ItemId;
+import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.TakenItem;
@@ -109,5 +113,42 @@ class FullClusterTest {
         assertThat(full.items()).isEqualTo(items - 2);
         assertThat(full.succeeds(new QueueCommand.Purge(JOBS))).isTrue();
         full.assertDrainable();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void followUpsComeEvenToTheFullQueue(Resource resource) {
+        BatchDefinition batch = new BatchDefinition(Label.of("b"), FullCluster.LABEL, new byte[1_000]);
+        BatchDefinition late =
+                new BatchDefinition(Label.of("late"), FullCluster.LABEL, new byte[1_000]).within(Duration.ofMinutes(5));
+        FullCluster full = new FullCluster(
+                resource,
+                new QueueCommand.OpenBatch(batch),
+                new QueueCommand.OpenBatch(late),
+                new QueueCommand.Push(SMALL, List.of(new byte[1]), PushOptions.NONE.inBatch(batch.name())));
+        long items = full.items();
+
+        assertThat(full.succeeds(new QueueCommand.CloseBatch(batch.name()))).isTrue();
+        assertThat(full.settle(full.take(SMALL), lease -> Stream.of(new QueueCommand.Acknowledge(lease))))
+                .isTrue();
+        assertThat(full.items()).isEqualTo(items);
+
+        full.world.pass(late.withinMillis());
+        assertThat(full.items()).isEqualTo(items + 1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void doneItemsGiveWayToNewOnes(Resource resource) {
+        FullCluster full = new FullCluster(resource, QueueCommand.Configure.keepDone(JOBS, PushOptions.MAX_MILLIS));
+        long items = full.items();
+        full.assertDrainable();
+
+        for (int second = 0; second < 60 && full.items() < items * 3 / 4; second++) {
+            full.world.pass(1_000);
+            full.fill();
+        }
+
+        assertThat(full.items()).as("%s", full.client.lastOutcome()).isGreaterThanOrEqualTo(items * 3 / 4);
     }
 }

@@ -41,14 +41,24 @@ final class Producer extends Actor {
     }
 
     private QueueCommand push() {
-        PushOptions delayed = PushOptions.NONE.delayedBy(jobs.delayMillis());
+        PushOptions member =
+                jobs.tracking().batchMillis() == 0 ? PushOptions.NONE : PushOptions.NONE.inBatch(jobs.queue());
+        PushOptions delayed = member.delayedBy(jobs.delayMillis());
         PushOptions options = jobs.ttlMillis() == 0 ? delayed : delayed.expiringAfter(jobs.ttlMillis());
-        return jobs.groups() == 0
+        return jobs.groups() == 0 && jobs.tracking().uniqueKeys() == 0
                 ? new QueueCommand.Push(jobs.ref(), next(jobs.batch(), this::body), options)
                 : new QueueCommand.Transaction(next(
                         jobs.batch(),
-                        number -> new QueueCommand.Push(
-                                jobs.ref(), List.of(body(number)), options.inGroup(group(number)))));
+                        number -> new QueueCommand.Push(jobs.ref(), List.of(body(number)), withKeys(options, number))));
+    }
+
+    private PushOptions withKeys(PushOptions options, int number) {
+        PushOptions grouped = jobs.groups() == 0 ? options : options.inGroup(group(number));
+        if (jobs.tracking().uniqueKeys() == 0) {
+            return grouped;
+        }
+        Label key = Label.of(number % jobs.tracking().uniqueKeys());
+        return jobs.tracking().replace() ? grouped.replacing(key) : grouped.uniqueBy(key);
     }
 
     private SqsCommands.Message message(int number) {

@@ -65,7 +65,8 @@ class QueueSimulationTest {
                 true,
                 2_000,
                 0,
-                Conditions.Handling.POP);
+                Conditions.Handling.POP,
+                new Conditions.Tracking(86_400_000, 20, 0, false, 86_400_000));
         return new Run(
                 new Dice(1),
                 new Conditions(6, 6, 32, 16_384, 3, 100, 2, EnumSet.allOf(Conditions.Fault.class), 100, List.of(jobs)));
@@ -83,6 +84,8 @@ class QueueSimulationTest {
                         "Push",
                         "SqsSend",
                         "scheduled push",
+                        "Items with a result",
+                        "child batch finished",
                         "chunk loaded",
                         "snapshot written",
                         "retry answered from its session");
@@ -112,7 +115,7 @@ class QueueSimulationTest {
 
     @Test
     void itNoticesALeaderThatDoesNothing() {
-        assertThat(sabotaged(run -> run.cluster.foremost().crash())).containsOnlyKeys(Check.PROGRESS);
+        assertThat(sabotaged(run -> run.cluster.foremost().crash())).containsOnlyKeys(Check.PROGRESS, Check.FOLLOW_UPS);
     }
 
     @Test

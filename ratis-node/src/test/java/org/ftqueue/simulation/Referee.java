@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Referee {
     private static final int ENTRIES_BETWEEN_DIGESTS = 256;
 
+    /** Is reached when any node has used so much of its heap limit or of its disk. */
+    static final String QUARTER_USED = "quarter of the space used";
+
     final FollowingModel model;
     private final World world;
 
@@ -93,6 +96,9 @@ final class Referee {
         }
         if (node.disk.space.level() != DiskSpace.Level.ENOUGH) {
             world.reached.add("disk limit");
+        }
+        if (4 * heldBytes >= heap.firstLimitBytes() || 4 * node.disk.usedBytes() >= world.conditions.diskBytes()) {
+            world.reached.add(QUARTER_USED);
         }
         if (heldBytes > heap.maxHeapBytes() || node.disk.space.freeBytes() < 0) {
             throw new World.Stop(Check.BOUNDS, "heap or disk overflow on " + node);

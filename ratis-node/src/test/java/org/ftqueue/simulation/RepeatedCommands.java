@@ -7,6 +7,7 @@ import static org.ftqueue.simulation.FullCluster.JOBS;
 import static org.ftqueue.simulation.FullCluster.LABEL;
 import static org.ftqueue.simulation.FullCluster.OTHER;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.Attributes;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
@@ -75,6 +77,17 @@ final class RepeatedCommands {
         settling(lease -> new QueueCommand.Release(lease, HOLD_MILLIS));
         settling(lease -> new QueueCommand.Extend(lease, 2 * HOLD_MILLIS));
         settling(RepeatedCommands::failure);
+        settling(QueueCommand.AcknowledgeUnkept::new);
+        ROUNDS.put(QueueCommand.AcknowledgeWith.class, (full, round) -> {
+            full.succeeds(QueueCommand.Configure.keepDone(JOBS, PushOptions.MAX_MILLIS));
+            full.settle(full.take(JOBS), lease -> Stream.of(new QueueCommand.AcknowledgeWith(lease, new byte[2_000])));
+        });
+        ROUNDS.put(QueueCommand.OpenBatch.class, RepeatedCommands::openBatch);
+        ROUNDS.put(QueueCommand.CloseBatch.class, (full, round) -> {
+            openBatch(full, round);
+            full.succeeds(new QueueCommand.CloseBatch(Label.of(round)));
+        });
+        plain(round -> new QueueCommand.RemoveBatch(Label.of(round)));
         ROUNDS.put(
                 QueueCommand.Transaction.class,
                 (full, round) -> full.settle(
@@ -137,6 +150,17 @@ final class RepeatedCommands {
                 dead ? GiveBack.How.REJECT : GiveBack.How.RELEASE,
                 dead ? 0 : HOLD_MILLIS,
                 lease + "x".repeat(900));
+    }
+
+    /** The batch has the largest follow-up, and a unique member that grows. */
+    private static void openBatch(FullCluster full, int round) {
+        Label name = Label.of(round);
+        full.succeeds(
+                new QueueCommand.OpenBatch(new BatchDefinition(name, LABEL, new byte[BatchDefinition.MAX_ITEM_BYTES])
+                        .within(Duration.ofMillis(HOLD_MILLIS))));
+        full.succeeds(new QueueCommand.Push(
+                OTHER, List.of(new byte[1]), PushOptions.NONE.uniqueBy(name).inBatch(name)));
+        full.succeeds(new QueueCommand.Push(OTHER, List.of(BODY), PushOptions.NONE.replacing(name)));
     }
 
     private static QueueCommand receive(int round) {

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.ftqueue.Dice;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
@@ -30,10 +32,13 @@ final class Run {
     private static final long LONGEST_PRODUCTION_MILLIS = 15_000;
 
     /** Longer than a lease, and than a delay with a short time to live after it. */
-    private static final long QUIET_MILLIS = 55_000;
+    static final long QUIET_MILLIS = 55_000;
 
     private static final int BYTES_PER_TIMED_ITEM = 48;
     private static final int BYTES_PER_LEASE = 1_500;
+
+    /** A short key in two trees, and the index entry of its item. */
+    private static final int BYTES_PER_UNIQUE_KEY = 250;
 
     /** The reference to a pack of dead letters of one group, which is the largest kind. */
     private static final int BYTES_PER_CHUNK = 350;
@@ -88,12 +93,15 @@ final class Run {
             found();
             SmallQueue early = new SmallQueue(world, cluster, operator, Label.of("small1"));
             SmallQueue late = new SmallQueue(world, cluster, operator, Label.of("small2"));
+            BatchUser batches = new BatchUser(world, operator, model);
             load();
             calm();
             early.use();
+            batches.closeAll();
             letTimePass();
+            batches.checkTimeLimit();
             late.use();
-            drain();
+            drain(batches);
             recover();
         } catch (World.Stop stop) {
             world.violated(stop.check, stop.getMessage());
@@ -124,13 +132,23 @@ final class Run {
                     jobs.ref(),
                     jobs.perSecond() == 0 ? Rate.NONE : new Rate(jobs.perSecond(), 1_000),
                     jobs.maxLeased()));
+            operator.insist(
+                    QueueCommand.Configure.keepDone(jobs.ref(), jobs.tracking().keepDoneMillis()));
             if (jobs.scheduled()) {
-                operator.insist(new QueueCommand.AddSchedule(
-                        new ScheduleDefinition(
-                                jobs.queue().toString(), new Timetable.Every(1_000), jobs.queue(), Item.of("tick")),
-                        false));
+                operator.insist(new QueueCommand.AddSchedule(scheduleOf(jobs), false));
             }
         }
+    }
+
+    private static ScheduleDefinition scheduleOf(Jobs jobs) {
+        PushOptions options = PushOptions.NONE.expiringAfter(jobs.ttlMillis());
+        ScheduleDefinition schedule = new ScheduleDefinition(
+                jobs.queue().toString(),
+                new Timetable.Every(1_000),
+                jobs.queue(),
+                Item.of("tick"),
+                jobs.groups() == 0 ? options : options.inGroup(Label.of("g0")));
+        return jobs.tracking().uniqueKeys() == 0 ? schedule : schedule.unique();
     }
 
     private void load() {
@@ -211,6 +229,7 @@ final class Run {
                 + usage.sessionBytes()
                 + conditions.itemMemoryBytes()
                 + BYTES_PER_LEASE * model.leasedItems()
+                + BYTES_PER_UNIQUE_KEY * model.uniqueKeys()
                 + BYTES_PER_TIMED_ITEM * model.timedItems();
         if (usage.heldBytes() > allowed) {
             world.violated(
@@ -225,7 +244,7 @@ final class Run {
         }
     }
 
-    private void drain() {
+    private void drain(BatchUser batches) {
         phase = "drain";
         Drain drain = new Drain(world, cluster, referee, operator);
         for (Jobs jobs : conditions.jobs()) {
@@ -234,8 +253,27 @@ final class Run {
             operator.call(QueueCommand.Configure.pace(jobs.ref(), Rate.NONE, 0));
             drain.consume(jobs);
         }
-        while (model.largestQueue().isPresent()) {
-            drain.remove(model.largestQueue().orElseThrow());
+        Set<Label> kept = new TreeSet<>(Set.of(BatchUser.FOLLOW_UPS));
+        conditions.jobs().stream()
+                .map(Jobs::queue)
+                .filter(queue -> model.size(queue) == 0)
+                .forEach(kept::add);
+        drain.removeAllBut(kept);
+        checkEviction();
+        conditions.jobs().forEach(drain::listDone);
+        batches.checkAllFinished();
+        model.unfinishedBatches().forEach(name -> operator.call(new QueueCommand.RemoveBatch(name)));
+        drain.removeAllBut(Set.of());
+    }
+
+    /** To be called when only done items are left. */
+    private void checkEviction() {
+        if (conditions.jobs().stream().anyMatch(jobs -> model.doneBytes(jobs.queue()) > 0)
+                && !world.await(Client.REFUSAL_MILLIS, () -> !cluster.isFull())) {
+            world.violated(Check.EVICTION, "done items keep the cluster full: " + cluster.nodes());
+        } else if (world.reached.contains("eviction") && !world.reached.contains(Referee.QUARTER_USED)) {
+            world.violated(
+                    Check.EVICTION, "done items were evicted, and three quarters of heap and disk were always free");
         }
     }
 

@@ -1,5 +1,6 @@
 package org.ftqueue.simulation;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueRef;
@@ -15,6 +17,7 @@ import org.ftqueue.api.Reason;
 import org.ftqueue.api.SqsCommands;
 import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsReplies;
+import org.ftqueue.api.TakenItem;
 import org.ftqueue.api.WaitState;
 import org.ftqueue.simulation.Conditions.Handling;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -75,11 +78,16 @@ final class Worker extends Actor {
                 ifApplied(
                         "take",
                         reply -> settle(new QueueCommand.Transaction(ItemCodec.decodeTaken(reply).stream()
-                                .flatMap(taken -> settlement(taken.lease()))
+                                .flatMap(this::settlement)
                                 .toList()))));
     }
 
-    private Stream<QueueCommand> settlement(Lease lease) {
+    private Stream<QueueCommand> settlement(TakenItem taken) {
+        Lease lease = taken.lease();
+        int resultBytes = jobs.tracking().resultBytes();
+        QueueCommand acknowledgement = resultBytes == 0
+                ? new QueueCommand.Acknowledge(lease)
+                : new QueueCommand.AcknowledgeWith(lease, Arrays.copyOf(Item.of("of " + lease), resultBytes));
         String reason = "x".repeat(jobs.reasonBytes());
         return switch (handling) {
             case RETRY ->
@@ -91,9 +99,15 @@ final class Worker extends Actor {
             case REJECT -> Stream.of(new GiveBack(lease, GiveBack.How.REJECT, 0, reason));
             case FORWARD ->
                 Stream.of(
-                        new QueueCommand.Acknowledge(lease),
-                        new QueueCommand.Push(QueueRef.of(RESULTS), List.of(Item.of("ok"))));
-            default -> Stream.of(new QueueCommand.Acknowledge(lease));
+                        acknowledgement,
+                        new QueueCommand.Push(
+                                QueueRef.of(RESULTS),
+                                List.of(Item.of("ok")),
+                                taken.item()
+                                        .batch()
+                                        .map(PushOptions.NONE::inBatch)
+                                        .orElse(PushOptions.NONE)));
+            default -> Stream.of(acknowledgement);
         };
     }
 

@@ -1,17 +1,14 @@
 package org.ftqueue.ordering.raft;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.tools.ToolProvider;
+import org.ftqueue.PlantedBug;
 import org.ftqueue.Slow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 @Slow
 class ChunkMutantsTest {
-    private static final Path SOURCES = Path.of("src/main/java/org/ftqueue/ordering/raft");
 
     enum Mutant {
         SNAPSHOT_BEFORE_ITS_CHUNKS_ARE_DURABLE(
@@ -67,32 +63,17 @@ class ChunkMutantsTest {
     @ParameterizedTest
     @EnumSource
     void isCaught(Mutant mutant, @TempDir Path directory) throws Exception {
-        Path classes = compile(mutant, directory);
+        Path classes = new PlantedBug("ordering/raft/" + mutant.file, mutant.right, mutant.wrong).compile(directory);
 
         run(mutant, directory.resolve("no classes"), directory.resolve("right"));
         assertThatThrownBy(() -> run(mutant, classes, directory.resolve("wrong")))
                 .hasCauseInstanceOf(AssertionError.class);
     }
 
-    private static Path compile(Mutant mutant, Path directory) throws IOException {
-        Path original = SOURCES.resolve(mutant.file);
-        String source = Files.readString(original);
-        assertThat(source).containsOnlyOnce(mutant.right);
-        Path changed = Files.writeString(
-                directory.resolve(original.getFileName()), source.replace(mutant.right, mutant.wrong));
-        Path classes = Files.createDirectory(directory.resolve("classes"));
-        String[] arguments = {
-            "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString(), changed.toString()
-        };
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
-                .isZero();
-        return classes;
-    }
-
     /** Runs the mutant's test as JUnit would, with these classes in place of the real ones. */
     private static void run(Mutant mutant, Path classes, Path temporary) throws Exception {
-        Class<?> type =
-                new Replacing(classes).loadClass(ChunkMutantsTest.class.getPackageName() + "." + mutant.testClass);
+        Class<?> type = new PlantedBug.Replacing(classes)
+                .loadClass(ChunkMutantsTest.class.getPackageName() + "." + mutant.testClass);
         Constructor<?> constructor = type.getDeclaredConstructor();
         constructor.setAccessible(true);
         Object test = constructor.newInstance();
@@ -121,40 +102,5 @@ class ChunkMutantsTest {
     private static void call(Object test, Method method) throws ReflectiveOperationException {
         method.setAccessible(true);
         method.invoke(test);
-    }
-
-    /** Loads all classes of the project again, from a directory if they are there. */
-    private static final class Replacing extends ClassLoader {
-        private final Path classes;
-
-        Replacing(Path classes) {
-            super(ChunkMutantsTest.class.getClassLoader());
-            this.classes = classes;
-        }
-
-        @Override
-        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith("org.ftqueue.")) {
-                return super.loadClass(name, resolve);
-            }
-            Class<?> loaded = findLoadedClass(name);
-            return loaded == null ? findClass(name) : loaded;
-        }
-
-        @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            String file = name.replace('.', '/') + ".class";
-            Path replacement = classes.resolve(file);
-            try (InputStream in =
-                    Files.exists(replacement) ? Files.newInputStream(replacement) : getResourceAsStream(file)) {
-                if (in == null) {
-                    throw new ClassNotFoundException(name);
-                }
-                byte[] bytes = in.readAllBytes();
-                return defineClass(name, bytes, 0, bytes.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
-        }
     }
 }

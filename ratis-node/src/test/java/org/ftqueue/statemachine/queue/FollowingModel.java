@@ -316,11 +316,13 @@ public final class FollowingModel {
 
     /** Returns about how much a queue's items take in chunks. */
     public long storedBytes(Label queue) {
-        return itemsOf(queue).stream()
-                .mapToLong(item -> RECORD_BYTES
-                        + item.bytes()
-                        + item.failure.map(failure -> failure.reason().length()).orElse(0))
-                .sum();
+        return itemsOf(queue).stream().mapToLong(FollowingModel::bytesInChunk).sum();
+    }
+
+    private static long bytesInChunk(ModelItem item) {
+        return RECORD_BYTES
+                + item.bytes()
+                + item.failure.map(failure -> failure.reason().length()).orElse(0);
     }
 
     private List<ModelItem> itemsOf(Label label) {
@@ -347,9 +349,34 @@ public final class FollowingModel {
         return state.queues.values().stream().flatMap(queue -> queue.items.stream());
     }
 
-    /** Returns the queue with the most items; empty if there is no queue. */
-    public Optional<Label> largestQueue() {
+    /** Returns about how much a queue's done items take in chunks, at most. */
+    public long doneBytes(Label label) {
+        ModelQueue queue = state.find(QueueRef.of(label));
+        return queue == null
+                ? 0
+                : queue.done
+                        .since(0)
+                        .mapToLong(done -> bytesInChunk(done.item()) + done.resultBytes())
+                        .sum();
+    }
+
+    /** Returns the number of items in all queues that hold a unique key. */
+    public long uniqueKeys() {
+        return allItems().filter(item -> item.unique.isPresent()).count();
+    }
+
+    /** Returns a copy of the names of the batches that are open, closed or blocked. */
+    public List<Label> unfinishedBatches() {
+        return state.batches.all.stream()
+                .filter(batch -> !batch.isFinished())
+                .map(batch -> batch.definition.name())
+                .toList();
+    }
+
+    /** Returns the queue with the most items beside these; empty if there is none. */
+    public Optional<Label> largestQueueBut(Set<Label> others) {
         return state.queues.values().stream()
+                .filter(queue -> !others.contains(queue.label))
                 .max(Comparator.comparingInt(queue -> queue.items.size()))
                 .map(queue -> queue.label);
     }

@@ -30,7 +30,11 @@ final class ModelDone {
     /** An item that no longer changes, with the replicated time and the time of day of its acknowledgement. */
     record Done(ModelItem item, long stampMillis, long dayMillis, Optional<byte[]> result) {
         long bytes() {
-            return item.bytes() + result.map(bytes -> bytes.length).orElse(0);
+            return item.bytes() + resultBytes();
+        }
+
+        int resultBytes() {
+            return result.map(bytes -> bytes.length).orElse(0);
         }
     }
 
@@ -105,11 +109,7 @@ final class ModelDone {
         return items.indexOf(done) < Math.max(expired, evictable);
     }
 
-    int size() {
-        return items.size();
-    }
-
-    long bytes() {
+    private long bytes() {
         return items.stream().mapToLong(Done::bytes).sum();
     }
 

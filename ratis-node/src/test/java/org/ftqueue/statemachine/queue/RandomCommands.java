@@ -95,7 +95,7 @@ public final class RandomCommands {
         single = true;
     }
 
-    private int count(int most) {
+    int count(int most) {
         return single ? 1 : 1 + random.nextInt(most);
     }
 

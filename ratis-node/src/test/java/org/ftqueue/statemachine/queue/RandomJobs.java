@@ -17,6 +17,7 @@ import org.ftqueue.api.Lease;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.ScheduleDefinition;
 import org.ftqueue.api.Timetable;
 import org.ftqueue.wire.queue.ItemCodec;
@@ -37,7 +38,11 @@ final class RandomJobs {
     private final Deque<Lease> leases = new ArrayDeque<>();
 
     private @Nullable BatchDefinition lastOpened;
+    private QueueRef lastPushedTo = QueueRef.of(1);
     private Label batchOfLastMember = NAMES.get(0);
+
+    /** Is opened again next, or finished batches would soon have all names. */
+    private Optional<Label> removed = Optional.empty();
 
     RandomJobs(Random random, RandomCommands commands) {
         this.random = random;
@@ -45,6 +50,7 @@ final class RandomJobs {
     }
 
     void answered(QueueCommand step, byte[] reply) {
+        pushesIn(step).forEach(push -> lastPushedTo = push.queue());
         List<Lease> taken = RandomCommands.leasesIn(step, reply);
         if (!taken.isEmpty()) {
             leases.clear();
@@ -60,33 +66,46 @@ final class RandomJobs {
 
     QueueCommand command() {
         int dice = random.nextInt(100);
-        if (dice < 12) {
+        if (removed.isPresent() || dice < 4) {
             return new QueueCommand.OpenBatch(lastOpened != null && dice < 2 ? lastOpened : definition());
-        } else if (dice < 17) {
+        } else if (dice < 10) {
             return new QueueCommand.CloseBatch(name());
+        } else if (dice < 17) {
+            removed = Optional.of(commands.oneOf(NAMES));
+            return new QueueCommand.RemoveBatch(removed.get());
         } else if (dice < 21) {
-            return new QueueCommand.RemoveBatch(name());
+            return dice == 17 && lastOpened != null
+                    ? new QueueCommand.Destroy(QueueRef.of(lastOpened.queue()), false)
+                    : new QueueCommand.Create(commands.label());
         } else if (dice < 28) {
-            return QueueCommand.Configure.keepDone(commands.queue(), commands.oneOf(KEEP_MILLIS));
+            return QueueCommand.Configure.keepDone(queue(), commands.oneOf(KEEP_MILLIS));
         } else if (dice < 30) {
             return schedule();
         } else if (dice < 70) {
             return push(dice < 55 ? Optional.of(name()) : Optional.empty());
         } else if (leases.isEmpty()) {
-            return dice < 97 ? commands.take(true) : acknowledgement(new Lease(1, random.nextInt(10), 1));
+            return dice < 97
+                    ? new QueueCommand.TakeItems(new QueueCommand.Take(List.of(queue()), commands.count(3), 2_000), "")
+                    : acknowledgement(new Lease(1, random.nextInt(10), 1));
         }
         return dice < 85 ? acknowledgement(leases.remove()) : transaction();
     }
 
+    /** Mostly one that exists and has items. */
+    private QueueRef queue() {
+        return random.nextInt(4) > 0 ? lastPushedTo : commands.queue();
+    }
+
     private Label name() {
-        return commands.oneOf(NAMES);
+        return lastOpened != null && random.nextBoolean() ? lastOpened.name() : commands.oneOf(NAMES);
     }
 
     private BatchDefinition definition() {
-        Label name = name();
+        Label name = removed.orElseGet(this::name);
+        removed = Optional.empty();
         return new BatchDefinition(
                 name,
-                commands.label(),
+                queue() instanceof QueueRef.ByLabel named ? named.label() : commands.label(),
                 commands.items().get(0),
                 commands.oneOf(WITHIN_MILLIS),
                 commands.sometimes(name()).filter(parent -> !parent.equals(name)));

@@ -88,7 +88,11 @@ final class SqsModel {
             require(item != null && item.state == ItemState.READY, receive, "gets a message that is not ready");
             taken.add(item);
             model.records.machineShowed(delivery.item());
+            // SQS programs do not see batches.
+            int batch = item.batch;
+            item.batch = 0;
             TakenItem expected = model.lease(queue, item, receive.worker(), leaseMillis);
+            item.batch = batch;
             FollowingModel.requireSame(receive, List.of(delivery.item()), List.of(expected.item()));
             require(delivery.lease().equals(expected.lease()), receive, "gets another lease");
         }

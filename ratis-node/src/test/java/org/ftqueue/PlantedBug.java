@@ -1,0 +1,76 @@
+package org.ftqueue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.tools.ToolProvider;
+
+/**
+ * A change of one source file of the node, which is compiled and run in the test's own process.
+ *
+ * @param file relative to {@code org/ftqueue}
+ * @param right text that the file has exactly once
+ */
+public record PlantedBug(String file, String right, String wrong) {
+    /** Returns a new directory below this one with the changed classes. */
+    public Path compile(Path directory) throws IOException {
+        Path original = Path.of("src/main/java/org/ftqueue").resolve(file);
+        String source = Files.readString(original);
+        assertThat(source).containsOnlyOnce(right);
+        Path changed = Files.writeString(directory.resolve(original.getFileName()), source.replace(right, wrong));
+        Path classes = Files.createDirectory(directory.resolve("classes"));
+        String[] arguments = {
+            "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString(), changed.toString()
+        };
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
+        return classes;
+    }
+
+    /** Calls a static method without parameters in a copy of the project that has the bug, and returns its result. */
+    public Object call(Class<?> type, String name, Path directory) throws IOException, ReflectiveOperationException {
+        Method method =
+                new Replacing(compile(directory)).loadClass(type.getName()).getDeclaredMethod(name);
+        method.setAccessible(true);
+        return method.invoke(null);
+    }
+
+    /** Loads all classes of the project again, from a directory if they are there. */
+    public static final class Replacing extends ClassLoader {
+        private final Path classes;
+
+        public Replacing(Path classes) {
+            super(PlantedBug.class.getClassLoader());
+            this.classes = classes;
+        }
+
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.startsWith("org.ftqueue.")) {
+                return super.loadClass(name, resolve);
+            }
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            String file = name.replace('.', '/') + ".class";
+            Path replacement = classes.resolve(file);
+            try (InputStream in =
+                    Files.exists(replacement) ? Files.newInputStream(replacement) : getResourceAsStream(file)) {
+                if (in == null) {
+                    throw new ClassNotFoundException(name);
+                }
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+}
