@@ -45,16 +45,18 @@ class StatePropertiesTest {
     @Test
     void everyKindOfCommandIsApplied() {
         Set<Class<?>> applied = new HashSet<>();
-        LongStream.of(Tier.seeds(SEEDS)).forEach(seed -> {
-            Workload workload = new Workload(seed);
-            workload.entries(ENTRIES);
-            applied.addAll(workload.applied);
-        });
-        assertThat(applied)
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(QueueCommand.class, ChatCommand.class, AccessCommand.class)
-                                .flatMap(StatePropertiesTest::kinds)
-                                .toList());
+        List<Class<?>> all = Stream.of(QueueCommand.class, ChatCommand.class, AccessCommand.class)
+                .flatMap(StatePropertiesTest::kinds)
+                .toList();
+        // Each seed makes half of the kinds rare, so only the seeds of the third tier must have all.
+        LongStream.of(Tier.seeds(100))
+                .takeWhile(seed -> !applied.containsAll(all))
+                .forEach(seed -> {
+                    Workload workload = new Workload(seed);
+                    workload.entries(ENTRIES);
+                    applied.addAll(workload.applied);
+                });
+        assertThat(applied).containsExactlyInAnyOrderElementsOf(all);
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {

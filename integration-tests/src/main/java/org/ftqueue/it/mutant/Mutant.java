@@ -209,9 +209,9 @@ public enum Mutant {
             "a paused queue still delivers when its first item was delayed or delivered before",
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch(
-                    "statemachine/queue/state/Queue.java",
-                    "return !settings.paused()",
-                    "return !(settings.paused() && firstIsFresh())")),
+                    "statemachine/queue/state/QueueView.java",
+                    "return !settings().paused()",
+                    "return !(settings().paused() && firstIsFresh())")),
 
     REPEATS_IDS(
             "the snapshot has only the low bits of the id of a dead letter, which then gets the id of an earlier item",
