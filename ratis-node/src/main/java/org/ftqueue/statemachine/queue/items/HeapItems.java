@@ -16,9 +16,9 @@ final class HeapItems implements ItemSet {
     private static final TreePSet<StoredItem> NONE_BY_TIME = TreePSet.empty(StoredItem.BY_TIME);
     private static final TreePSet<StoredItem> NONE_BY_EXPIRY = TreePSet.empty(StoredItem.BY_EXPIRY);
 
-    private TreePMap<Long, StoredItem> deliverable = TreePMap.empty();
-    private TreePMap<Long, StoredItem> heldBack = TreePMap.empty();
-    private TreePMap<Long, StoredItem> unready = TreePMap.empty();
+    private ItemTrie deliverable = ItemTrie.empty();
+    private ItemTrie heldBack = ItemTrie.empty();
+    private ItemTrie unready = ItemTrie.empty();
     private TreePSet<StoredItem> byReadyTime = NONE_BY_TIME;
     private TreePSet<StoredItem> byTimeOfDay = NONE_BY_TIME;
     private TreePSet<StoredItem> byExpiry = NONE_BY_EXPIRY;
@@ -42,11 +42,11 @@ final class HeapItems implements ItemSet {
         return copy;
     }
 
-    private TreePMap<Long, StoredItem> byNumber(Standing standing) {
+    private ItemTrie byNumber(Standing standing) {
         return standing == Standing.UNREADY ? unready : standing == Standing.DELIVERABLE ? deliverable : heldBack;
     }
 
-    private void set(Standing standing, TreePMap<Long, StoredItem> items) {
+    private void set(Standing standing, ItemTrie items) {
         switch (standing) {
             case DELIVERABLE -> deliverable = items;
             case HELD_BACK -> heldBack = items;
@@ -67,7 +67,7 @@ final class HeapItems implements ItemSet {
     }
 
     void add(StoredItem item, Standing standing) {
-        set(standing, byNumber(standing).plus(item.number(), item));
+        set(standing, byNumber(standing).plus(item));
         Due due = Due.of(item, standing);
         if (due != null) {
             set(due, byTime(due).plus(item));
@@ -119,24 +119,27 @@ final class HeapItems implements ItemSet {
 
     @Override
     public @Nullable Standing standingOf(long number) {
-        if (unready.containsKey(number)) {
+        if (unready.get(number) != null) {
             return Standing.UNREADY;
         }
-        return heldBack.containsKey(number)
+        return heldBack.get(number) != null
                 ? Standing.HELD_BACK
-                : deliverable.containsKey(number) ? Standing.DELIVERABLE : null;
+                : deliverable.get(number) != null ? Standing.DELIVERABLE : null;
     }
 
     @Override
     public @Nullable StoredItem first(Standing standing) {
-        return byNumber(standing).isEmpty()
-                ? null
-                : byNumber(standing).firstEntry().getValue();
+        return byNumber(standing).first();
     }
 
     @Override
     public Iterator<StoredItem> from(Standing standing, long number) {
-        return byNumber(standing).tailMap(number, true).values().iterator();
+        return byNumber(standing).from(number);
+    }
+
+    @Override
+    public long readySinceNanos() {
+        return Math.min(deliverable.earliestNanos(), heldBack.earliestNanos());
     }
 
     @Override

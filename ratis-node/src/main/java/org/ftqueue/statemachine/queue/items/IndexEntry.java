@@ -170,6 +170,12 @@ final class IndexEntry {
                 extrasOf(row));
     }
 
+    /** Returns the {@link StoredItem#readyAtNanos} of a row, without decoding the rest. */
+    static long readyAtNanos(RowReader row, Row base) {
+        boolean expiring = (row.tags() & (1 << Due.EXPIRY.timer)) != 0;
+        return row.number(base, TIME) - (expiring ? row.number(base, TIME_TO_LIVE) : 0);
+    }
+
     private static ItemExtras extrasOf(Row row) {
         long[] numbers = row.numbers();
         ItemId id = has(row, MOVED)

@@ -175,6 +175,11 @@ public final class ItemIndex implements ItemSet {
     }
 
     @Override
+    public long readySinceNanos() {
+        return OldestReady.sinceNanos(rows);
+    }
+
+    @Override
     public long nextNanos(Due due) {
         return rows.earliest(due.timer);
     }

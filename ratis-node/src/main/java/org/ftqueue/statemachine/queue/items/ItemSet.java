@@ -32,6 +32,9 @@ public interface ItemSet {
     /** Returns the items from this number on, in their order. Later changes do not show. */
     Iterator<StoredItem> from(Standing standing, long number);
 
+    /** Returns since when the oldest ready item has been ready, held back or not; or {@link Deadline#NEVER}. */
+    long readySinceNanos();
+
     /** Returns when the next item is due, or {@link Deadline#NEVER}. */
     long nextNanos(Due due);
 

@@ -34,6 +34,9 @@ abstract sealed class PackedRows {
     private long earliest1 = Deadline.NEVER;
     private long earliest2 = Deadline.NEVER;
 
+    /** The cache of {@link OldestReady}, which any thread may set. It takes the padding of a node. */
+    int oldestAt;
+
     static PackedRows empty() {
         return Leaf.EMPTY;
     }
@@ -247,7 +250,11 @@ abstract sealed class PackedRows {
         }
 
         RowReader reader() {
-            return new RowReader(rows, 0);
+            return readerAt(0);
+        }
+
+        RowReader readerAt(int offset) {
+            return new RowReader(rows, offset);
         }
 
         /** Returns a reader at the first row from this key on, which must exist. */

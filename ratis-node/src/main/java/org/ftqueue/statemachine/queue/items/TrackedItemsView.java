@@ -152,11 +152,10 @@ public interface TrackedItemsView {
                         : groups().parts().firstKey());
     }
 
-    /** Returns since when the first item that is held back has been ready; the largest number if there is none. */
-    default long heldBackSinceNanos() {
-        StoredItem first = first(Standing.HELD_BACK);
+    /** Returns since when the oldest ready item has been ready, here or at the head of the parts of groups; or {@link Deadline#NEVER}. */
+    default long readySinceNanos() {
         return Math.min(
-                first == null ? Long.MAX_VALUE : first.readyAtNanos(),
+                Math.min(inHeap().readySinceNanos(), onDisk().readySinceNanos()),
                 groups().parts().isEmpty()
                         ? Long.MAX_VALUE
                         : groups().parts().firstEntry().getValue().sinceNanos());

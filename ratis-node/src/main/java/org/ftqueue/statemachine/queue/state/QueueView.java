@@ -98,15 +98,9 @@ public interface QueueView {
     /** Returns whether so many pops in a row would get only ints, as far as the heap and so many steps of a search can tell. */
     boolean firstAreInts(long count, int mostSteps);
 
-    /**
-     * Since when an item has been ready; the largest number if there is none, or nobody knows. The first one may have come back
-     * just now, before others that have waited for long; of those that came back, no other is looked at.
-     */
+    /** Returns since when the oldest ready item has been ready; the largest number if there is none, or nobody knows. */
     default long readySinceNanos() {
-        StoredItem cameBack = tracked().firstReady();
-        return Math.min(
-                Math.min(fresh().firstSinceNanos(), tracked().heldBackSinceNanos()),
-                cameBack == null ? Long.MAX_VALUE : cameBack.readyAtNanos());
+        return Math.min(fresh().firstSinceNanos(), tracked().readySinceNanos());
     }
 
     default Groups groups() {
