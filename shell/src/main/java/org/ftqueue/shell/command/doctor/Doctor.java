@@ -133,6 +133,7 @@ public final class Doctor {
                 new SessionsCheck(look),
                 SpaceCheck.of(look, patience()),
                 SqsCheck.of(cluster, look, patience()),
+                JobsCheck.of(cluster, look, deadline.dividedBy(2)),
                 new LeaderCheck(look, later),
                 new PairsCheck(silentMillis(), look),
                 new LagCheck(look));

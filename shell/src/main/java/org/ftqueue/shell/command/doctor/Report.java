@@ -9,6 +9,7 @@ import org.ftqueue.shell.render.Column;
 import org.ftqueue.shell.render.Field;
 import org.ftqueue.shell.render.Result;
 import org.ftqueue.shell.render.Table;
+import org.ftqueue.shell.render.Visible;
 
 /** All that an examination found. */
 public record Report(List<Finding> findings) {
@@ -27,6 +28,17 @@ public record Report(List<Finding> findings) {
 
     public Report {
         findings = List.copyOf(findings);
+    }
+
+    /** Returns it without the names of queues, schedules and batches, and without the rejections that quote them. */
+    public Report withoutLabels() {
+        return new Report(findings.stream().map(Report::withoutLabels).toList());
+    }
+
+    private static Finding withoutLabels(Finding row) {
+        String subject = row.subject().replaceFirst("(?s)^(queue|schedule|batch) .*", "a $1");
+        String end = subject.equals(row.subject()) ? SpaceCheck.LARGEST : ": ";
+        return new Finding(row.check(), subject, row.verdict(), row.finding().split(end, 2)[0], row.remedy());
     }
 
     /** The worst of all. */
@@ -50,6 +62,7 @@ public record Report(List<Finding> findings) {
                         finding.verdict() + ": " + TITLES.getOrDefault(finding.check(), finding.check()) + " "
                                 + finding.subject() + ": " + finding.finding(),
                         "  " + finding.remedy()))
+                .map(Visible::line)
                 .toList();
     }
 

@@ -24,6 +24,9 @@ import org.ftqueue.shell.environment.ClusterView;
  * @param nodes returns the figures by node name; none of a node before 0.4.0, and none unless the caller is an admin
  */
 record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
+    /** Precedes the labels in a finding. */
+    static final String LARGEST = "; the largest queues: ";
+
     private static final int MOST_NAMED = 3;
 
     /** Returns the check for a cluster. It leaves out nodes that do not answer, which other checks report. */
@@ -84,7 +87,7 @@ record SpaceCheck(Supplier<Map<String, NodeSpace>> nodes) implements Check {
                 .collect(Collectors.joining(", "));
         String about = resource + " of " + node.getKey();
         String found = (use.usedBytes() >> 20) + " of " + (use.limitBytes() >> 20) + " MiB are used"
-                + (queues.isEmpty() ? "" : "; the largest queues: " + queues);
+                + (queues.isEmpty() ? "" : LARGEST + queues);
         String remedy = "consume or purge the largest queues, or enlarge the " + resource
                 + "; at the limit, large queues accept no pushes";
         return use.isNearlyFull()

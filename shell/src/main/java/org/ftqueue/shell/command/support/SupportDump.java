@@ -94,7 +94,10 @@ record SupportDump(Subject subject, Optional<LocalDirectory> local, boolean labe
 
     /** One examination in two forms. */
     private List<Part> doctor() {
-        var report = new FutureTask<Report>(() -> Doctor.examine(subject, most()));
+        var report = new FutureTask<Report>(() -> {
+            Report whole = Doctor.examine(subject, most());
+            return labels ? whole : whole.withoutLabels();
+        });
         return List.of(
                 new Part("doctor.txt", () -> {
                     report.run();

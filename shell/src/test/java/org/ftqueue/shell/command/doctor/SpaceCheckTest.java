@@ -37,4 +37,13 @@ class SpaceCheckTest {
                 .map(Finding::verdict)
                 .containsExactly(Verdict.OK, Verdict.OK);
     }
+
+    @Test
+    void aSupportDumpNamesNoQueue() {
+        assertThat(new Report(new SpaceCheck(() -> Map.of("n1", answer(79, 79))).examine())
+                        .withoutLabels()
+                        .findings())
+                .map(Finding::finding)
+                .containsOnly("79 of 100 MiB are used");
+    }
 }

@@ -1,0 +1,166 @@
+package org.ftqueue.shell.command.doctor;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Level;
+import org.ftqueue.api.QueueCommand.Query;
+import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOutcomes;
+import org.ftqueue.api.ScheduleInfo;
+import org.ftqueue.client.ClientOptions;
+import org.ftqueue.client.FtqClient;
+import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.environment.ClusterView;
+import org.ftqueue.wire.queue.JobOps;
+
+/** Warns of failing schedules and blocked batches, and reports outcomes. It sees what the caller may read, and omits what is unused. */
+record JobsCheck(Supplier<Jobs> jobs) implements Check {
+    private static final int MOST_NAMED = 10;
+
+    /**
+     * What the cluster has listed.
+     *
+     * @param batches the unfinished ones
+     * @param queues  those with outcomes
+     */
+    record Jobs(List<ScheduleInfo> schedules, List<BatchInfo> batches, List<QueueDetails> queues) {}
+
+    /** Returns the check for a cluster. It finds nothing without a leader, which other checks report. */
+    static JobsCheck of(ClusterChoice cluster, Supplier<ClusterView> look, Duration timeout) {
+        return new JobsCheck(() -> {
+            Level level =
+                    look.get().leader().map(leader -> leader.levels().cluster()).orElse(Level.FIRST);
+            if (!level.isAtLeast(Level.THIRD)) {
+                return new Jobs(List.of(), List.of(), List.of());
+            }
+            try (FtqClient client =
+                    FtqClient.connect(ClientOptions.of(cluster.nodes()).withDeadline(timeout))) {
+                List<ScheduleInfo> schedules = client.schedules().join();
+                return level.isAtLeast(Level.FOURTH)
+                        ? new Jobs(schedules, unfinished(client), withOutcomes(client))
+                        : new Jobs(schedules, List.of(), List.of());
+            }
+        });
+    }
+
+    private static List<BatchInfo> unfinished(FtqClient client) {
+        List<BatchInfo> found = new ArrayList<>();
+        Optional<Query.ListBatches> next = Optional.of(new Query.ListBatches(Optional.empty()));
+        while (next.isPresent()) {
+            BatchInfo.Page page = client.query(JobOps.LIST_BATCHES, next.get()).join();
+            page.batches().stream()
+                    .filter(batch -> batch.state() != BatchInfo.State.FINISHED)
+                    .forEach(found::add);
+            next = page.next();
+        }
+        return found;
+    }
+
+    private static List<QueueDetails> withOutcomes(FtqClient client) {
+        List<QueueDetails> found = new ArrayList<>();
+        QueueDetails.Page page = new QueueDetails.Page(List.of(), 0, true);
+        while (page.more()) {
+            page = client.listDetails("*", page.lastId(), Query.MAX_PAGE).join();
+            page.queues().stream()
+                    .filter(queue -> !queue.outcomes().equals(QueueOutcomes.NONE))
+                    .forEach(found::add);
+        }
+        return found;
+    }
+
+    @Override
+    public String name() {
+        return "jobs";
+    }
+
+    @Override
+    public String subject() {
+        return "the cluster";
+    }
+
+    @Override
+    public List<Finding> examine() {
+        Jobs listed = jobs.get();
+        List<Finding> rows = new ArrayList<>(schedules(listed.schedules()));
+        rows.addAll(batches(listed.batches()));
+        rows.addAll(outcomes(listed.queues()));
+        return rows;
+    }
+
+    private List<Finding> schedules(List<ScheduleInfo> all) {
+        List<Finding> failing = all.stream()
+                .flatMap(schedule -> schedule
+                        .last()
+                        .filter(run -> run.item().isEmpty())
+                        .map(
+                                run -> warning(
+                                        "schedule " + schedule.definition().name(),
+                                        "its last push was rejected: " + run.failure(),
+                                        "fix that cause, or remove it with 'ftq schedule remove'; missed runs are not repeated"))
+                        .stream())
+                .toList();
+        return failing.isEmpty() && !all.isEmpty()
+                ? List.of(ok("schedules", "none of " + all.size() + " fails"))
+                : firstOf(failing, "schedules", "ftq schedule list");
+    }
+
+    private List<Finding> batches(List<BatchInfo> unfinished) {
+        List<Finding> blocked = unfinished.stream()
+                .filter(batch -> batch.state() == BatchInfo.State.BLOCKED)
+                .map(batch -> warning(
+                        "batch " + batch.name(),
+                        "its follow-up is blocked: " + batch.failure(),
+                        "fix that cause, and the cluster pushes the follow-up; 'ftq batch remove' drops it"))
+                .toList();
+        return blocked.isEmpty() && !unfinished.isEmpty()
+                ? List.of(ok("batches", unfinished.size() + " unfinished, none blocked"))
+                : firstOf(blocked, "batches", "ftq batch list");
+    }
+
+    private List<Finding> firstOf(List<Finding> warnings, String about, String command) {
+        List<Finding> rows = new ArrayList<>(warnings.stream().limit(MOST_NAMED).toList());
+        if (warnings.size() > MOST_NAMED) {
+            rows.add(warning(
+                    about, (warnings.size() - MOST_NAMED) + " more cannot push", "'" + command + "' shows all"));
+        }
+        return rows;
+    }
+
+    /** Counters never fall, so a warning for them would never end. The alerts look at the last minutes. */
+    private List<Finding> outcomes(List<QueueDetails> queues) {
+        if (queues.isEmpty()) {
+            return List.of();
+        }
+        List<Finding> rows = new ArrayList<>(List.of(ok("all queues", sums(queues))));
+        queues.stream()
+                .filter(queue -> badOutcomes(queue) > 0)
+                .sorted(Comparator.comparingLong(JobsCheck::badOutcomes).reversed())
+                .limit(MOST_NAMED)
+                .forEach(queue -> rows.add(ok("queue " + queue.summary().label(), sums(List.of(queue)))));
+        return rows;
+    }
+
+    private static long badOutcomes(QueueDetails queue) {
+        QueueOutcomes outcomes = queue.outcomes();
+        return outcomes.failed() + outcomes.deadLettered() + outcomes.dropped() + outcomes.doneEvicted();
+    }
+
+    private static String sums(List<QueueDetails> queues) {
+        return sum(queues, QueueOutcomes::acknowledged) + " acknowledged, "
+                + Words.count(sum(queues, QueueOutcomes::failed), "failed attempt") + ", "
+                + sum(queues, QueueOutcomes::deadLettered) + " dead-lettered, "
+                + sum(queues, QueueOutcomes::dropped) + " dropped, "
+                + sum(queues, QueueOutcomes::done) + " kept as done, "
+                + sum(queues, QueueOutcomes::doneEvicted) + " evicted";
+    }
+
+    private static long sum(List<QueueDetails> queues, ToLongFunction<QueueOutcomes> count) {
+        return queues.stream().map(QueueDetails::outcomes).mapToLong(count).sum();
+    }
+}

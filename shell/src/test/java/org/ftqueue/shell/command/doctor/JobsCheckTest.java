@@ -1,0 +1,47 @@
+package org.ftqueue.shell.command.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.ftqueue.api.BatchInfo;
+import org.ftqueue.api.Label;
+import org.junit.jupiter.api.Test;
+
+class JobsCheckTest {
+    private static List<Finding> examine(int count, BatchInfo.State state) {
+        Label name = Label.of("payroll\033[2J\n");
+        BatchInfo batch = new BatchInfo(
+                name, state, 0, 1, 0, name, Optional.empty(), 0, false, Optional.empty(), "queue 'payroll' is full");
+        return new JobsCheck(() -> new JobsCheck.Jobs(List.of(), Collections.nCopies(count, batch), List.of()))
+                .examine();
+    }
+
+    @Test
+    void runningBatchesAreCountedAndTenBlockedOnesAreNamed() {
+        assertThat(examine(0, BatchInfo.State.OPEN)).isEmpty();
+        assertThat(examine(2, BatchInfo.State.OPEN))
+                .containsExactly(new Finding("jobs", "batches", Verdict.OK, "2 unfinished, none blocked", ""));
+        assertThat(examine(25, BatchInfo.State.BLOCKED))
+                .hasSize(11)
+                .map(Finding::finding)
+                .endsWith("its follow-up is blocked: queue 'payroll' is full", "15 more cannot push");
+    }
+
+    @Test
+    void aNameStaysTextInATerminal() {
+        assertThat(new Report(examine(1, BatchInfo.State.BLOCKED)).remedies().get(0))
+                .contains("batch payroll")
+                .doesNotContain("\033", "\n");
+    }
+
+    @Test
+    void aSupportDumpNamesNeitherBatchNorQueue() {
+        assertThat(new Report(examine(1, BatchInfo.State.BLOCKED))
+                        .withoutLabels()
+                        .toString())
+                .contains("its follow-up is blocked")
+                .doesNotContain("payroll");
+    }
+}
