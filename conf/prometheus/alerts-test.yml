@@ -208,6 +208,9 @@ tests:
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '3000+60x20 0x20'}
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n2:7301", queue="jobs"}', values: '3000+60x20 0x20'}
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="jobs.dead"}', values: '900000x40'}
+      - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="orders-dlq"}', values: '900000x40'}
+      - {series: 'ftqueue_queue_for_dead_letters{job="ftqueue", instance="n1:7301", queue="orders-dlq"}', values: '1x40'}
+      - {series: 'ftqueue_queue_for_dead_letters{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '0x40'}
       - {series: 'ftqueue_queue_paused{job="ftqueue", instance="n1:7301", queue="jobs"}', values: '0x40'}
       - {series: 'ftqueue_queue_oldest_ready_seconds{job="ftqueue", instance="n1:7301", queue="mail"}', values: '3000+60x20 0x20'}
       - {series: 'ftqueue_queue_paused{job="ftqueue", instance="n1:7301", queue="mail"}', values: '1x20 0x20'}
@@ -263,3 +266,113 @@ tests:
             exp_annotations:
               summary: 'Cluster ftqueue is near a limit of sessions'
               description: 'Find the client that leaves them open with ''ftq session list'', and close them with ''ftq session close''.'
+  # A ranked and an unranked queue fail beside a busy, healthy one; another fails once.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_queue_failure_ratio{job="ftqueue", instance="n1:7301", queue="mail"}', values: '0.5x20 0x20'}
+      - {series: 'ftqueue_queue_failure_ratio{job="ftqueue", instance="n1:7301"}', values: '1x20 0x20'}
+      - {series: 'ftqueue_queue_failure_ratio{job="ftqueue", instance="n1:7301", queue="busy"}', values: '0.01x40'}
+      - {series: 'ftqueue_queue_failure_ratio{job="ftqueue", instance="n1:7301", queue="once"}', values: '0x6 1x10 0x20'}
+      - {series: 'ftqueue_failed_attempts_total{job="ftqueue", instance="n1:7301"}', values: '0+20x40'}
+      - {series: 'ftqueue_acknowledged_items_total{job="ftqueue", instance="n1:7301"}', values: '0+1000x40'}
+    alert_rule_test:
+      - eval_time: 17m
+        alertname: FtqueueJobsFail
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'mail', severity: 'warning'}
+            exp_annotations:
+              summary: "Many attempts fail in queue 'mail'"
+              description: "Read why with 'ftq queue items LABEL --state retrying', or '--state dead'; the console lists failing queues first."
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Many attempts fail in a queue"
+              description: "Read why with 'ftq queue items LABEL --state retrying', or '--state dead'; the console lists failing queues first."
+      - {eval_time: 25m, alertname: FtqueueJobsFail, exp_alerts: []}
+  # A consumer takes the dead letters between two scrapes.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_queue_dead_items{job="ftqueue", instance="n1:7301", queue="mail"}', values: '0x30'}
+      - {series: 'ftqueue_queue_recently_dead_lettered_items{job="ftqueue", instance="n1:7301", queue="mail"}', values: '0x4 1x7 0x20'}
+      - {series: 'ftqueue_queue_recently_dead_lettered_items{job="ftqueue", instance="n1:7301"}', values: '0x4 1x7 0x20'}
+      - {series: 'ftqueue_queue_recently_dropped_items{job="ftqueue", instance="n1:7301", queue="mail"}', values: '0x4 1x7 0x20'}
+      - {series: 'ftqueue_queue_recently_dropped_items{job="ftqueue", instance="n1:7301"}', values: '0x4 1x7 0x20'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: FtqueueDeadLetters
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'mail', severity: 'warning'}
+            exp_annotations:
+              summary: "Items of queue 'mail' were dead-lettered"
+              description: "Read why they failed with 'ftq queue items LABEL --state dead', fix that, and return them with 'ftq queue retry LABEL --all'."
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Items of a queue were dead-lettered"
+              description: "Read why they failed with 'ftq queue items LABEL --state dead', fix that, and return them with 'ftq queue retry LABEL --all'."
+      - {eval_time: 15m, alertname: FtqueueDeadLetters, exp_alerts: []}
+      - eval_time: 6m
+        alertname: FtqueueItemsDropped
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', queue: 'mail', severity: 'warning'}
+            exp_annotations:
+              summary: "Items of queue 'mail' were dropped unprocessed"
+              description: "They expired, or were skipped with a lost chunk; start more workers, or raise the time to live or the SQS retention period."
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Items of a queue were dropped unprocessed"
+              description: "They expired, or were skipped with a lost chunk; start more workers, or raise the time to live or the SQS retention period."
+      - {eval_time: 15m, alertname: FtqueueItemsDropped, exp_alerts: []}
+  # Below level 4, only the totals count.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_failed_attempts_total{job="ftqueue", instance="n1:7301"}', values: '0+5x20 100x20'}
+      - {series: 'ftqueue_acknowledged_items_total{job="ftqueue", instance="n1:7301"}', values: '0+5x20 100x20'}
+      - {series: 'ftqueue_dead_lettered_items_total{job="ftqueue", instance="n1:7301"}', values: '0+5x20 100x20'}
+      - {series: 'ftqueue_dropped_items_total{job="ftqueue", instance="n1:7301"}', values: '0+5x20 100x20'}
+    alert_rule_test:
+      - eval_time: 18m
+        alertname: FtqueueJobsFail
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Many attempts fail in a queue"
+              description: "Read why with 'ftq queue items LABEL --state retrying', or '--state dead'; the console lists failing queues first."
+      - {eval_time: 30m, alertname: FtqueueJobsFail, exp_alerts: []}
+      - eval_time: 18m
+        alertname: FtqueueDeadLetters
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Items of a queue were dead-lettered"
+              description: "Read why they failed with 'ftq queue items LABEL --state dead', fix that, and return them with 'ftq queue retry LABEL --all'."
+      - {eval_time: 30m, alertname: FtqueueDeadLetters, exp_alerts: []}
+      - eval_time: 18m
+        alertname: FtqueueItemsDropped
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Items of a queue were dropped unprocessed"
+              description: "They expired, or were skipped with a lost chunk; start more workers, or raise the time to live or the SQS retention period."
+      - {eval_time: 30m, alertname: FtqueueItemsDropped, exp_alerts: []}
+  # The queue of a schedule and of a follow-up is full for ten minutes.
+  - interval: 1m
+    input_series:
+      - {series: 'ftqueue_failing_schedules{job="ftqueue", instance="n1:7301"}', values: '0x4 1x10 0x10'}
+      - {series: 'ftqueue_blocked_batches{job="ftqueue", instance="n1:7301"}', values: '0x4 1x10 0x10'}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: FtqueueSchedulesFail
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Schedules of cluster ftqueue cannot push"
+              description: "Read why with 'ftq doctor' or 'ftq schedule list', and fix that; missed runs are not repeated."
+      - {eval_time: 20m, alertname: FtqueueSchedulesFail, exp_alerts: []}
+      - eval_time: 12m
+        alertname: FtqueueBatchesBlocked
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Batches of cluster ftqueue cannot push their follow-ups"
+              description: "Read why with 'ftq doctor' or 'ftq batch list', and fix that; the cluster keeps trying."
+      - {eval_time: 7m, alertname: FtqueueBatchesBlocked, exp_alerts: []}
+      - {eval_time: 20m, alertname: FtqueueBatchesBlocked, exp_alerts: []}

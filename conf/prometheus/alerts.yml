@@ -1,5 +1,5 @@
 # Alert rules for FTQueue. Each tells in one sentence what to do. Limits that depend on what your queues are for: the age in
-# FtqueueItemsWaitLong and FtqueuePausedQueueWaits, the rest of the disk in FtqueueDiskFills.
+# FtqueueItemsWaitLong and FtqueuePausedQueueWaits, the rest of the disk in FtqueueDiskFills, the ratio in FtqueueJobsFail.
 # Each cluster is one job, and the names of these jobs begin with "ftqueue".
 groups:
   - name: ftqueue-nodes
@@ -146,11 +146,12 @@ groups:
 
   - name: ftqueue-queues
     rules:
-      # Items in dead-letter queues wait for a person. A paused queue has the next alert.
+      # Items in dead-letter queues wait for a person; nodes before 0.4.0 do not mark these queues. A paused queue has the next alert.
       - alert: FtqueueItemsWaitLong
         expr: >-
           max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600
           unless on (job, queue) ftqueue_queue_paused == 1
+          unless on (job, queue) ftqueue_queue_for_dead_letters == 1
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -161,19 +162,60 @@ groups:
         expr: >-
           max by (job, queue) (ftqueue_queue_oldest_ready_seconds{queue!~".+[.]dead"}) > 3600
           and on (job, queue) ftqueue_queue_paused == 1
+          unless on (job, queue) ftqueue_queue_for_dead_letters == 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: Queue '{{ $labels.queue }}' is paused, and an item has been ready for {{ $value | humanizeDuration }}
           description: If the pause is no longer needed, end it with 'ftq queue resume LABEL'.
 
-      # Beyond 100 queues not all have their names in the metrics; the second part counts the dead letters of all.
-      - alert: FtqueueDeadLetters
+  # Queues without series of their own raise these alerts without a name. The totals cover destroyed queues, and levels below 4.
+  - name: ftqueue-jobs
+    rules:
+      # One failure stays in the ratio for 10 minutes at most, so it raises no alert.
+      - alert: FtqueueJobsFail
         expr: >-
-          max by (job, queue) (delta(ftqueue_queue_dead_items{queue!=""}[15m])) > 0
+          max by (job, queue) (ftqueue_queue_failure_ratio) > 0.25
           or on (job)
-          max by (job) (delta(sum by (job, instance) (ftqueue_queue_dead_items)[15m:1m])) > 0
+          max by (job) (rate(ftqueue_failed_attempts_total[5m])
+          / (rate(ftqueue_failed_attempts_total[5m]) + rate(ftqueue_acknowledged_items_total[5m]))) > 0.25
+        for: 15m
         labels: {severity: warning}
         annotations:
-          summary: Items of queue '{{ $labels.queue }}' were dead-lettered
+          summary: Many attempts fail in {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }}
+          description: Read why with 'ftq queue items LABEL --state retrying', or '--state dead'; the console lists failing queues first.
+
+      - alert: FtqueueDeadLetters
+        expr: >-
+          max by (job, queue) (ftqueue_queue_recently_dead_lettered_items) > 0
+          or max by (job, queue) (delta(ftqueue_queue_dead_items{queue!=""}[15m])) > 0
+          or on (job) max by (job) (increase(ftqueue_dead_lettered_items_total[5m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Items of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} were dead-lettered
           description: Read why they failed with 'ftq queue items LABEL --state dead', fix that, and return them with 'ftq queue retry LABEL --all'.
+
+      - alert: FtqueueItemsDropped
+        expr: >-
+          max by (job, queue) (ftqueue_queue_recently_dropped_items) > 0
+          or on (job) max by (job) (increase(ftqueue_dropped_items_total[5m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Items of {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }} were dropped unprocessed
+          description: They expired, or were skipped with a lost chunk; start more workers, or raise the time to live or the SQS retention period.
+
+      - alert: FtqueueSchedulesFail
+        expr: max by (job) (ftqueue_failing_schedules) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: Schedules of cluster {{ $labels.job }} cannot push
+          description: Read why with 'ftq doctor' or 'ftq schedule list', and fix that; missed runs are not repeated.
+
+      - alert: FtqueueBatchesBlocked
+        expr: max by (job) (ftqueue_blocked_batches) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Batches of cluster {{ $labels.job }} cannot push their follow-ups
+          description: Read why with 'ftq doctor' or 'ftq batch list', and fix that; the cluster keeps trying.

@@ -450,7 +450,7 @@ class ConsoleIT {
         page.await("#batches td:has([aria-valuenow='70'])", "6 done, 1 failed, 3 pending");
         page.await("#batches .reason", "NO_SUCH_QUEUE");
         page.assertFitsEveryWindow("batches");
-        page.click("Blocked");
+        page.click("#problems a[href*=blocked]", "Show them");
         page.await("#batches-news", "1 batch,");
         page.click("Remove");
         page.await("#batches-news", "No batch matches");
@@ -486,6 +486,7 @@ class ConsoleIT {
         assertThat(page.texts("#items .reason, #items .frame"))
                 .containsExactly("java.io.IOException: no template", "at shop.Mail.render(Mail.java:7)");
         page.await("#outcomes", "Acknowledged3Failed attempts1Dead-lettered0Dropped0Kept as done2");
+        page.await("#queue-charts figcaption", "Attempts per second");
         page.assertFitsEveryWindow("retrying");
         page.click(ids.get(3).toString());
         page.await("#failure-reason", reason);

@@ -5,13 +5,21 @@ import java.util.List;
 /**
  * All queues as one node has them, at a length that does not grow with their number.
  *
- * @param queues  those that hold most, and those with an item that has been ready for longest; in order of their ids
+ * @param queues  those that fail, hold most, or have an item that has been ready for longest; in order of their ids
  * @param others  all others together
  * @param pushed  items pushed to all queues since the node was ready
  * @param popped  items popped, acknowledged or moved away since then
  * @param traffic of all queues together
  */
-public record QueueOverview(List<QueueDetails> queues, Others others, long pushed, long popped, QueueTraffic traffic) {
+public record QueueOverview(
+        List<Ranked> queues, Others others, long pushed, long popped, QueueTraffic traffic, JobFigures jobs) {
+
+    /**
+     * A queue that has figures of its own.
+     *
+     * @param forDeadLetters whether its items wait for a person, so that their age is no fault
+     */
+    public record Ranked(QueueDetails details, RecentOutcomes recent, boolean forDeadLetters) {}
 
     /**
      * What queues hold together that are not told apart.
@@ -22,7 +30,14 @@ public record QueueOverview(List<QueueDetails> queues, Others others, long pushe
      * @param waiting           as in {@link QueueTraffic}
      */
     public record Others(
-            int count, long ready, long leased, long delayed, long dead, long oldestReadyMillis, int waiting) {}
+            int count,
+            long ready,
+            long leased,
+            long delayed,
+            long dead,
+            long oldestReadyMillis,
+            int waiting,
+            RecentOutcomes recent) {}
 
     public QueueOverview {
         queues = List.copyOf(queues);

@@ -10,13 +10,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeSpace;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
+import org.ftqueue.api.QueueOverview.Ranked;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSpace;
+import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.edge.http.JsonText;
 import org.ftqueue.edge.http.QueueJson;
 import org.ftqueue.observe.Health;
@@ -31,12 +34,19 @@ final class ConsoleJson {
     /** Ages below change with every look, and would make rows jump. */
     private static final long LONG_MILLIS = 10_000;
 
-    /** Most important first: what has waited for long, by age; then what holds much, by its magnitude; then as they were made. */
-    static final Comparator<QueueDetails> ORDER = Comparator.comparingLong((QueueDetails queue) ->
-                    queue.isForDeadLetters() || queue.oldestReadyMillis() < LONG_MILLIS ? 0 : queue.oldestReadyMillis())
-            .thenComparingInt(queue -> Long.SIZE - Long.numberOfLeadingZeros(held(queue)))
+    /** As in the alert {@code FtqueueJobsFail}. */
+    private static final double FAILING_RATIO = 0.25;
+
+    /** Most important first: what fails; what has waited for long, by age; what holds much, by its magnitude; then as they were made. */
+    private static final Comparator<Ranked> ORDER = Comparator.comparing(
+                    (Ranked queue) -> queue.recent().failureRatio() > FAILING_RATIO)
+            .thenComparingLong(
+                    queue -> queue.forDeadLetters() || queue.details().oldestReadyMillis() < LONG_MILLIS
+                            ? 0
+                            : queue.details().oldestReadyMillis())
+            .thenComparingInt(queue -> Long.SIZE - Long.numberOfLeadingZeros(held(queue.details())))
             .reversed()
-            .thenComparingInt(queue -> queue.summary().id());
+            .thenComparingInt(queue -> queue.details().summary().id());
 
     private final JsonGenerator json;
     private final NodeStatus node;
@@ -134,8 +144,12 @@ final class ConsoleJson {
         json.writeNumberField("queueCount", node.queues());
         json.writeNumberField("items", node.items());
         QueueJson.traffic(json, all.traffic());
+        QueueJson.outcomes(json, all.jobs().outcomes());
+        json.writeNumberField("failingSchedules", all.jobs().failingSchedules());
+        json.writeNumberField("unfinishedBatches", all.jobs().unfinishedBatches());
+        json.writeNumberField("blockedBatches", all.jobs().blockedBatches());
         json.writeArrayFieldStart("queues");
-        for (QueueDetails queue : all.queues().stream().sorted(ORDER).toList()) {
+        for (Ranked queue : all.queues().stream().sorted(ORDER).toList()) {
             queue(queue);
         }
         json.writeEndArray();
@@ -145,13 +159,16 @@ final class ConsoleJson {
         QueueJson.counts(json, others.ready(), others.leased(), others.delayed(), others.dead());
         json.writeNumberField("oldestReadyMillis", others.oldestReadyMillis());
         json.writeNumberField("waiting", others.waiting());
+        failureRatio(others.recent());
         json.writeEndObject();
     }
 
-    private void queue(QueueDetails details) throws IOException {
+    private void queue(Ranked ranked) throws IOException {
+        QueueDetails details = ranked.details();
         QueueSummary queue = details.summary();
         json.writeStartObject();
-        QueueJson.fields(json, details);
+        QueueJson.fields(json, details, ranked.forDeadLetters());
+        failureRatio(ranked.recent());
         json.writeStringField("topCommand", command("top", "--id " + queue.id()));
         json.writeStringField("itemsCommand", command("items", words(queue.label())));
         Optional<Label> deadLetters = QueueJson.deadLetters(details);
@@ -160,6 +177,13 @@ final class ConsoleJson {
             json.writeStringField("retryCommand", command("retry", "--all " + words(queue.label())));
         }
         json.writeEndObject();
+    }
+
+    /** Below level 4 a queue counts no failures, and 0 would look healthy. */
+    private void failureRatio(RecentOutcomes recent) throws IOException {
+        if (node.levels().cluster().isAtLeast(Level.FOURTH)) {
+            json.writeNumberField("failureRatio", recent.failureRatio());
+        }
     }
 
     private static String words(Label... labels) {

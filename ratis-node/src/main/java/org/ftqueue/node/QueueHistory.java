@@ -3,6 +3,7 @@ package org.ftqueue.node;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.ftqueue.api.QueueDetails;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueTraffic;
 import org.ftqueue.edge.http.JsonText;
@@ -31,20 +33,24 @@ final class QueueHistory {
 
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final List<String> COUNTS = List.of("size", "leased", "delayed", "dead");
-    private static final List<String> RATES = List.of("pushesPerSecond", "popsPerSecond");
+    private static final List<String> RATES =
+            List.of("pushesPerSecond", "popsPerSecond", "acknowledgedPerSecond", "failedPerSecond");
     private static final int COLUMNS = COUNTS.size() + RATES.size();
     private static final int UNKNOWN = -1;
 
     /** Rates are stored in tenths. */
     private static final double TENTHS = 10;
 
-    /** The header of a ring, its entry in the map, and its key. */
-    private static final int BYTES_BESIDE_SERIES = 96;
+    /** The header of a ring, its entries in the maps, their keys, and its outcomes. */
+    private static final int BYTES_BESIDE_SERIES = 216;
 
     private final long[] sampleNanos = new long[SAMPLES];
 
     /** By queue id; first the queue that was in no overview for longest. Each ring has {@link #COLUMNS} values for a sample. */
     private final Map<Integer, int[]> series = new LinkedHashMap<>();
+
+    /** The outcomes in the previous sample, by queue id; empty after a gap. */
+    private Map<Integer, QueueOutcomes> outcomesBefore = Map.of();
 
     private long samples;
     private boolean interrupted = true;
@@ -56,7 +62,11 @@ final class QueueHistory {
         long ready = overview.others().ready();
         long leased = overview.others().leased();
         long delayed = overview.others().delayed();
-        for (QueueDetails queue : overview.queues()) {
+        Map<Integer, QueueOutcomes> outcomes = new HashMap<>();
+        outcomes.put(ALL_QUEUES, overview.jobs().outcomes());
+        for (QueueOverview.Ranked ranked : overview.queues()) {
+            QueueDetails queue = ranked.details();
+            outcomes.put(queue.summary().id(), queue.outcomes());
             long size = queue.summary().size();
             put(queue.summary().id(), slot, queue.traffic(), size, queue.leased(), queue.delayed(), queue.dead());
             ready += size;
@@ -65,6 +75,8 @@ final class QueueHistory {
         }
         // Dead letters are in the sums already, as the items of their own queues.
         put(ALL_QUEUES, slot, overview.traffic(), ready, leased, delayed, UNKNOWN);
+        outcomes.forEach((id, now) -> putOutcomes(id, slot, now));
+        outcomesBefore = outcomes;
         for (Iterator<int[]> oldest = series.values().iterator(); series.size() > MOST_SERIES; oldest.remove()) {
             oldest.next();
         }
@@ -74,6 +86,7 @@ final class QueueHistory {
     synchronized void interrupt(long nowNanos) {
         if (!interrupted) {
             interrupted = true;
+            outcomesBefore = Map.of();
             nextSlot(nowNanos);
         }
     }
@@ -98,6 +111,18 @@ final class QueueHistory {
         }
         ring[at] = tenths(traffic.pushesPerSecond());
         ring[at + 1] = tenths(traffic.popsPerSecond());
+    }
+
+    private void putOutcomes(int id, int slot, QueueOutcomes now) {
+        QueueOutcomes before = outcomesBefore.get(id);
+        int[] ring = series.get(id);
+        double seconds = (sampleNanos[slot] - sampleNanos[Math.floorMod(slot - 1, SAMPLES)]) / 1e9;
+        if (before != null && ring != null && seconds > 0) {
+            int end = (slot + 1) * COLUMNS;
+            ring[end - 2] =
+                    tenths(OptionalDouble.of(Math.max(0, now.acknowledged() - before.acknowledged()) / seconds));
+            ring[end - 1] = tenths(OptionalDouble.of(Math.max(0, now.failed() - before.failed()) / seconds));
+        }
     }
 
     private static int tenths(OptionalDouble rate) {

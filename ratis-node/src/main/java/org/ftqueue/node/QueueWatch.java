@@ -75,9 +75,11 @@ final class QueueWatch {
         if (!counting) {
             committed = !ready ? -1 : committed < 0 ? now.raft().knownCommittedIndex() : committed;
             if (ready && now.status().appliedIndex() >= committed) {
-                replica.countAnew();
-                counting = true;
+                countAnew();
             }
+        }
+        if (counting) {
+            replica.markOutcomes();
         }
         if (ready && counting) {
             sample();
@@ -87,6 +89,14 @@ final class QueueWatch {
             replica.forgetTraffic();
         }
         timer.schedule(ready && counting ? MARK_MILLIS : UNREADY_MILLIS, this::begin);
+    }
+
+    /** An overview from before would have the totals of the replayed log. */
+    private synchronized void countAnew() {
+        replica.countAnew();
+        replica.markOutcomes();
+        latest = null;
+        counting = true;
     }
 
     /** Leaves samples out while there are so many queues that a look takes long. */

@@ -9,6 +9,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
@@ -18,9 +19,9 @@ import org.ftqueue.api.QueueOverview.Others;
  * Prometheus a label without a value is no label, so that sums are right.
  */
 final class QueueMetrics implements MultiCollector {
-    private static final String QUEUE = "queue";
+    static final String QUEUE = "queue";
     private static final String STATE = "state";
-    private static final String NO_NAME = "";
+    static final String NO_NAME = "";
     private static final double MILLIS_PER_SECOND = 1000;
 
     private final Supplier<Optional<QueueOverview>> look;
@@ -31,10 +32,9 @@ final class QueueMetrics implements MultiCollector {
     }
 
     /** The metrics of one answer. */
-    private static final class Samples {
+    static final class Samples {
         private final GaugeSnapshot.Builder items = gauge("ftqueue_queue_items", "Items in the queue, by state");
-        private final GaugeSnapshot.Builder dead =
-                gauge("ftqueue_queue_dead_items", "Items in the dead-letter queue of the queue");
+        private final GaugeSnapshot.Builder dead = gauge("ftqueue_queue_dead_items", "Dead letters of the queue");
         private final GaugeSnapshot.Builder oldest =
                 gauge("ftqueue_queue_oldest_ready_seconds", "For how long the oldest ready item has been ready");
         private final GaugeSnapshot.Builder waiting =
@@ -46,11 +46,11 @@ final class QueueMetrics implements MultiCollector {
         private final CounterSnapshot.Builder popped = counter(
                 "ftqueue_queue_popped_items", "Items popped, acknowledged or moved away since the queue was created");
 
-        private static GaugeSnapshot.Builder gauge(String name, String help) {
+        static GaugeSnapshot.Builder gauge(String name, String help) {
             return GaugeSnapshot.builder().name(name).help(help);
         }
 
-        private static CounterSnapshot.Builder counter(String name, String help) {
+        static CounterSnapshot.Builder counter(String name, String help) {
             return CounterSnapshot.builder().name(name).help(help);
         }
 
@@ -79,14 +79,14 @@ final class QueueMetrics implements MultiCollector {
             add(items, delayed, QUEUE, label, STATE, "delayed");
         }
 
-        private static void add(GaugeSnapshot.Builder gauge, double value, String... labels) {
+        static void add(GaugeSnapshot.Builder gauge, double value, String... labels) {
             gauge.dataPoint(GaugeDataPointSnapshot.builder()
                     .value(value)
                     .labels(Labels.of(labels))
                     .build());
         }
 
-        private static void add(CounterSnapshot.Builder counter, double value, String... labels) {
+        static void add(CounterSnapshot.Builder counter, double value, String... labels) {
             counter.dataPoint(CounterDataPointSnapshot.builder()
                     .value(value)
                     .labels(Labels.of(labels))
@@ -120,10 +120,11 @@ final class QueueMetrics implements MultiCollector {
 
     private static MetricSnapshots samples(QueueOverview overview) {
         Samples samples = new Samples();
-        overview.queues().forEach(samples::add);
+        overview.queues().forEach(queue -> samples.add(queue.details()));
         if (overview.others().count() > 0) {
             samples.add(overview.others());
         }
-        return samples.all(overview);
+        return new MetricSnapshots(Stream.concat(samples.all(overview).stream(), JobMetrics.of(overview).stream())
+                .toList());
     }
 }

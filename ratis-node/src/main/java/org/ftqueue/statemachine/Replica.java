@@ -42,6 +42,7 @@ import org.ftqueue.statemachine.chat.ChatStateMachine;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
+import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 
 /**
@@ -483,6 +484,15 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
             counts = queues.counts();
         }
         traffic.mark(counts.get());
+    }
+
+    /** Advances the span of the recent outcomes, if that is due. For one thread at a time. */
+    public void markOutcomes() {
+        traffic.markOutcomes(() -> outcomeCounts().get());
+    }
+
+    private synchronized Supplier<OutcomeCounts> outcomeCounts() {
+        return queues.outcomeCounts();
     }
 
     /** Rates are not known until there are marks again. */

@@ -2,10 +2,13 @@ package org.ftqueue.statemachine;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.Traffic;
 
@@ -19,6 +22,8 @@ final class TrafficMeter implements Traffic {
     /** Of a shorter time a rate says nothing. */
     private static final double FEWEST_SECONDS = 1;
 
+    private static final long OUTCOMES_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final LongSupplier nanos;
     private final IntUnaryOperator waitingFor;
     private final IntSupplier waiting;
@@ -27,6 +32,12 @@ final class TrafficMeter implements Traffic {
     private Optional<Mark> beforeLast = Optional.empty();
     private long stampNanos = -1;
     private long seenNanos;
+
+    private volatile Optional<OutcomeCounts> earlierOutcomes = Optional.empty();
+
+    // Confined to the thread that marks outcomes.
+    private Optional<OutcomeCounts> lastOutcomes = Optional.empty();
+    private long lastOutcomesNanos;
 
     private record Mark(QueueCounts counts, long nanos) {}
 
@@ -45,6 +56,22 @@ final class TrafficMeter implements Traffic {
     synchronized void mark(QueueCounts counts) {
         beforeLast = last;
         last = Optional.of(new Mark(counts, nanos.getAsLong()));
+    }
+
+    /** To be called often, by one thread at a time. It evaluates the counts once in five minutes. */
+    void markOutcomes(Supplier<OutcomeCounts> counts) {
+        long now = nanos.getAsLong();
+        if (lastOutcomes.isEmpty() || now - lastOutcomesNanos >= OUTCOMES_NANOS) {
+            Optional<OutcomeCounts> next = Optional.of(counts.get());
+            earlierOutcomes = lastOutcomes.or(() -> next);
+            lastOutcomes = next;
+            lastOutcomesNanos = now;
+        }
+    }
+
+    @Override
+    public Optional<OutcomeCounts> earlierOutcomes() {
+        return earlierOutcomes;
     }
 
     /** What comes next is no work of clients: this node catches up. */

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ftqueue.api.Endpoints;
+import org.ftqueue.api.JobFigures;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.MemoryFigures;
 import org.ftqueue.api.NodeId;
@@ -17,17 +19,19 @@ import org.ftqueue.api.NodeLevels;
 import org.ftqueue.api.NodeStatus;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.observe.NodeState;
 import org.ftqueue.observe.RaftFigures;
 import org.junit.jupiter.api.Test;
 
 class ConsoleJsonTest {
     private static final QueueTraffic TRAFFIC = new QueueTraffic(2, OptionalDouble.of(1.25), OptionalDouble.empty());
-    private static final Others NONE = new Others(0, 0, 0, 0, 0, 0, 0);
+    private static final Others NONE = new Others(0, 0, 0, 0, 0, 0, 0, RecentOutcomes.NONE);
 
     private static NodeState node() {
         List<NodeStatus.Peer> peers = new ArrayList<>();
@@ -66,7 +70,17 @@ class ConsoleJsonTest {
 
     private static String json(QueueDetails... queues) {
         return ConsoleJson.of(
-                node(), Duration.ofSeconds(2), new QueueOverview(List.of(queues), NONE, 100, 90, TRAFFIC));
+                node(),
+                Duration.ofSeconds(2),
+                new QueueOverview(
+                        Stream.of(queues)
+                                .map(queue -> new QueueOverview.Ranked(queue, RecentOutcomes.NONE, false))
+                                .toList(),
+                        NONE,
+                        100,
+                        90,
+                        TRAFFIC,
+                        new JobFigures(QueueOutcomes.NONE, 0, 0, 0)));
     }
 
     @Test

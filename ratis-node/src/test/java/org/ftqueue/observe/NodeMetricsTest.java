@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReference;
+import org.ftqueue.api.JobFigures;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueOptions;
+import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueuePage.QueueSummary;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.RecentOutcomes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,14 +53,20 @@ class NodeMetricsTest {
                 QueueOptions.DEFAULT,
                 traffic,
                 QueueSettings.DEFAULT.withPaused(true));
-        Others others = new Others(900, 5, 6, 7, 8, 90_000, 9);
+        Others others = new Others(900, 5, 6, 7, 8, 90_000, 9, new RecentOutcomes(1, 2, 3));
         AtomicReference<Optional<QueueOverview>> shown = new AtomicReference<>(Optional.empty());
         try (NodeMetrics metrics = new NodeMetrics(data)) {
             metrics.show(() -> HealthTest.standing("running", "n2", 0, 0, 5, 5), Duration.ofSeconds(2));
             metrics.showQueues(shown::get);
             assertThat(metrics.text()).doesNotContain("ftqueue_queue_", "ftqueue_pushed");
 
-            shown.set(Optional.of(new QueueOverview(List.of(queue), others, 20, 10, traffic)));
+            shown.set(Optional.of(new QueueOverview(
+                    List.of(new QueueOverview.Ranked(queue, new RecentOutcomes(0.5, 0, 0), true)),
+                    others,
+                    20,
+                    10,
+                    traffic,
+                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6), 7, 9, 8))));
             String name = "queue=\"a \\\"b\\\\c\\\"\\nftqueue_live 0 <é>\"";
             assertThat(metrics.text().lines())
                     .contains(
@@ -73,6 +82,21 @@ class NodeMetricsTest {
                             "ftqueue_queue_items{queue=\"\",state=\"ready\"} 5.0",
                             "ftqueue_queue_oldest_ready_seconds{queue=\"\"} 90.0",
                             "ftqueue_pushed_items_total 20.0",
+                            "ftqueue_queue_failure_ratio{" + name + "} 0.5",
+                            "ftqueue_queue_for_dead_letters{" + name + "} 1.0",
+                            "ftqueue_queue_failure_ratio{queue=\"\"} 1.0",
+                            "ftqueue_queue_recently_dead_lettered_items{queue=\"\"} 2.0",
+                            "ftqueue_queue_recently_dropped_items{queue=\"\"} 3.0",
+                            "ftqueue_queue_done_items{queue=\"\"} 5.0",
+                            "ftqueue_acknowledged_items_total 1.0",
+                            "ftqueue_failed_attempts_total 2.0",
+                            "ftqueue_dead_lettered_items_total 3.0",
+                            "ftqueue_dropped_items_total 4.0",
+                            "ftqueue_done_items 5.0",
+                            "ftqueue_evicted_done_items_total 6.0",
+                            "ftqueue_failing_schedules 7.0",
+                            "ftqueue_blocked_batches 8.0",
+                            "ftqueue_unfinished_batches 9.0",
                             "ftqueue_popped_items_total 10.0")
                     .noneMatch(line -> line.startsWith("ftqueue_queue_pushed_items_total{queue=\"\"}"));
         }

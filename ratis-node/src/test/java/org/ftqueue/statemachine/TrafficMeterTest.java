@@ -3,9 +3,11 @@ package org.ftqueue.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.ftqueue.api.Item;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.LocalView;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -13,6 +15,7 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueDetails;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,5 +101,50 @@ class TrafficMeterTest extends ReplicaRig {
         assertThat(replica.queueOverview(1).pushed()).isEqualTo(2);
         assertThat(replica.queueOverview(1).popped()).isEqualTo(1);
         assertThat(details().summary().pushed()).isEqualTo(5);
+    }
+
+    /** Pushes items to a new queue, rejects the first, and acknowledges the others. */
+    private void failOneOf(int queueId, int items) {
+        apply(new QueueCommand.Push(QueueRef.of(queueId), Collections.nCopies(items, Item.of(1))));
+        apply(new QueueCommand.Take(List.of(QueueRef.of(queueId)), items, 60_000));
+        apply(new QueueCommand.GiveBack(new Lease(queueId, 0, 1), QueueCommand.GiveBack.How.REJECT, 0, ""));
+        for (int number = 1; number < items; number++) {
+            apply(new QueueCommand.AcknowledgeWith(new Lease(queueId, number, 1), new byte[0]));
+        }
+    }
+
+    @Test
+    void deadLetteringIsNoPop() {
+        replica.markTraffic();
+        failOneOf(1, 3);
+        passes(Duration.ofSeconds(1));
+        assertThat(details().traffic().popsPerSecond()).hasValue(2);
+        assertThat(replica.queueOverview(0).traffic().popsPerSecond()).hasValue(2);
+    }
+
+    @Test
+    void aSmallFailingQueueIsRankedOrShowsAmongTheOthersForFiveToTenMinutes() {
+        for (int id = 2; id <= 30; id++) {
+            apply(Rig.create("q" + id));
+        }
+        failOneOf(28, 1);
+        replica.markOutcomes();
+        failOneOf(29, 20);
+        failOneOf(30, 2);
+        passes(Duration.ofMinutes(5));
+        replica.markOutcomes();
+        replica.forgetTraffic();
+        passes(Duration.ofMinutes(4));
+        replica.markOutcomes();
+
+        assertThat(replica.queueOverview(10).queues())
+                .map(queue -> queue.details().summary().id())
+                .contains(29, 30)
+                .doesNotContain(28)
+                .hasSizeLessThanOrEqualTo(10);
+        assertThat(replica.queueOverview(0).others().recent()).isEqualTo(new RecentOutcomes(0.5, 2, 0));
+        passes(Duration.ofMinutes(1));
+        replica.markOutcomes();
+        assertThat(replica.queueOverview(0).others().recent()).isEqualTo(RecentOutcomes.NONE);
     }
 }

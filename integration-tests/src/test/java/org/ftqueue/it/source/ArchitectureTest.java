@@ -86,7 +86,7 @@ class ArchitectureTest {
             Map.entry("statemachine", List.of("ordering", "schedule", "api", "wire")),
             Map.entry("edge", List.of("api", "wire", "env", "config", "observe", "ordering", "schedule", "tls")),
             Map.entry("edge.grpc", List.of("edge", "api", "wire", "env", "client", "tls")),
-            Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "tls")),
+            Map.entry("edge.http", List.of("edge", "api", "wire", "env", "observe", "text", "tls")),
             Map.entry(
                     "edge.sqs",
                     List.of("edge", "edge.http", "edge.sqs.action", "api", "wire", "env", "config", "client", "tls")),

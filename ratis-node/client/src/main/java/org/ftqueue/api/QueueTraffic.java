@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
  *
  * @param waiting         consumers that wait at this node for an item
  * @param pushesPerSecond items pushed, mean of the last 10 to 20 seconds
- * @param popsPerSecond   items popped, acknowledged or moved away, as well
+ * @param popsPerSecond   items popped, acknowledged or moved away, as well; from level 4 on, without those that were dead-lettered
  */
 public record QueueTraffic(int waiting, OptionalDouble pushesPerSecond, OptionalDouble popsPerSecond) {
 

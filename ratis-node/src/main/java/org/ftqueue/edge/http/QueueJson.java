@@ -20,7 +20,7 @@ public final class QueueJson {
 
     /** Returns one queue as an object. */
     static String of(QueueDetails queue) {
-        return JsonText.object(json -> fields(json, queue));
+        return JsonText.object(json -> fields(json, queue, queue.isForDeadLetters()));
     }
 
     /** Returns a page of queues, with the id after which the next page begins; that is null at the end. */
@@ -29,7 +29,7 @@ public final class QueueJson {
             json.writeArrayFieldStart("queues");
             for (QueueDetails queue : page.queues()) {
                 json.writeStartObject();
-                fields(json, queue);
+                fields(json, queue, queue.isForDeadLetters());
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -38,7 +38,7 @@ public final class QueueJson {
     }
 
     /** Writes the fields of one queue into an open object. */
-    public static void fields(JsonGenerator json, QueueDetails details) throws IOException {
+    public static void fields(JsonGenerator json, QueueDetails details, boolean forDeadLetters) throws IOException {
         QueueSummary queue = details.summary();
         json.writeNumberField("id", queue.id());
         json.writeStringField("label", queue.label().toString());
@@ -48,7 +48,7 @@ public final class QueueJson {
         traffic(json, details.traffic());
         json.writeBooleanField("paused", details.settings().paused());
         settings(json, details.settings());
-        json.writeBooleanField("forDeadLetters", details.isForDeadLetters());
+        json.writeBooleanField("forDeadLetters", forDeadLetters);
         outcomes(json, details.outcomes());
         Optional<Label> deadLetters = deadLetters(details);
         if (deadLetters.isPresent()) {
@@ -57,7 +57,8 @@ public final class QueueJson {
         }
     }
 
-    private static void outcomes(JsonGenerator json, QueueOutcomes outcomes) throws IOException {
+    /** Writes the counts of outcomes into an open object. */
+    public static void outcomes(JsonGenerator json, QueueOutcomes outcomes) throws IOException {
         json.writeNumberField("acknowledged", outcomes.acknowledged());
         json.writeNumberField("failed", outcomes.failed());
         json.writeNumberField("deadLettered", outcomes.deadLettered());

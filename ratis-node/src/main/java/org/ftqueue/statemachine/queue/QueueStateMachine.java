@@ -75,6 +75,8 @@ import org.ftqueue.statemachine.queue.store.HeapItemStore;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.view.Claims;
 import org.ftqueue.statemachine.queue.view.ColdReader;
+import org.ftqueue.statemachine.queue.view.FrozenTotals;
+import org.ftqueue.statemachine.queue.view.OutcomeCounts;
 import org.ftqueue.statemachine.queue.view.Queries;
 import org.ftqueue.statemachine.queue.view.QueueCounts;
 import org.ftqueue.statemachine.queue.view.QueueListing;
@@ -516,9 +518,8 @@ public final class QueueStateMachine implements StateMachine {
      */
     public Supplier<QueueOverview> overview(int most) {
         QueueListing listing = QueueListing.of(queues, nowNanos, traffic, Permissions.ALL);
-        long pushed = queues.totals().pushed();
-        long popped = queues.totals().popped();
-        return () -> new QueueRanking(listing, most).overview(pushed, popped);
+        FrozenTotals totals = FrozenTotals.of(queues, scheduled.all());
+        return () -> new QueueRanking(listing, most).overview(totals);
     }
 
     /** From now on it is counted what comes to and leaves all queues together. */
@@ -533,10 +534,15 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Counts as they are now, to be evaluated by any thread. */
     public Supplier<QueueCounts> counts() {
-        QueueListing listing = QueueListing.of(queues, nowNanos, traffic, Permissions.ALL);
-        long pushed = queues.totals().pushed();
-        long popped = queues.totals().popped();
-        return () -> new QueueCounts(listing.queues().values(), pushed, popped);
+        Collection<QueueView> all = queues.freeze().values();
+        FrozenTotals totals = FrozenTotals.of(queues, scheduled.all());
+        return () -> new QueueCounts(all, totals.pushed(), totals.poppedForRate());
+    }
+
+    /** Likewise the outcomes. */
+    public Supplier<OutcomeCounts> outcomeCounts() {
+        Collection<QueueView> all = queues.freeze().values();
+        return () -> new OutcomeCounts(all);
     }
 
     // ---- snapshots

@@ -18,15 +18,20 @@ const RATES = {
   format: rate,
   lines: [line('pushes', 'blue', past => past.pushesPerSecond), line('pops', 'green', past => past.popsPerSecond)],
 };
+const ATTEMPTS = {
+  title: 'Attempts per second',
+  format: rate,
+  lines: [line('done', 'green', past => past.acknowledgedPerSecond), line('failed', 'red', past => past.failedPerSecond)],
+};
 const items = (...lines) => ({ title: 'Items', format: whole, lines });
 
 export const OF_ALL_QUEUES = [
   items(line('in all queues', 'blue', past => past.size.map((size, i) => size === null ? null : size + past.leased[i] + past.delayed[i]))),
-  RATES];
+  RATES, ATTEMPTS];
 export const OF_ONE_QUEUE = [
   items(line('ready', 'blue', past => past.size), line('leased', 'green', past => past.leased),
     line('delayed', 'amber', past => past.delayed), line('dead', 'red', past => past.dead)),
-  RATES];
+  RATES, ATTEMPTS];
 
 /** Returns the lowest round number above the value. */
 const roundedUp = value => {

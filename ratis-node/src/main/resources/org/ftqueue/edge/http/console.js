@@ -1,7 +1,7 @@
 // Shows the view that the address names, and asks the node for its figures every two seconds. A view has an element,
 // open(place, figures, signal), and perhaps update(figures). The signal is aborted when the view is left or opened again.
 import { changes, closeOutcome } from './actions.js';
-import { currentPlace } from './address.js';
+import { currentPlace, href } from './address.js';
 import { batchesView } from './batches.js';
 import { itemView } from './item.js';
 import { silentNodes } from './nodes.js';
@@ -11,7 +11,7 @@ import { Failure, figuresAt } from './requests.js';
 import { schedulesView } from './schedules.js';
 import { askForSecret, hideSecretForm, onSecretEntered, takeSecretFromAddress } from './secret.js';
 import { nearLimits } from './space.js';
-import { $, make, say, visible } from './text.js';
+import { $, make, say, visible, whole } from './text.js';
 import { workersView } from './workers.js';
 
 const EVERY_MILLIS = 2000;
@@ -57,8 +57,17 @@ const showProblems = found => {
     say($('news'), found.length ? found[0].text : kindsBefore ? 'No problem is left.' : '');
     $('problems').dataset.kinds = kinds;
   }
-  $('problems').replaceChildren(...found.map(problem => make('p', { className: 'problem' }, problem.text)));
+  const texts = found.map(problem => problem.text).join();
+  if (texts === $('problems').dataset.texts) return;
+  $('problems').dataset.texts = texts;
+  $('problems').replaceChildren(...found.map(problem => make('p', { className: 'problem' }, problem.text,
+    ...(problem.place ? [' ', make('a', { href: href(problem.place) }, 'Show them')] : []))));
 };
+
+const rejectedPushes = ({ failingSchedules, blockedBatches }) => [
+  failingSchedules && { check: 'schedules', text: `Failing schedules: ${whole(failingSchedules)}.`, place: { view: 'schedules' } },
+  blockedBatches && { check: 'batches', text: `Blocked batches: ${whole(blockedBatches)}.`, place: { view: 'batches', state: 'blocked' } },
+].filter(Boolean);
 
 const show = now => {
   const levelChanged = figures?.level !== now.level;
@@ -68,7 +77,7 @@ const show = now => {
   const leader = !now.leader ? 'no leader' : now.leader === now.node ? `${now.node} leads` : `${now.leader} leads, seen from ${now.node}`;
   say($('standing'), `${leader} · term\u00a0${now.term} · level\u00a0${now.level} · version\u00a0${now.version}`
     + (now.newestLevel > now.level ? ` · can do level ${now.newestLevel}` : ''));
-  showProblems([...now.problems, ...nearLimits(now), ...silentNodes(now)]);
+  showProblems([...now.problems, ...nearLimits(now), ...silentNodes(now), ...rejectedPushes(now)]);
   if (levelChanged) open(); else view.update?.(now);
 };
 

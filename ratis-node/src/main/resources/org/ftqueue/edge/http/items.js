@@ -24,7 +24,7 @@ let place = {};
 const tabs = STATES.map(([, title]) => make('a', {}, title));
 $('states').append(...tabs);
 
-const chosen = () => [...listed].filter(([box]) => box.checked && !box.hidden).map(([, item]) => item);
+const chosen = () => [...listed].filter(([box]) => box.checked).map(([, item]) => item);
 
 const showChoice = () => {
   const items = chosen();
@@ -35,7 +35,7 @@ const showChoice = () => {
   say($('retry-all'), place.match ? 'Retry all that match' : 'Retry all');
   $('retry-chosen').hidden = ![...listed.values()].some(canBeRetried);
   $('retry-chosen').disabled = !retryable.length;
-  $('delete-chosen').hidden = [...listed.keys()].every(box => box.hidden);
+  $('delete-chosen').hidden = !listed.size || place.state === 'done';
   $('delete-chosen').disabled = !items.length;
   $('retry-all').hidden = place.state !== 'dead' || !listed.size;
   $('choose-all').checked = items.length > 0 && items.length === listed.size;
@@ -68,7 +68,7 @@ const shortReason = reason => {
 };
 
 const row = item => {
-  const box = make('input', { type: 'checkbox', hidden: item.state === 'done' });
+  const box = make('input', { type: 'checkbox' });
   box.setAttribute('aria-label', `Select ${item.id}`);
   listed.set(box, item);
   const notes = [

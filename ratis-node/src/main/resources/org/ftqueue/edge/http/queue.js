@@ -24,6 +24,7 @@ let paused = false;
 const diagnosis = queue => {
   if (queue.paused) return 'This queue is paused. It accepts pushes and delivers nothing; existing leases stay valid.';
   if (queue.forDeadLetters || queue.oldestReadyMillis < STUCK_MILLIS || queue.popsPerSecond !== 0) return '';
+  if (queue.failureRatio === 1) return 'Every recent attempt has failed. Retrying and Dead show why.';
   if (queue.rate && !queue.leased) return `This queue delivers at most ${queue.rate}, so ready items wait for their turn. If none leaves in that time, check that its workers run.`;
   return `An item has been ready for ${duration(queue.oldestReadyMillis)}, and none was finished in the last 10 seconds. `
     + (queue.leased ? 'The leased items show which workers are busy.' : 'Check that its workers run.')
@@ -58,7 +59,7 @@ const show = (queue, level) => {
     ...(queue.settings ?? []).map(setting => settingFigure(setting, queue)),
     ['Bytes', bytes(queue.bytes)],
     ['Id', String(queue.id)]]);
-  $('outcomes').hidden = level < 4;
+  $('outcomes').hidden = $('queue-charts').lastElementChild.hidden = level < 4;
   describe($('outcomes'), entries(OUTCOMES, queue));
   showKeepDone(queue);
   showCharts(queue.id);
@@ -83,7 +84,8 @@ const askCluster = async (listed, level) => {
   if (asking === own) return;
   asking = own;
   try {
-    show(await get('queue', { queue: label }, own), level);
+    const queue = await get('queue', { queue: label }, own);
+    show(listed ? { ...queue, failureRatio: listed.failureRatio, forDeadLetters: listed.forDeadLetters } : queue, level);
   } catch (failure) {
     if (own.aborted) return;
     if (!(failure instanceof Failure)) throw failure;

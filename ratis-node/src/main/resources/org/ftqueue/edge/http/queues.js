@@ -10,15 +10,19 @@ import { $, counted, duration, make, rate, say, visible, whole } from './text.js
 const MOST_FOUND = 100;
 const TYPING_MILLIS = 300;
 
+const percent = ratio => ratio > 0 && ratio < 0.01 ? '< 1 %' : `${Math.round(100 * ratio)} %`;
+
 /** The figures of a queue, under the titles of 'ftq queue show'. One with a state links to those items. */
 export const FIGURES = [
   { title: 'Ready', value: queue => queue.size, format: whole, state: 'ready' },
   { title: 'Oldest', value: queue => queue.size ? queue.oldestReadyMillis : null, format: duration, help: 'how long the oldest ready item has been ready' },
   { title: 'Dead', value: queue => queue.dead, format: whole, state: 'dead', isBad: true },
+  { title: 'Failing', value: queue => queue.failureRatio ?? null, format: percent, state: 'retrying', isBad: true,
+    help: 'share of the attempts that failed in the last 5 to 10 minutes' },
   { title: 'Leased', value: queue => queue.leased, format: whole, state: 'leased' },
   { title: 'Delayed', value: queue => queue.delayed, format: whole, state: 'delayed' },
   { title: 'Pushes/s', value: queue => queue.pushesPerSecond ?? null, format: rate },
-  { title: 'Pops/s', value: queue => queue.popsPerSecond ?? null, format: rate, help: 'items popped, acknowledged or moved away' },
+  { title: 'Pops/s', value: queue => queue.popsPerSecond ?? null, format: rate, help: 'items popped, acknowledged or moved away; from level 4 on, without dead-lettered ones' },
   { title: 'Waiting', value: queue => queue.waiting, format: whole, help: 'consumers that wait at this node for an item' },
 ];
 

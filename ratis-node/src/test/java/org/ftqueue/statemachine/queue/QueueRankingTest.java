@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.Lease;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
@@ -19,9 +20,12 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.wire.queue.QueueOps;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QueueRankingTest {
     private static final int QUEUES = 50;
@@ -55,7 +59,7 @@ class QueueRankingTest {
 
     private static int[] ids(QueueOverview overview) {
         return overview.queues().stream()
-                .mapToInt(queue -> queue.summary().id())
+                .mapToInt(queue -> queue.details().summary().id())
                 .toArray();
     }
 
@@ -72,16 +76,16 @@ class QueueRankingTest {
 
         QueueOverview overview = overview(4);
         assertThat(ids(overview)).containsExactly(8, 9, 33, 44);
-        assertThat(overview.queues().get(2).oldestReadyMillis())
+        assertThat(overview.queues().get(2).details().oldestReadyMillis())
                 .isEqualTo(Duration.ofMinutes(3).toMillis());
-        assertThat(overview.others()).isEqualTo(new Others(QUEUES - 4, 280, 0, 0, 0, 60_000, 0));
+        assertThat(overview.others()).isEqualTo(new Others(QUEUES - 4, 280, 0, 0, 0, 60_000, 0, RecentOutcomes.NONE));
         assertThat(overview.pushed()).isEqualTo(452);
     }
 
     @Test
     void fewQueuesAreAllToldApart() {
         assertThat(ids(overview(QUEUES))).hasSize(QUEUES);
-        assertThat(overview(QUEUES).others()).isEqualTo(new Others(0, 0, 0, 0, 0, 0, 0));
+        assertThat(overview(QUEUES).others()).isEqualTo(new Others(0, 0, 0, 0, 0, 0, 0, RecentOutcomes.NONE));
     }
 
     /** They wait for a person. Queues that are stuck must not vanish behind them. */
@@ -115,7 +119,8 @@ class QueueRankingTest {
         apply(new Push(QueueRef.of(1), List.of(Item.of(1)), PushOptions.NONE.delayedBy(60_000)));
         push(1, 1);
         stampNanos += Duration.ofMinutes(1).toNanos();
-        assertThat(overview(QUEUES).queues().get(0).oldestReadyMillis()).isEqualTo(60_000);
+        assertThat(overview(QUEUES).queues().get(0).details().oldestReadyMillis())
+                .isEqualTo(60_000);
         assertThat(Arrays.stream(ids(overview(2)))).contains(1);
     }
 
@@ -125,9 +130,54 @@ class QueueRankingTest {
         machine.setLevel(Level.FIRST);
         push(1, 1);
         stampNanos += Duration.ofMinutes(1).toNanos();
-        assertThat(overview(QUEUES).queues().get(0).oldestReadyMillis()).isZero();
+        assertThat(overview(QUEUES).queues().get(0).details().oldestReadyMillis())
+                .isZero();
         machine.setLevel(Level.NEWEST);
         stampNanos += Duration.ofMinutes(1).toNanos();
-        assertThat(overview(QUEUES).queues().get(0).oldestReadyMillis()).isEqualTo(60_000);
+        assertThat(overview(QUEUES).queues().get(0).details().oldestReadyMillis())
+                .isEqualTo(60_000);
+    }
+
+    private void setDeadLetters(int queueId, String label) {
+        apply(new QueueCommand.SetOptions(QueueRef.of(queueId), new QueueOptions(1, Optional.of(Label.of(label)))));
+    }
+
+    @Test
+    void aSharedDeadLetterQueueOfAnyNameIsKnownAndCountsByOrigin() {
+        setDeadLetters(1, "q3");
+        setDeadLetters(2, "q3");
+        push(1, 1);
+        apply(new QueueCommand.Take(List.of(QueueRef.of(1)), 1, 1));
+        stampNanos += Duration.ofMinutes(1).toNanos();
+        assertThat(overview(QUEUES).queues())
+                .map(queue -> queue.details().dead())
+                .startsWith(1L, 0L, 0L);
+        assertThat(overview(QUEUES).queues())
+                .map(QueueOverview.Ranked::forDeadLetters)
+                .startsWith(false, false, true, false);
+        stampNanos += Duration.ofHours(2).toNanos();
+        assertThat(overview(0).others().oldestReadyMillis()).isZero();
+
+        setDeadLetters(3, "q4");
+        assertThat(overview(0).others().oldestReadyMillis())
+                .as("a stage of retries")
+                .isEqualTo(7_200_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theAgeDoesNotFallWhenAnEarlierItemReturns(boolean onDisk) {
+        PagedQueue queue = new PagedQueue();
+        queue.apply(new Push(
+                PagedQueue.JOBS, Collections.nCopies(300, new byte[500]), PushOptions.NONE.expiringAfter(86_400_000)));
+        Lease lease = queue.take(1).get(0).lease();
+        queue.nowNanos += Duration.ofSeconds(13).toNanos();
+        queue.apply(new QueueCommand.GiveBack(lease, QueueCommand.GiveBack.How.RELEASE, 0, ""));
+        if (onDisk) {
+            queue.tidyAndSpillAll();
+            queue.restart();
+            assertThat(queue.machine.backlog().memory().movableBytes()).isLessThan(1_000);
+        }
+        assertThat(queue.machine.overview(0).get().others().oldestReadyMillis()).isEqualTo(13_000);
     }
 }

@@ -24,9 +24,14 @@ public final class QueueCounts {
         for (QueueView queue : queues) {
             ids[at] = queue.id();
             pushed[at] = queue.pushed();
-            popped[at] = queue.popped();
+            popped[at] = poppedForRate(queue);
             at++;
         }
+    }
+
+    /** Dead-lettering is no progress, so the rate of pops leaves it out. */
+    static long poppedForRate(QueueView queue) {
+        return queue.popped() - queue.ledger().outcomes(0).deadLettered();
     }
 
     /** Items ever pushed to the queue; 0 if it was made later. */
@@ -34,7 +39,7 @@ public final class QueueCounts {
         return of(pushed, queueId);
     }
 
-    /** Items ever popped from the queue, acknowledged or moved away. */
+    /** Items ever popped from the queue, acknowledged or moved away, but not dead-lettered. */
     public long popped(int queueId) {
         return of(popped, queueId);
     }
@@ -49,7 +54,7 @@ public final class QueueCounts {
         return allPushed;
     }
 
-    /** Likewise those that were popped, acknowledged or moved away. */
+    /** Likewise those that were popped, acknowledged or moved away, but not dead-lettered. */
     public long allPopped() {
         return allPopped;
     }

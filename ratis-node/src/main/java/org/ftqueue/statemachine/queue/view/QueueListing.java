@@ -81,7 +81,7 @@ public record QueueListing(
                 dead(queue),
                 readyMillis(queue.readySinceNanos()),
                 queue.options(),
-                traffic.of(queue.id(), queue.pushed(), queue.popped()),
+                traffic.of(queue.id(), queue.pushed(), QueueCounts.poppedForRate(queue)),
                 queue.settings(),
                 queue.ledger().outcomes(DoneItems.countIn(done.get(-queue.id()))));
     }

@@ -2,31 +2,74 @@ package org.ftqueue.statemachine.queue.view;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import org.ftqueue.api.QueueDetails;
+import java.util.function.ToDoubleFunction;
 import org.ftqueue.api.QueueOverview;
 import org.ftqueue.api.QueueOverview.Others;
+import org.ftqueue.api.QueueOverview.Ranked;
 import org.ftqueue.api.QueueTraffic;
+import org.ftqueue.api.RecentOutcomes;
 import org.ftqueue.statemachine.queue.state.QueueView;
 
 /**
- * Tells the queues apart that matter most: half of them for what they hold, half for how long an item has been ready. Passes over
- * all queues, and over no items.
+ * Tells the queues apart that matter most: up to a fifth of them for recent failures; of the rest, half for what they hold, and half for
+ * how long an item has been ready. Passes over all queues, and over no items.
  */
-public record QueueRanking(QueueListing listing, int most) {
+public final class QueueRanking {
+    private final QueueListing listing;
+    private final int most;
 
-    public QueueOverview overview(long pushed, long popped) {
+    /** By queue id; only queues in which something went wrong. */
+    private final Map<Integer, RecentOutcomes> recent = new TreeMap<>();
+
+    private final Set<Integer> forDeadLetters = new TreeSet<>();
+
+    public QueueRanking(QueueListing listing, int most) {
+        this.listing = listing;
+        this.most = most;
+        Optional<OutcomeCounts> earlier = listing.traffic().earlierOutcomes();
+        for (QueueView queue : listing.queues().values()) {
+            earlier.map(counts -> counts.until(queue))
+                    .filter(found -> !found.equals(RecentOutcomes.NONE))
+                    .ifPresent(found -> recent.put(queue.id(), found));
+            // One that names a further dead-letter queue is a stage of retries, and has workers.
+            queue.deadLetters()
+                    .map(listing.ids()::get)
+                    .map(listing.queues()::get)
+                    .filter(dead ->
+                            dead.options().deadLetters().orElse(dead.label()).equals(dead.label()))
+                    .ifPresent(dead -> forDeadLetters.add(dead.id()));
+        }
+    }
+
+    public QueueOverview overview(FrozenTotals totals) {
         TreeSet<Integer> chosen = chosen();
-        List<QueueDetails> queues =
-                chosen.stream().map(listing.queues()::get).map(listing::details).toList();
-        QueueTraffic traffic = listing.traffic().ofAll(pushed, popped);
-        int waiting =
-                queues.stream().mapToInt(queue -> queue.traffic().waiting()).sum();
+        List<Ranked> queues = chosen.stream()
+                .map(listing.queues()::get)
+                .map(queue -> new Ranked(listing.details(queue), recentOf(queue), forDeadLetters.contains(queue.id())))
+                .toList();
+        QueueTraffic traffic = listing.traffic().ofAll(totals.pushed(), totals.poppedForRate());
+        int waiting = queues.stream()
+                .mapToInt(queue -> queue.details().traffic().waiting())
+                .sum();
         // Somebody may have begun to wait in between.
         Others others = others(chosen, Math.max(0, traffic.waiting() - waiting));
-        return new QueueOverview(queues, others, pushed, popped, traffic);
+        return new QueueOverview(
+                queues,
+                others,
+                totals.pushed(),
+                totals.popped(),
+                traffic,
+                totals.jobs(listing.done().values()));
+    }
+
+    private RecentOutcomes recentOf(QueueView queue) {
+        return recent.getOrDefault(queue.id(), RecentOutcomes.NONE);
     }
 
     private TreeSet<Integer> chosen() {
@@ -34,9 +77,21 @@ public record QueueRanking(QueueListing listing, int most) {
             return new TreeSet<>(listing.queues().keySet());
         }
         TreeSet<Integer> chosen = new TreeSet<>();
-        addFirst(most - most / 2, Comparator.comparingLong(QueueView::itemCount), chosen);
-        addFirst(most / 2, Comparator.comparingLong(QueueRanking::sinceNanos).reversed(), chosen);
+        addWorst(RecentOutcomes::failureRatio, chosen);
+        addWorst(found -> (double) (found.deadLettered() + found.dropped()), chosen);
+        int rest = most - chosen.size();
+        addFirst(rest - rest / 2, Comparator.comparingLong(QueueView::itemCount), chosen);
+        addFirst(rest / 2, Comparator.comparingLong(this::sinceNanos).reversed(), chosen);
         return chosen;
+    }
+
+    private void addWorst(ToDoubleFunction<RecentOutcomes> figure, TreeSet<Integer> chosen) {
+        recent.entrySet().stream()
+                .filter(queue -> figure.applyAsDouble(queue.getValue()) > 0)
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparingDouble(figure).reversed()))
+                .limit(most / 10)
+                .forEach(queue -> chosen.add(queue.getKey()));
     }
 
     /** Of equal queues the earlier ones, so that those that are shown stay the same while little happens. */
@@ -53,9 +108,8 @@ public record QueueRanking(QueueListing listing, int most) {
     }
 
     /** Dead letters wait for a person; for long, as a rule. */
-    private static long sinceNanos(QueueView queue) {
-        boolean forDeadLetters = queue.options().deadLetters().equals(Optional.of(queue.label()));
-        return forDeadLetters ? Long.MAX_VALUE : queue.readySinceNanos();
+    private long sinceNanos(QueueView queue) {
+        return forDeadLetters.contains(queue.id()) ? Long.MAX_VALUE : queue.readySinceNanos();
     }
 
     private Others others(TreeSet<Integer> chosen, int waiting) {
@@ -64,6 +118,7 @@ public record QueueRanking(QueueListing listing, int most) {
         long leased = 0;
         long delayed = 0;
         long dead = 0;
+        RecentOutcomes theirs = RecentOutcomes.NONE;
         long sinceNanos = Long.MAX_VALUE;
         for (QueueView queue : listing.queues().values()) {
             if (!chosen.contains(queue.id())) {
@@ -72,9 +127,10 @@ public record QueueRanking(QueueListing listing, int most) {
                 leased += queue.tracked().leasedCount();
                 delayed += queue.tracked().delayedCount();
                 dead += listing.dead(queue);
+                theirs = theirs.and(recentOf(queue));
                 sinceNanos = Math.min(sinceNanos, sinceNanos(queue));
             }
         }
-        return new Others(count, ready, leased, delayed, dead, listing.readyMillis(sinceNanos), waiting);
+        return new Others(count, ready, leased, delayed, dead, listing.readyMillis(sinceNanos), waiting, theirs);
     }
 }

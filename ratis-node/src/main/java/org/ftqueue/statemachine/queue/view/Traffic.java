@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.view;
 
+import java.util.Optional;
 import org.ftqueue.api.QueueTraffic;
 
 /**
@@ -24,13 +25,18 @@ public interface Traffic {
         public long sinceNanos(long stampNanos) {
             return 0;
         }
+
+        @Override
+        public Optional<OutcomeCounts> earlierOutcomes() {
+            return Optional.empty();
+        }
     };
 
     /**
      * Of one queue.
      *
      * @param pushed items ever pushed to it
-     * @param popped items ever popped from it
+     * @param popped as in {@link QueueCounts#popped}
      */
     QueueTraffic of(int queueId, long pushed, long popped);
 
@@ -44,4 +50,7 @@ public interface Traffic {
 
     /** How long ago it was that replicated time stood there. It stands still while nothing is ordered, and items grow older. */
     long sinceNanos(long stampNanos);
+
+    /** Returns the outcomes of 5 to 10 minutes ago, or of when the node was first ready; empty before that. */
+    Optional<OutcomeCounts> earlierOutcomes();
 }

@@ -15,7 +15,7 @@ import org.ftqueue.api.QueuePage.QueueSummary;
 record ListedQueues(List<Queue> queues, int lastId, boolean more) {
 
     /** @param held empty where the node is of the first release */
-    record Queue(QueueSummary summary, Optional<Held> held) {}
+    record Queue(QueueSummary summary, Optional<Held> held, long deadLettered) {}
 
     /**
      * What else there is to a queue than its ready items.
@@ -27,7 +27,7 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
     static ListedQueues of(QueuePage page) {
         return new ListedQueues(
                 page.queues().stream()
-                        .map(queue -> new Queue(queue, Optional.empty()))
+                        .map(queue -> new Queue(queue, Optional.empty(), 0))
                         .toList(),
                 page.lastId(),
                 page.more());
@@ -36,7 +36,10 @@ record ListedQueues(List<Queue> queues, int lastId, boolean more) {
     static ListedQueues of(QueueDetails.Page page) {
         return new ListedQueues(
                 page.queues().stream()
-                        .map(queue -> new Queue(queue.summary(), Optional.of(held(queue))))
+                        .map(queue -> new Queue(
+                                queue.summary(),
+                                Optional.of(held(queue)),
+                                queue.outcomes().deadLettered()))
                         .toList(),
                 page.lastId(),
                 page.more());

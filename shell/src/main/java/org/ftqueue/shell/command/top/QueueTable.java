@@ -16,7 +16,7 @@ final class QueueTable {
 
     private final TreeMap<Integer, Seen> seen = new TreeMap<>();
 
-    private record Seen(QueueRow row, QueueSummary queue, long nanos) {}
+    private record Seen(QueueRow row, QueueSummary queue, long deadLettered, long nanos) {}
 
     /**
      * Takes over one page. Queues that it should name and does not are gone.
@@ -34,7 +34,7 @@ final class QueueTable {
             changed |= before != null
                     && (queue.pushed() != before.queue().pushed()
                             || queue.popped() != before.queue().popped());
-            rows.add(new Seen(row(listed, before, nanos), queue, nanos));
+            rows.add(new Seen(row(listed, before, nanos), queue, listed.deadLettered(), nanos));
         }
         int last = page.more() ? page.lastId() : Integer.MAX_VALUE;
         seen.subMap(afterId, false, last, true).clear();
@@ -55,13 +55,14 @@ final class QueueTable {
             return new QueueRow(
                     queue.id(), queue.label().toString(), queue.size(), queue.bytes(), none, none, none, listed.held());
         }
+        long deadLettered = listed.deadLettered() - before.deadLettered();
         return new QueueRow(
                 queue.id(),
                 queue.label().toString(),
                 queue.size(),
                 queue.bytes(),
                 OptionalDouble.of((queue.pushed() - before.queue().pushed()) / seconds),
-                OptionalDouble.of((queue.popped() - before.queue().popped()) / seconds),
+                OptionalDouble.of(Math.max(0, queue.popped() - before.queue().popped() - deadLettered) / seconds),
                 OptionalDouble.of((queue.size() - before.queue().size()) / seconds),
                 listed.held());
     }

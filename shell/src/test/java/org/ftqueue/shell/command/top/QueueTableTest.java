@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.ftqueue.shell.command.top.Looks.page;
 import static org.ftqueue.shell.command.top.Looks.queue;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -63,5 +65,13 @@ class QueueTableTest {
         assertThat(table.rows().get(0).pushesPerSecond()).isEmpty();
         table.observe(0, page(false, queue(1, "a", 10, 101, 91)), second(2));
         assertThat(table.rows().get(0).pushesPerSecond()).hasValue(2);
+    }
+
+    @Test
+    void deadLetteringIsNoPop() {
+        table.observe(0, page(false, queue(1, "a", 10, 10, 0)), second(0));
+        ListedQueues.Queue later = new ListedQueues.Queue(queue(1, "a", 0, 10, 10), Optional.empty(), 7);
+        table.observe(0, new ListedQueues(List.of(later), 1, false), second(1));
+        assertThat(table.rows().get(0).popsPerSecond()).hasValue(3);
     }
 }
