@@ -196,6 +196,15 @@ class EndWaitTest extends WorkerFixture {
     }
 
     @Test
+    void aShortWaitDoesNotQueueBehindLongOnes() {
+        cluster.paceReads(40);
+        thousandWaits(LONG);
+        CompletableFuture<QueuedItem> item = client.status(QUEUE, FIRST, Duration.ofSeconds(1));
+        cluster.pass(10 * SECOND);
+        assertState(item, ItemState.READY);
+    }
+
+    @Test
     void aRouteWithoutAnnouncementsIsPolled() {
         CompletableFuture<QueuedItem> item = client.status(QUEUE, FIRST, LONG);
         cluster.pass(SECOND);

@@ -1,8 +1,10 @@
 package org.ftqueue.client;
 
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 
@@ -17,7 +19,10 @@ final class EndReads {
     /** These go first: their item has probably ended, and is found without a search. */
     private final Set<EndWait> woken = new LinkedHashSet<>();
 
-    private final Set<EndWait> others = new LinkedHashSet<>();
+    /** The earliest timeout first, so that a short wait does not queue behind many long ones. */
+    private final Set<EndWait> others =
+            new TreeSet<>(Comparator.comparingLong(EndWait::untilNanos).thenComparingLong(EndWait::serial));
+
     private int inFlight;
     private long progress;
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.ftqueue.api.BatchInfo;
@@ -37,6 +38,9 @@ final class EndWait {
     /** A longer wait would overflow the clock. */
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
+    private static final AtomicLong SERIALS = new AtomicLong();
+
+    private final long serial = SERIALS.incrementAndGet();
     private final Dispatcher dispatcher;
     private final byte[] query;
     private final Predicate<byte[]> hasEnded;
@@ -114,6 +118,14 @@ final class EndWait {
         timer.cancel();
         dispatcher.endReads().remove(this);
         unregister();
+    }
+
+    long untilNanos() {
+        return untilNanos;
+    }
+
+    long serial() {
+        return serial;
     }
 
     private long leftMillis() {
