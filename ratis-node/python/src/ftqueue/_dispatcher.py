@@ -141,11 +141,18 @@ class Dispatcher:
 
     def await_item(self, queue: bytes, after_index: int, ticket: int, wake: Callable[[int], None]) -> int:
         """Has `wake` called with a ticket when the queue may have an item or the link is lost. Returns an id, or 0."""
+        return self._await(lambda correlation: _wire.await_item(correlation, after_index, ticket, queue), wake)
+
+    def await_end(self, query: bytes, wake: Callable[[int], None]) -> int:
+        """Like `await_item`, for the end of the item or batch of a query. A node before 0.4.0 would close the connection."""
+        return self._await(lambda correlation: _wire.await_end(correlation, query), wake) if self._route.newest_level >= 4 else 0
+
+    def _await(self, frame: Callable[[int], bytes], wake: Callable[[int], None]) -> int:
         if not self._route.is_ready():
             return 0
         correlation = next(self._correlations)
         self._awaits[correlation] = wake
-        self._route.send(_wire.await_item(correlation, after_index, ticket, queue))
+        self._route.send(frame(correlation))
         return correlation
 
     def check_await(self, correlation: int, answered: Callable[[bytes], None]) -> None:

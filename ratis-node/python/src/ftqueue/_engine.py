@@ -15,6 +15,7 @@ from typing import Any, TypeVar
 
 from . import _wire, commands
 from ._dispatcher import Dispatcher
+from ._end_reads import EndReads
 from ._link import ClientLoop
 from ._session import Callback, Request
 from ._settings import Settings
@@ -92,6 +93,7 @@ class Engine:
         # Not epoll: a forked child would share its state with the parent.
         self.loop = ClientLoop(selectors.PollSelector())
         self.dispatcher = Dispatcher(settings, self.loop)
+        self.end_reads = EndReads()
         #: Whether the cluster is known to be at level 3.
         self.has_records = False
         #: Each spawned task, and how to make it end soon.
@@ -285,17 +287,58 @@ def close_all() -> None:
 _THROTTLING = (Obstacle.RATE, Obstacle.MAX_LEASED, Obstacle.SEARCHING)
 
 
-class ItemWait:
-    """Waits between two attempts to pop or take, until the node reports an item. Confined to the engine's thread."""
+class NodeWait:
+    """Checks and cancels the waits that one call has registered at the node. Confined to the engine's thread."""
 
-    def __init__(self, engine: Engine, queues: list[Queue], only_while_throttled: bool = False) -> None:
-        self._engine, self._queues, self._only_while_throttled = engine, queues, only_while_throttled
+    def __init__(self, engine: Engine, only_while_throttled: bool = False) -> None:
+        self._engine, self._only_while_throttled = engine, only_while_throttled
         #: The answers to the last check.
         self._states: list[bytes] = []
         self._awaits: list[int] = []
         self._ticket = 0
-        self._woken: asyncio.Future[None] | None = None
+        self._woken: asyncio.Future[None] = engine.loop.create_future()
         self._cancelled = False
+
+    def cancel(self) -> None:
+        """Ends the wait. An attempt that is in flight still decides the result."""
+        self._cancelled = True
+        self._wake(0)
+
+    async def _watch(self, deadline: float) -> None:
+        """Returns when the node wakes a registered wait or cannot promise to, and at the deadline."""
+        engine = self._engine
+        linked, asked, self._states = all(self._awaits), 0, []
+        while True:
+            engine.flush_soon()
+            await asyncio.wait([self._woken], timeout=min(deadline - engine.loop.time(), _CHECK_SECONDS if linked else 0.05))
+            if self._woken.done() or not linked or len(self._states) < asked or engine.loop.time() >= deadline:
+                return
+            asked, self._states = len(self._awaits), []
+            for each in self._awaits:
+                engine.dispatcher.check_await(each, self._checked)
+
+    def _checked(self, state: bytes) -> None:
+        self._states.append(state)
+        all_empty = self._states.count(_wire.EMPTY) == len(self._awaits)
+        if state not in (_wire.EMPTY, _wire.THROTTLED) or (all_empty and self._only_while_throttled):
+            self._wake(0)
+
+    def _wake(self, ticket: int) -> None:
+        self._ticket = ticket or self._ticket
+        complete(self._woken, None, None)
+
+    def _leave_line(self) -> None:
+        while self._awaits:
+            self._engine.dispatcher.cancel_await(self._awaits.pop())
+            self._engine.flush_soon()
+
+
+class ItemWait(NodeWait):
+    """Waits between two attempts to pop or take, until the node reports an item. Confined to the engine's thread."""
+
+    def __init__(self, engine: Engine, queues: list[Queue], only_while_throttled: bool = False) -> None:
+        super().__init__(engine, only_while_throttled)
+        self._queues = queues
         #: Whether the last attempt found ready items that their queue did not deliver yet.
         self.throttled = False
         #: The last rejection, if it was that of a stalled queue.
@@ -324,38 +367,9 @@ class ItemWait:
                 self._leave_line()
                 return []
 
-    def cancel(self) -> None:
-        """Ends the wait. An attempt that is in flight still decides the result."""
-        self._cancelled = True
-        self._wake(0)
-
     async def _sleep(self, empty_at: int, deadline: float) -> None:
         engine = self._engine
         self._woken = engine.loop.create_future()
         references = map(commands._reference, self._queues)
         self._awaits = [engine.dispatcher.await_item(each, empty_at, self._ticket, self._wake) for each in references]
-        linked, asked, self._states = all(self._awaits), 0, []
-        while True:
-            engine.flush_soon()
-            await asyncio.wait([self._woken], timeout=min(deadline - engine.loop.time(), _CHECK_SECONDS if linked else 0.05))
-            if self._woken.done() or not linked or len(self._states) < asked or engine.loop.time() >= deadline:
-                return
-            asked, self._states = len(self._awaits), []
-            for each in self._awaits:
-                engine.dispatcher.check_await(each, self._checked)
-
-    def _checked(self, state: bytes) -> None:
-        self._states.append(state)
-        all_empty = self._states.count(_wire.EMPTY) == len(self._awaits)
-        if state not in (_wire.EMPTY, _wire.THROTTLED) or (all_empty and self._only_while_throttled):
-            self._wake(0)
-
-    def _wake(self, ticket: int) -> None:
-        self._ticket = ticket or self._ticket
-        if self._woken:
-            complete(self._woken, None, None)
-
-    def _leave_line(self) -> None:
-        while self._awaits:
-            self._engine.dispatcher.cancel_await(self._awaits.pop())
-            self._engine.flush_soon()
+        await self._watch(deadline)

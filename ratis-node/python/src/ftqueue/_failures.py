@@ -6,24 +6,33 @@ from contextlib import suppress
 from ._tls import ACCESS_KEY
 from .errors import PermanentFailureError, WorkerFaultError
 
+_MOST_REASON_BYTES, _MOST_FRAMES = 1024, 64
+
 
 class DescribedError(Exception):
     """A failure whose message is its whole description. It stands for an exception of another process, or for its death."""
 
     stack = ""
+    frames: tuple[str, ...] = ()
 
 
 class _DescribedImportError(DescribedError, ImportError):
     pass
 
 
+class _DescribedPermanentError(DescribedError, PermanentFailureError):
+    pass
+
+
 def portable(raised: BaseException) -> BaseException:
     """Returns an exception that can be pickled, and that means the same to a worker."""
-    for kind in (PermanentFailureError, WorkerFaultError):
-        if isinstance(raised, kind):
-            return kind(describe(raised))
-    error = (_DescribedImportError if isinstance(raised, ImportError) else DescribedError)(describe(raised))
-    error.stack = stack_of(raised)
+    if isinstance(raised, PermanentFailureError):
+        error: DescribedError = _DescribedPermanentError(describe(raised))
+    elif isinstance(raised, WorkerFaultError):
+        return WorkerFaultError(describe(raised))
+    else:
+        error = (_DescribedImportError if isinstance(raised, ImportError) else DescribedError)(describe(raised))
+    error.stack, error.frames = stack_of(raised), _frames_of(raised)
     return error
 
 
@@ -34,17 +43,49 @@ def stack_of(raised: BaseException) -> str:
     return _without_keys("".join(traceback.format_tb(raised.__traceback__)[1:]))
 
 
+def with_frames(reason: str, raised: BaseException | None) -> str:
+    """Returns the reason and a line for each of the innermost stack frames, as many as a stored failure has space for."""
+    for frame in _frames_of(raised):
+        if len((longer := f"{reason}\n{frame}").encode(errors="backslashreplace")) > _MOST_REASON_BYTES:
+            break
+        reason = longer
+    return reason
+
+
+def _frames_of(raised: BaseException | None) -> tuple[str, ...]:
+    """Returns frames outside this package, from the root cause outwards. They have no source text, which may be secret."""
+    if isinstance(raised, DescribedError):
+        return raised.frames
+    if isinstance(raised, WorkerFaultError):
+        return ()
+    # The traceback of a cause ends where it was caught, so only all together lead back to the handler.
+    frames = [
+        f"  at {frame.f_code.co_name} ({'/'.join(frame.f_code.co_filename.split('/')[-2:])}:{line})"
+        for cause in _with_causes(raised)
+        if not isinstance(cause, PermanentFailureError)
+        for frame, line in traceback.walk_tb(cause.__traceback__)
+        if frame.f_globals.get("__package__") != __package__
+    ]
+    return tuple(reversed(frames[-_MOST_FRAMES:]))
+
+
+def _with_causes(cause: BaseException | None) -> list[BaseException]:
+    chain: list[BaseException] = []
+    while cause is not None and len(chain) < 8:
+        chain.append(cause)
+        cause = cause.__cause__ or (None if cause.__suppress_context__ else cause.__context__)
+    return chain
+
+
 def describe(raised: BaseException) -> str:
     """Returns an exception and its causes in one line. Everyone who may read the queue sees it."""
     lines: list[str] = []
-    cause: BaseException | None = raised
-    while cause is not None and len(lines) < 8:
+    for cause in _with_causes(raised):
         line = type(cause).__name__
         with suppress(Exception):
             worded = isinstance(cause, (PermanentFailureError, WorkerFaultError, DescribedError))
             line = (str(cause) if worded else f"{line}: {cause}") if str(cause) else line
         lines.append(line)
-        cause = cause.__cause__ or (None if cause.__suppress_context__ else cause.__context__)
     return _without_keys("; caused by ".join(lines))
 
 

@@ -110,13 +110,13 @@ class _Child:
 
 
 def _handle(handler: Handler, supervisor: Connection) -> None:
-    """The handler process. It answers each item with its results and its failure."""
+    """The handler process. It answers each item with its pushes, its result and its failure."""
     for message in iter(supervisor.recv_bytes, _EXIT):
         item: WorkItem = pickle.loads(message)
         item._results = Results()
         raised = call(handler, item)
         _flush()
-        supervisor.send((list(item._results), None) if raised is None else ([], portable(raised)))
+        supervisor.send((list(item._results), item._results.value, None) if raised is None else ([], None, portable(raised)))
     close_all()
 
 
@@ -159,7 +159,7 @@ class _Supervisor:
             if self._first_ready(child.pipe, worker) is child.pipe:
                 worker.send_bytes(child.pipe.recv_bytes())
                 return
-        worker.send(([], DescribedError(f"the handler's process {child.kill()}")))
+        worker.send(([], None, DescribedError(f"the handler's process {child.kill()}")))
 
 
 class HandlerProcesses(HandlerThreads):
@@ -222,6 +222,6 @@ class HandlerProcesses(HandlerThreads):
                 pipe.send_bytes(_KILL)
                 break
         raised: BaseException | None
-        results, raised = pipe.recv()
+        results, item._results.value, raised = pipe.recv()
         item._results.extend(results)
         return raised

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta, timezone
 
 from ._wire import Reader
-from .items import Failure, Item, Lease, Pushed, Schedule
+from .items import Failure, Item, Lease, Pushed, Schedule, ScheduleOptions
 
 #: Also the layout of an item id: queue id, number, era.
 LEASE = struct.Struct(">IQI")
@@ -13,7 +13,7 @@ _LEASE_ID_LABEL = struct.Struct(">IQIIQIB")
 _STATE_DELIVERIES_LENGTH = struct.Struct(">BII")
 _NUMBER = struct.Struct(">q")
 _ATTRIBUTES_BODY = struct.Struct(">HI")
-_PUSHED_AT, _FAILURE, _GROUP = 1, 5, 6
+_PUSHED_AT, _FAILURE, _GROUP, _BATCH = 1, 5, 6, 7
 
 
 def nothing(reply: bytes) -> None:
@@ -46,7 +46,7 @@ def pushed(reply: bytes) -> Pushed:
     ready = number(reply)
     if len(reply) > 8 and (count := (reader := Reader(reply, 8)).number(2)):
         queue_id, first, era = reader.fields(LEASE)
-        return Pushed(True, ready, tuple(_item_id(queue_id, first + i, era) for i in range(count)))
+        return Pushed(ready >= 0, ready, tuple(_item_id(queue_id, first + i, era) for i in range(count)))
     return Pushed(ready >= 0, ready)
 
 
@@ -72,13 +72,17 @@ def schedule_page(reply: bytes) -> tuple[list[Schedule], bool]:
 def _schedule(reader: Reader) -> Schedule:
     name, label, item, times = reader.text(), reader.text(), reader.sized(4), reader.tags()
     cron, zone = times.get(1, b"").decode(), times.get(2, b"").decode()
-    every = timedelta(milliseconds=int.from_bytes(times[3], "big")) if 3 in times else None
+    every = _span(times[3]) if 3 in times else None
     creator, pushes, failures = reader.text(), reader.number(8), reader.number(8)
     due = tuple(time for _ in range(reader.number(1)) if (time := _time(reader.take(8))))
     last = reader.tags()
     last_id = _item_id(*LEASE.unpack(last[2])) if 2 in last else ""
     result = (_time(last.get(1, b"")), last_id, last.get(3, b"").decode())
-    return Schedule(name, label, item, cron, zone, every, creator, pushes, failures, due, *result)
+    schedule = Schedule(name, label, item, cron, zone, every, creator, pushes, failures, due, *result)
+    push = Reader(times.get(4, b"\x00")).tags()
+    attributes, ttl = _attributes(Reader(push.get(4, b""))), _span(push.get(6, b""))
+    schedule.options = ScheduleOptions(attributes, ttl, group=_text(push, 7), unique=_text(push, 8))
+    return schedule
 
 
 def _taken_item(reader: Reader) -> Item:
@@ -90,8 +94,8 @@ def _taken_item(reader: Reader) -> Item:
     attributes = _attributes(Reader(reader.take(attribute_bytes))) if attribute_bytes else {}
     pushed_at = _time(tags.get(_PUSHED_AT, b""))
     failure = _failure(Reader(tags[_FAILURE])) if _FAILURE in tags else None
-    group = tags[_GROUP].decode() if _GROUP in tags else None
-    return Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group)
+    group, batch = _text(tags, _GROUP), _text(tags, _BATCH)
+    return Item(reader.take(body_bytes), lease, item_id, queue, deliveries, attributes, pushed_at, failure, group, batch=batch)
 
 
 def _attributes(reader: Reader) -> dict[str, str]:
@@ -111,6 +115,14 @@ def _failure(reader: Reader) -> Failure:
 
 def _item_id(queue_id: int, position: int, era: int = 0) -> str:
     return f"{queue_id}-{position}.{era:x}" if era else f"{queue_id}-{position}"
+
+
+def _text(tags: dict[int, bytes], tag: int) -> str | None:
+    return tags[tag].decode() if tag in tags else None
+
+
+def _span(millis: bytes) -> timedelta:
+    return timedelta(milliseconds=int.from_bytes(millis, "big"))
 
 
 def _time(field: bytes) -> datetime | None:

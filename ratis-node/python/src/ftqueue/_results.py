@@ -12,7 +12,7 @@ log = logging.getLogger("ftqueue")
 
 
 class Added:
-    """What `item.push` returns. An async handler may await it, as it awaits the client's push."""
+    """What `item.push` and `item.result` return. An async handler may await it, as it awaits the client's push."""
 
     def __await__(self) -> Generator[None, None, None]:
         yield from ()
@@ -29,6 +29,8 @@ class Results(list[Command[Any]]):
         self._owner = None if copied else os.getpid()
         #: Set when the handler has ended.
         self.closed = False
+        #: The result that the acknowledgement carries.
+        self.value: bytes | None = None
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Results, (list(self), True)
@@ -38,6 +40,15 @@ class Results(list[Command[Any]]):
         # Checked afterwards, so that a result is never both accepted and too late.
         if not self.closed:
             self.append(push)
+        return self._accepted(item_id)
+
+    def set_value(self, item_id: str, value: bytes) -> Added:
+        """Raises like `add`."""
+        if not self.closed:
+            self.value = value
+        return self._accepted(item_id)
+
+    def _accepted(self, item_id: str) -> Added:
         if self._owner != os.getpid():
             why = "this is a copy of the item, as in a process pool; push in the handler itself, or use work(processes=N)"
         elif self.closed:

@@ -106,6 +106,10 @@ def await_item(correlation: int, after_index: int, ticket: int, queue: bytes) ->
     return frame(struct.pack(">BQQQ", 0x05, correlation, after_index, ticket) + queue)
 
 
+def await_end(correlation: int, query: bytes) -> bytes:
+    return frame(struct.pack(">BQ", 0x17, correlation) + query)
+
+
 def cancel_await(correlation: int) -> bytes:
     return frame(struct.pack(">BQ", 0x06, correlation))
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import inspect
 import logging
 import os
 import threading
@@ -14,20 +13,34 @@ from contextlib import contextmanager, nullcontext
 from functools import partial, wraps
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 
-from . import commands
+from . import _ends, _listings, commands
 from ._engine import Engine, Mailbox, complete
 from ._handlers import HandlerTasks, HandlerThreads, stop_signals
+from ._methods import (
+    _async_iterator,
+    _awaitable,
+    _awaitable_change,
+    _awaitable_list,
+    _blocking,
+    _blocking_change,
+    _blocking_iterator,
+    _blocking_list,
+    _like,
+)
 from ._session import Callback, Request
 from ._settings import Settings, resolve
 from ._unread import WatchedFuture
+from .batches import AsyncBatches, Batches
 from .commands import Command, Duration, Queue, Queues
 from .errors import UnavailableError
-from .items import Item, Schedule
+from .items import Item
+from .records import QueuedItem
 from .worker import Handlers, Worker, WorkOptions
 
 P = ParamSpec("P")
 T = TypeVar("T")
-F = TypeVar("F", bound=Callable[..., Any])
+#: Starts a wait whose callback gets a T, and returns how to cancel it.
+_Start = Callable[[Callable[[T, BaseException | None], None]], Callable[[], None]]
 
 log = logging.getLogger("ftqueue")
 
@@ -127,36 +140,6 @@ def _working(
         yield partial(engine.post, worker.stop_now)
 
 
-def _like(source: Callable[..., Any]) -> Callable[[F], F]:
-    """Gives a method the name, documentation and parameters of the function that it passes its arguments to."""
-
-    def describe(method: F) -> F:
-        signature = inspect.signature(source)
-        own = inspect.Parameter("self", inspect.Parameter.POSITIONAL_ONLY)
-        vars(method)["__signature__"] = inspect.Signature([own, *signature.parameters.values()])
-        if not method.__doc__:
-            method.__name__, method.__doc__ = source.__name__, source.__doc__
-        return method
-
-    return describe
-
-
-def _blocking(build: Callable[P, Command[T]]) -> Callable[Concatenate[Client, P], T]:
-    @_like(build)
-    def method(client: Client, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return client._execute(build(*args, **kwargs))
-
-    return method
-
-
-def _awaitable(build: Callable[P, Command[T]]) -> Callable[Concatenate[AsyncClient, P], Coroutine[Any, Any, T]]:
-    @_like(build)
-    async def method(client: AsyncClient, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return await client._execute(build(*args, **kwargs))
-
-    return method
-
-
 def _deferred(build: Callable[P, Command[T]]) -> Callable[Concatenate[_Steps, P], Result[T]]:
     @_like(build)
     def method(transaction: _Steps, /, *args: P.args, **kwargs: P.kwargs) -> Result[T]:
@@ -232,6 +215,15 @@ class Client(_BaseClient):
     reject = _blocking(commands.reject)
     add_schedule = _blocking(commands.add_schedule)
     remove_schedule = _blocking(commands.remove_schedule)
+    details = _blocking(commands.details)
+    pause = _blocking(commands.pause)
+    resume = _blocking(commands.resume)
+    retry = _blocking(commands.retry)
+    delete = _blocking(commands.delete)
+    configure = _blocking_change(commands.configure)
+    queues = _blocking_list(_listings.queues)
+    schedules = _blocking_list(_listings.schedules)
+    items = _blocking_iterator(_listings.items)
     work = _blocking_work(WorkOptions)
 
     def pop(self, queue: Queue, count: int = 1, *, wait: Duration = 0) -> list[bytes]:
@@ -244,13 +236,14 @@ class Client(_BaseClient):
         """Leases up to `count` items of the first queue that has any; returns an empty list if none is ready within `wait`."""
         return self._wait_for(partial(self._start_take, queues, count, lease, name, wait))
 
-    def schedules(self) -> list[Schedule]:
-        """Returns the schedules of all queues that the caller may read, in the order of their names."""
-        found, more = self._execute(commands.schedule_page())
-        while more:
-            page, more = self._execute(commands.schedule_page(found[-1].name))
-            found += page
-        return found
+    def status(self, queue: Queue, id: str, *, wait: Duration = 0) -> QueuedItem:
+        """Returns an item as soon as it is done or dead, or else after `wait`. Rejected like `commands.status`."""
+        return self._read_at_end(_ends.of_item(queue, id), wait)
+
+    @property
+    def batches(self) -> Batches:
+        """Opens, closes, shows, lists and removes batches."""
+        return Batches(self)
 
     def transaction(self) -> Transaction:
         """Starts a transaction. A `with` block commits it unless the block raises."""
@@ -304,9 +297,13 @@ class Client(_BaseClient):
         engine.submit(Request.of(command, partial(_complete_watched, engine, future), request_id, holds_back))
         return future
 
-    def _wait_for(self, start: Callable[[Callback], Callable[[], None]]) -> list[Any]:
+    def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> T:
+        seconds = _seconds(wait)
+        return self._wait_for(_ends.EndWait(self._engine(), subject, seconds).start) if seconds else self._execute(subject.read)
+
+    def _wait_for(self, start: _Start[T]) -> T:
         engine = self._engine_to_wait_for()
-        future: Future[list[Any]]
+        future: Future[T]
         future, callback = self._future()
         cancel = start(callback)
         try:
@@ -337,6 +334,15 @@ class AsyncClient(_BaseClient):
     reject = _awaitable(commands.reject)
     add_schedule = _awaitable(commands.add_schedule)
     remove_schedule = _awaitable(commands.remove_schedule)
+    details = _awaitable(commands.details)
+    pause = _awaitable(commands.pause)
+    resume = _awaitable(commands.resume)
+    retry = _awaitable(commands.retry)
+    delete = _awaitable(commands.delete)
+    configure = _awaitable_change(commands.configure)
+    queues = _awaitable_list(_listings.queues)
+    schedules = _awaitable_list(_listings.schedules)
+    items = _async_iterator(_listings.items)
     work = _awaitable_work(WorkOptions)
 
     _last_mailbox: Mailbox | None = None
@@ -351,13 +357,14 @@ class AsyncClient(_BaseClient):
         """See `Client.take`."""
         return await self._wait_for(partial(self._start_take, queues, count, lease, name, wait))
 
-    async def schedules(self) -> list[Schedule]:
-        """See `Client.schedules`."""
-        found, more = await self._execute(commands.schedule_page())
-        while more:
-            page, more = await self._execute(commands.schedule_page(found[-1].name))
-            found += page
-        return found
+    async def status(self, queue: Queue, id: str, *, wait: Duration = 0) -> QueuedItem:
+        """See `Client.status`."""
+        return await self._read_at_end(_ends.of_item(queue, id), wait)
+
+    @property
+    def batches(self) -> AsyncBatches:
+        """See `Client.batches`."""
+        return AsyncBatches(self)
 
     def transaction(self) -> AsyncTransaction:
         """Starts a transaction. An `async with` block commits it unless the block raises."""
@@ -411,11 +418,16 @@ class AsyncClient(_BaseClient):
         engine.submit(Request.of(command, callback, request_id, holds_back), mailbox.loop)
         return future
 
-    async def _wait_for(self, start: Callable[[Callback], Callable[[], None]]) -> list[Any]:
-        future: asyncio.Future[list[Any]]
+    async def _read_at_end(self, subject: _ends.Subject[T], wait: Duration) -> T:
+        if seconds := _seconds(wait):
+            return await self._wait_for(_ends.EndWait(self._engine(), subject, seconds).start)
+        return await self._execute(subject.read)
+
+    async def _wait_for(self, start: _Start[T]) -> T:
+        future: asyncio.Future[T]
         future, callback = self._future()
         # A task can also be cancelled after its future has got the items, and its loop can end before they arrive.
-        kept: Future[list[Any]] = Future()
+        kept: Future[T] = Future()
 
         def keep(value: Any, error: BaseException | None) -> None:
             _complete_for_callbacks(kept, value, error)

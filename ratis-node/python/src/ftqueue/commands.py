@@ -15,9 +15,10 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, Generic, TypeVar
 
-from . import _replies
+from . import _record_replies, _replies
 from ._wire import sized
 from .items import Item, Lease, Pushed, Schedule
+from .records import BatchInfo, ItemState, QueueDetails, QueuedItem
 
 T = TypeVar("T", covariant=True)
 Queue = str | int
@@ -28,6 +29,8 @@ _MAX_BATCH = 10_000
 _MAX_BATCH_BYTES = 1 << 20
 _MAX_COMMAND_BYTES = 1_089_600
 _ATTRIBUTE_NAME = re.compile(r"[A-Za-z0-9_.-]{1,256}")
+_ITEM_ID = re.compile(r"([0-9]{1,10})-([0-9]{1,18})(?:\.([0-9a-fA-F]{1,8}))?")
+_MAX_RESULT_BYTES = 64 << 10
 _RELEASE, _UNCOUNTED, _REJECT = 1, 2, 3
 
 
@@ -100,25 +103,34 @@ def push(
     attributes: Mapping[str, str] | None = None,
     group: str | None = None,
     ids: bool = False,
+    unique: str | None = None,
+    replace: bool = False,
+    batch: str | None = None,
 ) -> Command[Pushed]:
     """Adds all items at the end of the queue, or none. A str is stored as UTF-8.
 
     The items become ready after `delay`, or `at` a time of day. They become dead letters if no worker takes them within `ttl`.
     A second push with the same `key` within `key_for` stores nothing. With `ids`, the reply has the id of each item.
     Of the items of one `group`, one is leased at a time, in the order of their pushes.
+    Nothing is stored while an item with the key `unique` waits for its first delivery. With `replace`, that item gets this body
+    and these attributes, and keeps its time. The items become members of `batch`.
     """
-    target, batch = _reference(queue), _batch(items)
-    adds = (queue, len(items), len(batch) - 2 - 4 * len(items))
-    if not (delay or at or ttl or key is not None or key_for or attributes or group is not None or ids):
-        return Command(b"\x03" + target + batch, _replies.pushed, adds)
+    target, bodies = _reference(queue), _batch(items)
+    adds = (queue, len(items), len(bodies) - 2 - 4 * len(items))
+    of_level_4 = unique is not None or replace or batch is not None
+    if not (delay or at or ttl or key is not None or key_for or attributes or group is not None or ids or of_level_4):
+        return Command(b"\x03" + target + bodies, _replies.pushed, adds)
     delay_millis, key_millis, ttl_millis = _millis("delay", delay), _millis("key_for", key_for), _millis("ttl", ttl)
     if (key is None) != (key_millis == 0):
         raise ValueError("give both key and key_for, or neither")
-    key_bytes = b"" if key is None else _label(key, "key")[1:]
-    group_bytes = b"" if group is None else _label(group, "group")[1:]
-    if not (at or ttl_millis or attributes or group_bytes or ids):
+    if replace and unique is None:
+        raise ValueError("only a push with a unique key can replace an item; give unique")
+    if unique is not None and len(items) > 1:
+        raise ValueError(f"a push with a unique key has one item, not {len(items):,}")
+    key_bytes, group_bytes = _optional(key, "key"), _optional(group, "group")
+    if not (at or ttl_millis or attributes or group_bytes or ids or of_level_4):
         options = struct.pack(">Q", delay_millis) + sized(1, key_bytes) + struct.pack(">Q", key_millis)
-        return Command(b"\x08" + target + options + batch, _replies.pushed, adds)
+        return Command(b"\x08" + target + options + bodies, _replies.pushed, adds)
     if at and (delay_millis or at.utcoffset() is None or at.timestamp() < 0):
         raise ValueError("at needs a time zone and a year from 1970 on, and cannot be combined with delay")
     due = struct.pack(">Q", math.ceil(at.timestamp() * 1000)) if at else b""
@@ -127,7 +139,8 @@ def push(
     if adds[2] > 1_065_024:
         raise ValueError("bodies and attributes of one push have at most 1,065,024 bytes; push fewer items at once")
     values = (_unless_zero(delay_millis), key_bytes, _unless_zero(key_millis), pairs, due, _unless_zero(ttl_millis), group_bytes)
-    return Command((b"\x11" if ids else b"\x10") + target + _tags(values) + batch, _replies.pushed, adds)
+    later = (_optional(unique, "unique key"), b"\x01" if replace else b"", _optional(batch, "batch name"))
+    return Command((b"\x11" if ids else b"\x10") + target + _tags(values + later) + bodies, _replies.pushed, adds)
 
 
 def set_pace(queue: Queue, *, rate: int | None = None, per: Duration = 1, max_leased: int | None = None) -> Command[None]:
@@ -137,10 +150,79 @@ def set_pace(queue: Queue, *, rate: int | None = None, per: Duration = 1, max_le
     """
     if rate is None and max_leased is None:
         raise ValueError("give rate, max_leased or both")
+    return configure(queue, rate=rate, per=per, max_leased=max_leased)
+
+
+def configure(
+    queue: Queue,
+    *,
+    max_deliveries: int | None = None,
+    dead_letters: str | None = None,
+    drop_expired: bool | None = None,
+    max_items: int | None = None,
+    max_bytes: int | None = None,
+    rate: int | None = None,
+    per: Duration = 1,
+    max_leased: int | None = None,
+    keep_done: Duration | None = None,
+) -> Command[None]:
+    """Changes the given settings of a queue, as `ftq queue set` does. 0 lifts a limit; an empty `dead_letters` is LABEL.dead.
+
+    Acknowledged items and their results are kept for `keep_done`; 0 deletes them. The command needs both `max_deliveries` and
+    `dead_letters`, or neither. The method of a client reads the missing one first.
+    """
+    options = b""
+    if max_deliveries is not None and dead_letters is not None:
+        options = struct.pack(">I", _within("max_deliveries", max_deliveries, 0, 2**31 - 1))
+        options += b"\x00" if dead_letters == "" else _label(dead_letters)
+    elif max_deliveries is not None or dead_letters is not None:
+        raise ValueError("give both max_deliveries and dead_letters, or use the client's configure")
     period_millis = _within("per in milliseconds", _millis("per", per), 1000, 86_400_000)
-    deliveries = b"" if rate is None else struct.pack(">II", _within("rate", rate, 0, 1_000_000), period_millis if rate else 1000)
-    leases = b"" if max_leased is None else struct.pack(">Q", _within("max_leased", max_leased, 0, 1_000_000))
-    return Command(b"\x19" + _reference(queue) + _tags((deliveries, leases), first=5), _replies.nothing)
+    values = (
+        options,
+        b"" if drop_expired is None else bytes([bool(drop_expired)]),
+        _limit("max_items", max_items, 2**63 - 1),
+        _limit("max_bytes", max_bytes, 2**63 - 1),
+        b"" if rate is None else struct.pack(">II", _within("rate", rate, 0, 1_000_000), period_millis if rate else 1000),
+        _limit("max_leased", max_leased, 1_000_000),
+        b"" if keep_done is None else struct.pack(">Q", _millis("keep_done", keep_done)),
+    )
+    if not any(values):
+        raise ValueError("give at least one setting, such as max_deliveries or keep_done")
+    return Command(b"\x19" + _reference(queue) + _tags(values), _replies.nothing)
+
+
+def details(queue: Queue) -> Command[QueueDetails]:
+    """Returns the counts, settings and outcomes of a queue."""
+    return Command(b"\x49" + _reference(queue), _record_replies.details)
+
+
+def pause(queue: Queue) -> Command[bool]:
+    """Stops the deliveries of a queue; pushes and leases go on. Returns False if it was paused already."""
+    return Command(b"\x16" + _reference(queue), _replies.changed)
+
+
+def resume(queue: Queue) -> Command[bool]:
+    """Ends a pause. Returns False if the queue was not paused."""
+    return Command(b"\x17" + _reference(queue), _replies.changed)
+
+
+def retry(queue: Queue, *ids: str) -> Command[list[ItemState | None]]:
+    """Makes up to 1,000 dead letters or delayed items ready. Returns the state that each had; None if it was not found."""
+    return Command(b"\x15" + _reference(queue) + _ids(ids), _record_replies.states)
+
+
+def delete(queue: Queue, *ids: str) -> Command[list[ItemState | None]]:
+    """Removes up to 1,000 items or dead letters. Returns the state that each had; None if it was not found or is done."""
+    return Command(b"\x14" + _reference(queue) + _ids(ids), _record_replies.states)
+
+
+def status(queue: Queue, id: str) -> Command[QueuedItem]:
+    """Returns one item, also if it is dead or done.
+
+    Rejected with NO_SUCH_ITEM if the id was never given, and with ITEM_GONE if the item is no longer kept.
+    """
+    return Command(b"\x4b" + _reference(queue) + _id(id), _record_replies.status)
 
 
 def pop(queue: Queue, count: int = 1) -> Command[list[bytes]]:
@@ -163,8 +245,13 @@ def take(
     return Command(b"\x12" + fields + sized(1, holder), _replies.taken_items)
 
 
-def ack(item: Item | Lease) -> Command[None]:
-    """Removes a leased item, whose work is done. Like each settlement, it is rejected with LEASE_LOST if it is too late."""
+def ack(item: Item | Lease, *, result: bytes | str | None = None) -> Command[bool | None]:
+    """Removes a leased item, whose work is done. Like each settlement, it is rejected with LEASE_LOST if it is too late.
+
+    With a `result` of up to 64 KiB, it returns whether that is kept: False without `keep_done`, or if space is short.
+    """
+    if result is not None:
+        return Command(b"\x1a" + _lease(item) + sized(4, _result(result)), _replies.changed)
     return Command(b"\x0a" + _lease(item), _replies.nothing)
 
 
@@ -195,11 +282,23 @@ def transaction(steps: Sequence[Command[Any]]) -> Command[list[Any]]:
 
 
 def add_schedule(
-    name: str, label: str, item: bytes | str, *, cron: str = "", zone: str = "", every: Duration = 0, replace: bool = False
+    name: str,
+    label: str,
+    item: bytes | str,
+    *,
+    cron: str = "",
+    zone: str = "",
+    every: Duration = 0,
+    replace: bool = False,
+    unique: bool = False,
+    ttl: Duration = 0,
+    group: str | None = None,
+    attributes: Mapping[str, str] | None = None,
 ) -> Command[bool]:
     """Has the cluster push the item once for each due time: by `cron` in `zone` (default: UTC), or `every` so long.
 
     Returns False if an equal schedule exists. A different one is rejected with SCHEDULE_EXISTS, unless `replace` is set.
+    With `unique`, a run is skipped while the previous one waits for its first delivery. The other options are those of `push`.
     """
     if bool(cron) == bool(every) or (every and zone):
         raise ValueError("give either cron, such as '0 9 * * MON-FRI', or every without a zone")
@@ -209,9 +308,13 @@ def add_schedule(
     else:
         millis = _within("every in milliseconds", _millis("every", every), 1000, 366 * 86_400_000)
         times = b"\x03" + sized(2, _unless_zero(millis))
-    stored = _batch([item])[2:]
-    _within("the size of the item in bytes", len(stored) - 4, 0, 16_384)
-    fields = _label(name, "name") + _label(label) + stored + times
+    if not isinstance(unique, bool):
+        raise TypeError("unique must be True or False; the unique key of a schedule is schedule:NAME")
+    fields = _label(name, "name") + _label(label) + _small_item(item) + times
+    key = f"schedule:{name}".encode() if unique else b""
+    options = (_attributes(attributes or {}), b"", _unless_zero(_millis("ttl", ttl)), _optional(group, "group"), key)
+    if any(options):
+        fields += b"\x04" + sized(2, _tags(options, first=4))
     return Command(b"\x20" + bytes([replace]) + fields + b"\x00", _replies.changed)
 
 
@@ -223,6 +326,35 @@ def remove_schedule(name: str) -> Command[None]:
 def schedule_page(after: str = "") -> Command[tuple[list[Schedule], bool]]:
     """Returns some of the schedules whose names follow `after`, and whether there are more."""
     return Command(b"\x4d" + (_label(after, "name") if after else b"\x00"), _replies.schedule_page)
+
+
+def open_batch(
+    name: str, label: str, item: bytes | str, *, within: Duration = timedelta(days=30), parent: str | None = None
+) -> Command[bool]:
+    """Opens a batch. When it is closed and no member is pending, or after `within`, the cluster pushes `item` to `label`, once.
+
+    That follow-up is a member of `parent`. Returns False if an equal batch exists; a different one gives BATCH_CONFLICT.
+    """
+    if parent == name:
+        raise ValueError("a batch cannot be its own parent; name another batch")
+    millis = _within("within in milliseconds", _millis("within", within), 1, 366 * 86_400_000)
+    fields = _label(name, "batch name") + _label(label) + _small_item(item) + struct.pack(">Q", millis)
+    return Command(b"\x22" + fields + sized(1, _optional(parent, "batch name")), _replies.changed)
+
+
+def close_batch(name: str) -> Command[bool]:
+    """Says that the producer has no more members; their workers can still add some. Returns False if it was no longer open."""
+    return Command(b"\x23" + _label(name, "batch name"), _replies.changed)
+
+
+def remove_batch(name: str) -> Command[None]:
+    """Removes a batch, and its follow-up unless that was pushed. The members stay."""
+    return Command(b"\x24" + _label(name, "batch name"), _replies.nothing)
+
+
+def show_batch(name: str) -> Command[BatchInfo]:
+    """Returns the progress of a batch. Rejected with NO_SUCH_BATCH if there is none of this name."""
+    return Command(b"\x4e" + _label(name, "batch name"), _record_replies.batch)
 
 
 def qPush(queue: int, item: int) -> Command[None]:
@@ -291,6 +423,42 @@ def _label(label: str | int, what: str = "label") -> bytes:
     if not 0 < len(encoded) <= 255:
         raise ValueError(f"a {what} must have 1 to 255 bytes of UTF-8, not {len(encoded):,}")
     return sized(1, encoded)
+
+
+def _optional(label: str | None, what: str) -> bytes:
+    return b"" if label is None else _label(label, what)[1:]
+
+
+def _limit(what: str, value: int | None, most: int) -> bytes:
+    return b"" if value is None else struct.pack(">Q", _within(what, value, 0, most))
+
+
+def _id(text: str) -> bytes:
+    if not isinstance(text, str):
+        raise TypeError(f"an item id must be a str such as '3-1042', not {type(text).__name__}")
+    parts = _ITEM_ID.fullmatch(text.strip())
+    if not parts or not 0 < int(parts[1]) < 2**31:
+        raise ValueError(f"{text[:40]!r} is not an item id; one looks like '3-1042', and push(..., ids=True) returns them")
+    return _replies.LEASE.pack(int(parts[1]), int(parts[2]), int(parts[3] or "0", 16))
+
+
+def _ids(ids: Sequence[str]) -> bytes:
+    return _within("the number of ids", len(ids), 1, 1000).to_bytes(2, "big") + b"".join(map(_id, ids))
+
+
+def _result(result: bytes | str) -> bytes:
+    if not isinstance(result, (bytes, str, bytearray, memoryview)):
+        raise TypeError(f"a result must be bytes or a str, not {type(result).__name__}")
+    encoded = result.encode() if isinstance(result, str) else bytes(result)
+    if len(encoded) > _MAX_RESULT_BYTES:
+        raise ValueError(f"a result has at most {_MAX_RESULT_BYTES} bytes, not {len(encoded)}; push a larger one to a queue")
+    return encoded
+
+
+def _small_item(item: bytes | str) -> bytes:
+    stored = _batch([item])[2:]
+    _within("the size of the item in bytes", len(stored) - 4, 0, 16_384)
+    return stored
 
 
 def _reference(queue: Queue) -> bytes:

@@ -35,6 +35,11 @@ class Reason(Enum):
     ACCESS_DENIED = 90
     NO_SUCH_SCHEDULE = 100
     SCHEDULE_EXISTS = 101
+    NO_SUCH_ITEM = 110
+    ITEM_GONE = 111
+    NO_SUCH_BATCH = 112
+    BATCH_CONFLICT = 113
+    BATCH_CLOSED = 114
 
     @property
     def retryable(self) -> bool:

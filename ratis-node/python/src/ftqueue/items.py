@@ -1,6 +1,6 @@
 """The values that operations return."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -25,9 +25,17 @@ class Failure(NamedTuple):
     worker: str
 
 
-class Schedule(NamedTuple):
-    """A schedule, with either `cron` and `zone` or `every`. Its last due time has a `last_item_id` or a `last_failure`."""
+@dataclass(frozen=True)
+class ScheduleOptions:
+    """The options with which a schedule pushes. A `ttl` of 0 is none, and `unique` is the key."""
 
+    attributes: dict[str, str] = field(default_factory=dict)
+    ttl: timedelta = timedelta(0)
+    group: str | None = None
+    unique: str | None = None
+
+
+class _ScheduleFields(NamedTuple):
     name: str
     label: str
     item: bytes
@@ -43,8 +51,18 @@ class Schedule(NamedTuple):
     last_failure: str
 
 
+class Schedule(_ScheduleFields):
+    """A schedule, with either `cron` and `zone` or `every`. Its last due time has a `last_item_id` or a `last_failure`."""
+
+    #: Not an element of the tuple, since programs unpack that.
+    options: ScheduleOptions = ScheduleOptions()
+
+
 class Pushed(NamedTuple):
-    """The reply to a push. `stored` is False, and `ready` -1, if its key was used before. `ids` is empty unless asked for."""
+    """The reply to a push. `stored` is False, and `ready` -1, if its key was used before. `ids` is empty unless asked for.
+
+    The same holds if an item with its unique key waits; `ids` then has the id of that item.
+    """
 
     stored: bool
     ready: int
@@ -67,6 +85,8 @@ class Item:
     pushed_at: datetime | None
     failure: Failure | None
     group: str | None = None
+    #: The batch of which it is a member, until that batch has ended.
+    batch: str | None = field(default=None, kw_only=True)
 
     @property
     def text(self) -> str:

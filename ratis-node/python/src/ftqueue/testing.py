@@ -11,7 +11,7 @@ from ._results import Added
 from .items import Lease
 from .worker import WorkItem
 
-__all__ = ["PushedItem", "call", "call_async"]
+__all__ = ["Output", "PushedItem", "call", "call_async"]
 
 
 class PushedItem(NamedTuple):
@@ -22,10 +22,16 @@ class PushedItem(NamedTuple):
     options: Mapping[str, Any]
 
 
-def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any) -> list[PushedItem]:
+class Output(list[PushedItem]):
+    """What a handler has pushed. `result` is what it gave to `item.result`, or None."""
+
+    result: bytes | None = None
+
+
+def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any) -> Output:
     """Calls a plain or async handler with one item, and returns its results. Raises what the handler raises.
 
-    `fields` set those of the item, such as `attributes`, `deliveries` or `group`.
+    `fields` set those of the item, such as `attributes`, `deliveries`, `group` or `batch`.
     """
     if inspect.iscoroutinefunction(handler):
         return asyncio.run(call_async(handler, body, **fields))
@@ -35,7 +41,7 @@ def call(handler: Callable[[WorkItem], object], body: bytes | str, **fields: Any
     return item.pushed
 
 
-async def call_async(handler: Callable[[WorkItem], Awaitable[object]], body: bytes | str, **fields: Any) -> list[PushedItem]:
+async def call_async(handler: Callable[[WorkItem], Awaitable[object]], body: bytes | str, **fields: Any) -> Output:
     """As `call`, for an async handler in a test that has an event loop."""
     item = _Recorded.of(body, fields)
     try:
@@ -51,15 +57,20 @@ def _bytes(body: bytes | str) -> bytes:
 
 
 class _Recorded(WorkItem):
-    pushed: list[PushedItem]
+    pushed: Output
 
     @classmethod
     def of(cls, body: bytes | str, fields: Mapping[str, Any]) -> "_Recorded":
         item = replace(cls(_bytes(body), Lease(1, 0, 1), "1-0", "test", 1, {}, None, None), **fields)
-        item.pushed = []
+        item.pushed = Output()
         return item
 
     def push(self, queue: str | int, *items: bytes | str, **options: Any) -> Added:
         added = super().push(queue, *items, **options)
         self.pushed.extend(PushedItem(queue, _bytes(body), options) for body in items)
+        return added
+
+    def result(self, value: bytes | str) -> Added:
+        added = super().result(value)
+        self.pushed.result = self._results.value
         return added

@@ -12,7 +12,7 @@ from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
 
 from . import _tracing, commands
 from ._engine import Engine, ItemWait, complete
-from ._failures import DescribedError, describe, stack_of
+from ._failures import DescribedError, describe, stack_of, with_frames
 from ._results import Added, Results
 from .commands import Command, Duration, Queues
 from .errors import (
@@ -43,6 +43,8 @@ _EXPIRY_STOP_SECONDS, _EXPIRY_INTERRUPT_SECONDS = 30, 15
 #: With one take at a time, handlers that become free would wait for its answer before theirs is even sent.
 _MOST_TAKES = 4
 _MOST_ACKNOWLEDGEMENTS_AT_ONCE = 256
+#: Rejections of a handler's pushes that count as a failure of its item.
+_FAULTS_OF_THE_ITEM = (Reason.TOO_LARGE, Reason.NO_SUCH_BATCH, Reason.BATCH_CLOSED, Reason.BATCH_CONFLICT)
 
 log = logging.getLogger("ftqueue")
 
@@ -63,6 +65,13 @@ class WorkItem(Item):
     _results: Results = field(default_factory=Results, repr=False)
 
     push = _result(commands.push)
+
+    def result(self, value: bytes | str) -> Added:
+        """Sets the result that `status` shows, of up to 64 KiB. The last call counts. The queue needs `keep_done`."""
+        return self._results.set_value(self.id, commands._result(value))
+
+    def _ack(self) -> Command[bool | None]:
+        return commands.ack(self, result=self._results.value)
 
 
 class Flag(Protocol):
@@ -170,7 +179,7 @@ class Worker:
         self._stuck: dict[_Held, None] = {}
         self._faults_in_a_row: set[str] = set()
         self._last_fault = WorkerFaultError()
-        self._ever_worked = False
+        self._ever_worked = self._told_unkept = False
         self._wait = ItemWait(engine, options.queues)
         self._changed = asyncio.Event()
         self._stopped_at = self._hurried_at = math.inf
@@ -373,7 +382,7 @@ class Worker:
         # The lease has run since the take was executed, however late its answer is.
         extend_at, deadline = sent_at + options.lease / 3, self._now() + options.timeout
         for item in items:
-            self._begin(_Held(WorkItem(*vars(item).values()), extend_at, deadline))
+            self._begin(_Held(WorkItem(**vars(item)), extend_at, deadline))
         if decisive and not items and not wait.throttled:
             if wait.stall and options.until_empty:
                 raise wait.stall
@@ -420,19 +429,20 @@ class Worker:
             self._done.append(held)
 
     async def _acknowledge_together(self, done: list[_Held]) -> None:
-        """Settles the items with one transaction. If that is rejected, each item gets an outcome of its own."""
+        """Settles the items with one transaction. If that is rejected or too large, each item gets an outcome of its own."""
         if done is self._done:
             self._done = []
         if len(done) == 1:
             await self._settle(done[0], None)
             return
         try:
-            await self._insist(commands.transaction([commands.ack(held.item) for held in done]))
-        except FtqError:
+            replies = await self._insist(commands.transaction([held.item._ack() for held in done]))
+        except (FtqError, ValueError):
             await asyncio.gather(*(self._settle(held, None) for held in done))
         else:
             self._worked()
-            for held in done:
+            for held, kept in zip(done, replies, strict=True):
+                self._note_result(held.item, kept)
                 del self._held[held]
             self._note_change()
 
@@ -448,14 +458,18 @@ class Worker:
     async def _succeeded(self, held: _Held) -> None:
         item = held.item
         try:
-            done = _tracing.transaction([commands.ack(item), *item._results]) if item._results else commands.ack(item)
+            done = _tracing.transaction([item._ack(), *item._results]) if item._results else item._ack()
             await self._acknowledge(item, done)
         except ValueError as too_large:
             await self._failed(held, too_large)
         except RejectedError as error:
             if error.reason is Reason.LEASE_LOST:
                 raise
-            if error.reason is Reason.TOO_LARGE:
+            if error.reason in (Reason.NOT_YET, Reason.MALFORMED) and item._results.value is not None:
+                item._results.value = None
+                self._note_result(item, False, "results need a cluster at level 4")
+                await self._succeeded(held)
+            elif error.reason in _FAULTS_OF_THE_ITEM:
                 await self._failed(held, error)
             elif error.reason is Reason.LIMIT_EXCEEDED and not _can_wait(item, error):
                 # A redelivered item keeps its place. With delays shorter than their runs, two items would take turns for ever.
@@ -472,7 +486,8 @@ class Worker:
         try:
             while True:
                 try:
-                    await self._insist(done)
+                    reply = await self._insist(done)
+                    self._note_result(item, reply[0] if item._results else reply)
                     return
                 except RejectedError as error:
                     if not _can_wait(item, error) or self._now() > min(self._hurried_at, self._stopped_at + GRACE_SECONDS):
@@ -485,13 +500,18 @@ class Worker:
         finally:
             self._busy -= bool(pause)
 
+    def _note_result(self, item: Item, kept: bool | None, why: str = "its queue has no keep_done, or space is short") -> None:
+        if kept is False and not self._told_unkept:
+            self._told_unkept = True
+            log.warning("the result of item %s was not kept: %s. This is logged once", item.id, why)
+
     async def _failed(self, held: _Held, raised: BaseException) -> None:
         item = held.item
         reason = (f"timeout after {self._options.timeout:g} s: " if held.overdue else "") + describe(raised)
         if isinstance(raised, PermanentFailureError):
             self._worked()
             log.warning("item %s becomes a dead letter: %s", item.id, reason)
-            await self._give_back(item, partial(commands.reject, item), reason)
+            await self._give_back(item, partial(commands.reject, item), with_frames(reason, raised))
         elif self._stopped and (not held.overdue or isinstance(raised, WorkerFaultError)):
             # It may have failed because of the stop: a signal reached it, or what it uses was closed.
             log.warning("item %s goes back uncounted: %s", item.id, reason)
@@ -503,7 +523,8 @@ class Worker:
         else:
             self._worked()
             log.warning("item %s failed in delivery %d: %s\n%s", item.id, item.deliveries, reason, stack_of(raised))
-            await self._give_back(item, partial(commands.release, item, delay=self._options.delay_after(item.deliveries)), reason)
+            release = partial(commands.release, item, delay=self._options.delay_after(item.deliveries))
+            await self._give_back(item, release, with_frames(reason, raised))
 
     async def _suspect(self, held: _Held, fault: WorkerFaultError) -> bool:
         """Keeps the item while others are tried, since it may be the item that is odd. Returns whether it gets a delay."""
@@ -532,7 +553,8 @@ class Worker:
         reason = describe(cause) if cause else ""
         if reason:
             log.warning("item %s goes back uncounted: %s", item.id, reason)
-        await self._give_back(item, partial(commands.release, item, delay=delay, uncounted=self._engine.has_records), reason)
+        release = partial(commands.release, item, delay=delay, uncounted=self._engine.has_records)
+        await self._give_back(item, release, with_frames(reason, cause))
 
     async def _give_back(self, item: Item, build: Callable[..., Command[None]], reason: str) -> None:
         """Settles the item as asked, or in the nearest way that the cluster accepts."""

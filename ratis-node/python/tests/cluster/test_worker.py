@@ -50,7 +50,7 @@ class WorkerTest(WithNodes):
     def records(self, queue):
         """Returns state, counted deliveries and failure of each item."""
         return {
-            body: (each["state"], each["deliveries"], (each["failure"] or {}).get("reason"))
+            body: (each["state"], each["deliveries"], each["failure"] and each["failure"]["reason"].splitlines()[0])
             for body, each in listed(queue).items()
         }
 
@@ -92,6 +92,7 @@ class WorkerTest(WithNodes):
         with self.assertLogs("ftqueue") as logged:
             self.client.work(jobs, handler, backoff=(0.01, 0.02), count=2)
         reason = "ValueError: attempt {} with [secret]; caused by KeyError: 'to'"
+        reason += f"\n  at handler (cluster/test_worker.py:{handler.__code__.co_firstlineno + 3})"
         self.assertEqual((failures, self.client.size(results)), ([None, reason.format(1)], 0))
         self.assertEqual(listed(jobs)["a"]["state"], "dead")
         self.assertEqual(listed(jobs)["a"]["failure"]["reason"], reason.format(2))

@@ -118,12 +118,20 @@ children = [multiprocessing.get_context("fork").Process(target=client.push, args
         self.assertEqual(self.fake.sessions, {})
 
     def test_the_asyncio_client_has_the_same_names_and_parameters(self):
-        for blocking, other in ((ftqueue.Client, ftqueue.AsyncClient), (ftqueue.Transaction, ftqueue.AsyncTransaction)):
+        for blocking, other in (
+            (ftqueue.Batches, ftqueue.AsyncBatches),
+            (ftqueue.Client, ftqueue.AsyncClient),
+            (ftqueue.Transaction, ftqueue.AsyncTransaction),
+        ):
             first, second = (
-                {name: inspect.signature(method).parameters for name, method in inspect.getmembers(each) if name[0] != "_"}
+                {
+                    name: callable(method) and inspect.signature(method).parameters
+                    for name, method in inspect.getmembers(each)
+                    if name[0] != "_"
+                }
                 for each in (blocking, other)
             )
-            self.assertIn("attributes", first["push"])
+            self.assertIn(*("parent", first["open"]) if blocking is ftqueue.Batches else ("attributes", first["push"]))
             self.assertEqual(first, second)
 
     def test_the_asyncio_client_keeps_order_through_faults_and_serves_one_loop_after_another(self):

@@ -49,6 +49,7 @@ class PythonClientIT {
                                 "FTQ_CONNECT",
                                 NodeAddress.join(SharedCluster.take().addresses())),
                 "tests.cluster.test_operations",
+                "tests.cluster.test_jobs",
                 "tests.cluster.test_worker",
                 "tests.cluster.test_faults");
     }

@@ -1,0 +1,54 @@
+"""The batches of a cluster, as `client.batches` offers them."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable
+from typing import TYPE_CHECKING, TypeVar
+
+from . import _ends, _listings, commands
+from ._methods import _awaitable, _awaitable_list, _blocking, _blocking_list
+from .commands import Command, Duration
+from .records import BatchInfo
+
+if TYPE_CHECKING:
+    from .client import AsyncClient, Client
+
+T = TypeVar("T")
+
+
+class Batches:
+    """Has the cluster push a follow-up when all members of a batch have ended. `push(..., batch=name)` adds members."""
+
+    def __init__(self, client: Client) -> None:
+        self._client = client
+
+    open = _blocking(commands.open_batch)
+    close = _blocking(commands.close_batch)
+    remove = _blocking(commands.remove_batch)
+    list = _blocking_list(_listings.batches)
+
+    def show(self, name: str, *, wait: Duration = 0) -> BatchInfo:
+        """Returns the progress as soon as the batch is finished, or else after `wait`. May be rejected with NO_SUCH_BATCH."""
+        return self._client._read_at_end(_ends.of_batch(name), wait)
+
+    def _execute(self, command: Command[T]) -> T:
+        return self._client._execute(command)
+
+
+class AsyncBatches:
+    """The methods of `Batches` as coroutines."""
+
+    def __init__(self, client: AsyncClient) -> None:
+        self._client = client
+
+    open = _awaitable(commands.open_batch)
+    close = _awaitable(commands.close_batch)
+    remove = _awaitable(commands.remove_batch)
+    list = _awaitable_list(_listings.batches)
+
+    async def show(self, name: str, *, wait: Duration = 0) -> BatchInfo:
+        """See `Batches.show`."""
+        return await self._client._read_at_end(_ends.of_batch(name), wait)
+
+    def _execute(self, command: Command[T]) -> Awaitable[T]:
+        return self._client._execute(command)

@@ -1,0 +1,129 @@
+"""What the cluster reports about queues, items and batches. Later versions may add fields."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Literal
+
+from .items import Failure
+
+ItemState = Literal["ready", "leased", "delayed", "dead", "done"]
+BatchState = Literal["open", "closed", "blocked", "finished"]
+
+
+@dataclass(frozen=True)
+class QueueOutcomes:
+    """What became of a queue's items, since it was created or the cluster reached level 4."""
+
+    acknowledged: int = 0
+    #: Attempts that ended with a counted release, a rejection or an expired lease.
+    failed: int = 0
+    dead_lettered: int = 0
+    #: Items that were deleted because they expired, or with a lost chunk.
+    dropped: int = 0
+    #: Acknowledged items that are kept now. Only this number can fall.
+    done: int = 0
+    #: Acknowledged items that were not kept for their whole time, because space was short.
+    done_evicted: int = 0
+
+
+@dataclass(frozen=True, kw_only=True)
+class QueueSettings:
+    """The arguments of `configure` that are in force. A limit of 0 is no limit, and an empty `dead_letters` is LABEL.dead."""
+
+    max_deliveries: int
+    dead_letters: str
+    drop_expired: bool
+    max_items: int
+    max_bytes: int
+    rate: int
+    per: timedelta
+    max_leased: int
+    keep_done: timedelta
+
+
+@dataclass(frozen=True, kw_only=True)
+class QueueDetails:
+    """A queue, with the number of its items in each state."""
+
+    id: int
+    label: str
+    ready: int
+    leased: int
+    delayed: int
+    dead: int
+    #: The size of all its items.
+    bytes: int
+    pushed: int
+    #: Items that were ever popped, acknowledged or moved away.
+    popped: int
+    #: How long the oldest ready item has been ready.
+    oldest_ready: timedelta
+    #: Consumers that wait at the node that answered.
+    waiting: int
+    #: Means of the last 10 to 20 seconds; None in the first seconds of a node.
+    pushes_per_second: float | None
+    pops_per_second: float | None
+    paused: bool
+    settings: QueueSettings
+    outcomes: QueueOutcomes
+
+
+@dataclass(frozen=True)
+class Holder:
+    """The worker that leased an item. `identity` is the name in its certificate or access key, or empty."""
+
+    since: datetime | None
+    identity: str
+    worker: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class QueuedItem:
+    """An item in a listing or a status. `body` is cut if it is shorter than `length`."""
+
+    id: str
+    #: Where it is stored: for a dead letter, the dead-letter queue.
+    queue: str
+    state: ItemState
+    deliveries: int
+    body: bytes
+    length: int
+    attributes: dict[str, str]
+    pushed_at: datetime | None
+    #: When its delay or its lease ends.
+    due_at: datetime | None
+    #: When its time to live ends.
+    expires_at: datetime | None
+    holder: Holder | None
+    failure: Failure | None
+    group: str | None
+    batch: str | None
+    done_at: datetime | None
+    #: None unless it was acknowledged with a result.
+    result: bytes | None
+
+    @property
+    def text(self) -> str:
+        """The body, decoded as UTF-8."""
+        return self.body.decode()
+
+
+@dataclass(frozen=True, kw_only=True)
+class BatchInfo:
+    """The progress of a batch. The counts no longer change once it is blocked or finished."""
+
+    name: str
+    state: BatchState
+    pending: int
+    done: int
+    failed: int
+    #: The queue of the follow-up.
+    queue: str
+    parent: str | None
+    #: Until the follow-up comes anyway; 0 unless the batch is open or closed.
+    time_left: timedelta
+    timed_out: bool
+    #: The id of the follow-up, once that is pushed.
+    follow_up: str | None
+    #: Why the follow-up cannot be pushed; empty unless the batch is blocked.
+    failure: str
