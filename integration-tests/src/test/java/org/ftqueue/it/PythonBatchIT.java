@@ -50,7 +50,9 @@ class PythonBatchIT {
     @Test
     void oneFollowUpHasTheExactCounts() throws Exception {
         assertThat(Files.readAllLines(PROGRAM)).hasSizeLessThanOrEqualTo(30);
-        Path file = Files.write(directory.resolve("addresses.txt"), IntStream.range(0, LINES).mapToObj(PythonBatchIT::line).toList());
+        Path file = Files.write(
+                directory.resolve("addresses.txt"),
+                IntStream.range(0, LINES).mapToObj(PythonBatchIT::line).toList());
         SharedCluster.destroyQueues();
         TestCluster cluster = SharedCluster.take();
         Deque<Process> workers = new ArrayDeque<>();
@@ -59,13 +61,15 @@ class PythonBatchIT {
             client.create(Label.of("mails")).join();
             for (int round = 0; round < NODES_KILLED; round++) {
                 boolean leader = round % 3 != 1;
-                NodeId node = leader ? cluster.awaitLeader() : cluster.followers().get(0);
+                NodeId node =
+                        leader ? cluster.awaitLeader() : cluster.followers().get(0);
                 workers.add(start(cluster, PROGRAM.toString()));
                 workers.add(start(cluster, PROGRAM.toString()));
                 long reached = awaitStep(client, 2 * round + 1);
                 cluster.kill(node);
                 workers.remove().destroyForcibly();
-                System.out.println("killed the " + (leader ? "leader " : "follower ") + node + " and a worker at " + reached + " done");
+                System.out.println("killed the " + (leader ? "leader " : "follower ") + node + " and a worker at "
+                        + reached + " done");
                 awaitStep(client, 2 * round + 2);
                 // Otherwise this worker would finish the batch while the node starts.
                 workers.remove().destroyForcibly();
@@ -82,7 +86,9 @@ class PythonBatchIT {
             assertThat(mails.summary().pushed()).isEqualTo(DONE + FAILED);
             assertThat(mails.outcomes().acknowledged()).isEqualTo(DONE);
             assertThat(mails.dead()).isEqualTo(FAILED);
-            assertThat(details(client, "reports").summary().pushed()).as("follow-ups").isEqualTo(1);
+            assertThat(details(client, "reports").summary().pushed())
+                    .as("follow-ups")
+                    .isEqualTo(1);
         } finally {
             producer.destroyForcibly();
             workers.forEach(Process::destroyForcibly);
@@ -92,7 +98,8 @@ class PythonBatchIT {
     /** Waits until so many equal parts of the work are done, and returns the number of acknowledged jobs. */
     private static long awaitStep(FtqClient client, int step) {
         long wanted = (long) DONE * step / (2 * NODES_KILLED + 2);
-        return await().atMost(TIMEOUT).until(() -> details(client, "mails").outcomes().acknowledged(), done -> done >= wanted);
+        return await().atMost(TIMEOUT)
+                .until(() -> details(client, "mails").outcomes().acknowledged(), done -> done >= wanted);
     }
 
     private static QueueDetails details(FtqClient client, String label) {
@@ -102,8 +109,10 @@ class PythonBatchIT {
     private Process start(TestCluster cluster, String... arguments) throws IOException {
         return Python.withSources()
                 .command(cluster.addresses(), arguments)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("output.txt").toFile()))
-                .redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve("errors.txt").toFile()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("output.txt").toFile()))
+                .redirectError(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("errors.txt").toFile()))
                 .start();
     }
 }
