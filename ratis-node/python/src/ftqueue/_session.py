@@ -114,6 +114,8 @@ class Session:
     def __init__(self) -> None:
         self.unsent: deque[Request] = deque()
         self.outstanding: deque[Request] = deque()
+        #: A command has missed its deadline, and commands have been waiting to be sent ever since.
+        self._behind = False
         self._reset()
 
     def _reset(self) -> None:
@@ -131,6 +133,7 @@ class Session:
         if not self.unsent or not self.id or self.leaving or self.withdrawing or len(self.outstanding) >= MAX_OUTSTANDING:
             return None
         request = self.unsent.popleft()
+        self._behind &= bool(self.unsent)
         self.outstanding.append(request)
         request.session, request.number = self.id, self.acknowledged + len(self.outstanding)
         return request
@@ -188,6 +191,7 @@ class Session:
 
     def expire(self, now: float, why_unsent: Refusal) -> None:
         """Ends the requests whose deadline has passed."""
+        self._behind |= self.earliest_deadline() <= now
         outstanding = self.outstanding
         while outstanding and outstanding[-1].deadline <= now and not outstanding[-1].may_have_happened:
             outstanding.pop().end_unexecuted(why_unsent)
@@ -198,10 +202,11 @@ class Session:
         self.advance()
         while self.unsent and self.unsent[0].deadline <= now:
             self.unsent.popleft().end_unexecuted(why_unsent)
+        self._behind &= bool(self.unsent)
 
     def shed_if_full(self, until: float) -> None:
-        """Ends the commands behind a full window whose deadline is this near: sent so late, their outcome would be unknown."""
-        while self.unsent and len(self.outstanding) >= MAX_OUTSTANDING and self.unsent[0].deadline <= until:
+        """Once a command was late, ends those behind a full window whose deadline is this near: their outcome would be unknown."""
+        while self._behind and len(self.outstanding) + len(self.unsent) > MAX_OUTSTANDING and self.unsent[0].deadline <= until:
             hint = "this client has more commands than the cluster answers in time; this one was not sent"
             self.unsent.popleft().end_unexecuted(Refusal(Reason.BUSY, hint))
 

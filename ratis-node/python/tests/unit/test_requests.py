@@ -42,13 +42,20 @@ class RequestTest(WithFakeNodes):
         self.assertRaises(FtqError, client.push, "q", "refused")
         self.assertLess(len(attempts), 10)
 
-    def test_a_command_behind_a_full_window_is_not_sent_just_before_its_deadline(self):
+    def test_a_command_behind_a_full_window_is_shed_only_after_one_was_late(self):
         session, errors = _session.Session(), []
         session.id = b"session"
         for deadline in [1] * _session.MAX_OUTSTANDING + [2, 9]:
             session.unsent.append(_session.Request(_wire.COMMAND, commands.push("q", "a"), lambda _, error: errors.append(error)))
             session.unsent[-1].deadline = deadline
             session.next_to_send()
+        session.shed_if_full(3)
+        self.assertEqual(errors, [])
+        session.outstanding[0].deadline = 0
+        for request in session.outstanding:
+            request.in_flight = True
+        session.expire(0, _session.Refusal(Reason.NO_LEADER, ""))
+        errors.clear()
         session.shed_if_full(3)
         self.assertEqual(([error.reason for error in errors], len(session.unsent)), ([Reason.BUSY], 1))
 

@@ -311,6 +311,9 @@ final class Dispatcher {
                 route.leave("the node knows no leader");
             }
         } else if (unnumbered.remove(operation)) {
+            if (operation == opening) {
+                session.shedIfFull(earliestDeadlineToSend(operation));
+            }
             operation.answered(outcome);
         } else if (outcome instanceof Outcome.Rejected refusal
                 && refusal.position().isEmpty()) {
@@ -325,11 +328,11 @@ final class Dispatcher {
         }
     }
 
-    /** A command needs twice the time that the last one took; at least a tenth of the timeout, and at most half. */
+    /** A command needs twice the time that the last one took with its retries; at least a tenth of the timeout, and at most half. */
     private long earliestDeadlineToSend(Operation answered) {
         long now = clock.monotonicNanos();
         long timeout = options.deadline().toNanos();
-        return now + Math.max(timeout / 10, Math.min(timeout / 2, 2 * (now - answered.attemptNanos())));
+        return now + Math.max(timeout / 10, Math.min(timeout / 2, 2 * (now - answered.firstAttemptNanos())));
     }
 
     private boolean isRetryable(Operation operation, Outcome.Rejected refusal) {

@@ -29,6 +29,8 @@ final class Operation {
     private boolean givenUp;
     private long correlation;
     private long attemptNanos;
+    private long firstAttemptNanos;
+    private boolean attempted;
     private Optional<Outcome> lastRefusal = Optional.empty();
 
     /** One without a number. */
@@ -118,6 +120,10 @@ final class Operation {
         return correlation != 0;
     }
 
+    long firstAttemptNanos() {
+        return firstAttemptNanos;
+    }
+
     long attemptNanos() {
         return attemptNanos;
     }
@@ -135,6 +141,8 @@ final class Operation {
     ClientFrame attempt(long newCorrelation, long nowNanos) {
         correlation = newCorrelation;
         attemptNanos = nowNanos;
+        firstAttemptNanos = attempted ? firstAttemptNanos : nowNanos;
+        attempted = true;
         return frame.apply(newCorrelation);
     }
 

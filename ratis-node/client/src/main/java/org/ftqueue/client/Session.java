@@ -45,6 +45,9 @@ final class Session {
     /** Some operation was turned away for good, and its number is not free yet. */
     private boolean withdrawing;
 
+    /** A command has missed its deadline, and commands have been waiting to be sent ever since. */
+    private boolean behind;
+
     Session(int maxOutstanding) {
         this.maxOutstanding = maxOutstanding;
     }
@@ -86,6 +89,7 @@ final class Session {
     }
 
     void add(Operation operation) {
+        behind &= !unsent.isEmpty();
         unsent.add(operation);
     }
 
@@ -236,6 +240,8 @@ final class Session {
      * @param whyUnsent what to tell of those that were never sent
      */
     void expire(long nowNanos, Outcome whyUnsent) {
+        Operation oldest = outstanding.isEmpty() ? unsent.peek() : outstanding.peek();
+        behind |= oldest != null && expired(oldest, nowNanos);
         while (!outstanding.isEmpty()
                 && expired(outstanding.peekLast(), nowNanos)
                 && !outstanding.peekLast().mayHaveHappened()) {
@@ -253,11 +259,12 @@ final class Session {
     }
 
     /**
-     * Ends the unsent commands whose deadline comes before this time, if the window is full. Otherwise, under a lasting overload, each
-     * would be sent just before its deadline and end as unknown.
+     * Ends the unsent commands whose deadline comes before this time, if they exceed the window and a command has missed its deadline.
+     * Otherwise, under a lasting overload, each would be sent just before its deadline and end as unknown. Until one is late, all may
+     * still finish in time.
      */
     void shedIfFull(long untilNanos) {
-        if (outstanding.size() >= maxOutstanding) {
+        if (behind && outstanding.size() + unsent.size() > maxOutstanding) {
             expireUnsent(untilNanos, BEHIND);
         }
     }

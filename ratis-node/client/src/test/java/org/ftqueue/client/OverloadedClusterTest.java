@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.NodeId;
@@ -20,6 +21,8 @@ import org.ftqueue.env.VirtualThread;
 import org.ftqueue.wire.ClientFrame;
 import org.ftqueue.wire.NodeFrame;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A client must not make an overload worse, or make it last. */
 class OverloadedClusterTest extends ClientFixture {
@@ -51,8 +54,23 @@ class OverloadedClusterTest extends ClientFixture {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, 28", "500, 58"})
+    void aBurstThatFitsItsTimeoutIsExecutedWhole(int millis, int windows) {
+        Dispatcher dispatcher = dispatcher();
+        answerMillis = millis;
+        List<CompletableFuture<Answer>> answers = Stream.generate(() -> dispatcher.submit(Machine.QUEUE, new byte[1]))
+                .limit((long) windows * ClientOptions.MAX_OUTSTANDING)
+                .toList();
+
+        thread.pass(Duration.ofSeconds(31));
+
+        assertThat(answers.stream().map(answer -> answer.join().outcome()).distinct())
+                .containsExactly(APPLIED);
+    }
+
     @Test
-    void atFourTimesTheCapacityTheRateStaysAndNoOutcomeIsUnknown() {
+    void atFourTimesTheCapacityTheRateStaysAndOnlyTheFirstLateWindowIsUnknown() {
         Dispatcher dispatcher = dispatcher();
         answerMillis = 1_000;
         int capacity = ClientOptions.MAX_OUTSTANDING;
@@ -67,8 +85,13 @@ class OverloadedClusterTest extends ClientFixture {
             thread.pass(Duration.ofMillis(250));
         }
 
-        assertThat(outcomes.stream().filter(APPLIED::equals).count()).isGreaterThan((seconds - 3L) * capacity);
-        assertThat(outcomes.stream().filter(each -> !each.equals(APPLIED)).distinct())
+        assertThat(outcomes.stream()
+                        .filter(each -> !(each instanceof Outcome.Rejected))
+                        .count())
+                .isGreaterThan((seconds - 3L) * capacity);
+        assertThat(outcomes.stream().filter(Outcome.Unknown.class::isInstance).count())
+                .isLessThanOrEqualTo(capacity);
+        assertThat(outcomes.stream().filter(Outcome.Rejected.class::isInstance).distinct())
                 .singleElement()
                 .hasFieldOrPropertyWithValue("reason", Reason.BUSY);
     }
