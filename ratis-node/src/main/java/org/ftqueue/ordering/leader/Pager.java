@@ -49,6 +49,12 @@ final class Pager {
 
     private static final long MOST_LOADING_BYTES = ItemMemory.ROUND_BYTES / 2;
 
+    /** While space is short, a load for a request brings this part of the usual read-ahead, so that the next requests need none. */
+    private static final int AHEAD_SHARE_WHEN_SHORT = 8;
+
+    /** A plan for tidying can pass over a whole index, and loads wait meanwhile. The next plan begins so many times its duration later. */
+    private static final int TIDY_PAUSE_FACTOR = 20;
+
     /** What is known of a queue that was read lately. */
     private static final class Use {
         private long usedNanos;
@@ -92,8 +98,12 @@ final class Pager {
     /** Whether a spill was due at the last look, and the disk had no space for it. */
     private boolean diskFull;
 
+    /** While disk and heap are both full, the size of the state from which nothing is loaded. */
+    private long loadsEndAtBytes = Long.MAX_VALUE;
+
     private int tidying;
     private long tidyAtNanos;
+    private long tidyAgainAtNanos;
     private long windowEndNanos;
     private long windowBytes;
 
@@ -299,8 +309,13 @@ final class Pager {
     // ---- back into the heap
 
     private void load(long movable, long limit, long nowNanos) {
-        // Without spills, only consumers free the heap. They can, since what has filled it is at the heads of queues.
-        if (wants.isEmpty() || (diskFull && state.heldBytes() >= budget.heap().secondLimitBytes())) {
+        long heldBytes = state.heldBytes();
+        // Without spills, only consumers free the heap. It may be full of items that they cannot have yet, so loads may
+        // add a little.
+        loadsEndAtBytes = diskFull && heldBytes >= budget.heap().secondLimitBytes()
+                ? Math.min(loadsEndAtBytes, heldBytes + MOST_LOADING_BYTES)
+                : Long.MAX_VALUE;
+        if (wants.isEmpty()) {
             return;
         }
         if (nowNanos - windowEndNanos >= 0) {
@@ -310,10 +325,11 @@ final class Pager {
         // A heap that is too full gets no more in a while than can go back to disk meanwhile.
         boolean crowded = isCrowded(movable, limit);
         boolean onlyForRequests = movable > limit || !mayRewrite.getAsBoolean();
-        long ahead = onlyForRequests ? 0 : budget.aheadBytes(limit, uses.size());
+        long ahead = budget.aheadBytes(limit, uses.size()) / (onlyForRequests ? AHEAD_SHARE_WHEN_SHORT : 1);
         Backlog.View view = state.backlog().view();
         for (Backlog.Want want : List.copyOf(wants.values())) {
-            if (loadingBytes(nowNanos) >= MOST_LOADING_BYTES || (crowded && windowBytes >= MOST_LOADING_BYTES)) {
+            if (loadingBytes(nowNanos) >= Math.min(MOST_LOADING_BYTES, loadsEndAtBytes - heldBytes)
+                    || (crowded && windowBytes >= MOST_LOADING_BYTES)) {
                 return;
             }
             wants.remove(want.queueId());
@@ -322,7 +338,8 @@ final class Pager {
             }
             Use use = uses.computeIfAbsent(want.queueId(), id -> new Use(nowNanos));
             if (use.loads == 0 && nowNanos - use.retryAtNanos >= 0) {
-                view.load(want, ahead).forEach(load -> start(load, use, want.isUrgent(), nowNanos));
+                view.load(want, onlyForRequests && !want.isUrgent() ? 0 : ahead)
+                        .forEach(load -> start(load, use, want.isUrgent(), nowNanos));
             }
         }
     }
@@ -367,6 +384,7 @@ final class Pager {
             // Tidying frees chunks only with the next snapshot, and writes its items twice before.
             mostBytes = Math.min(mostBytes, Math.max(0, spare - state.heldBytes()) / 2);
             boolean roomy = spare > ROOMY_DISK_IN_LIMITS * limit;
+            long begunNanos = clock.monotonicNanos();
             chores.addAll(state.backlog()
                     .view()
                     .tidy(
@@ -374,6 +392,8 @@ final class Pager {
                             budget.chunkBytes(),
                             budget.mostReferences(),
                             id -> roomy && uses.containsKey(id)));
+            tidyAgainAtNanos =
+                    nowNanos + Math.min(TIDY_NANOS, TIDY_PAUSE_FACTOR * (clock.monotonicNanos() - begunNanos));
             limitSearches(movable);
         }
         while (!chores.isEmpty() && !isCrowded(movable, limit) && loadingBytes(nowNanos) < MOST_LOADING_BYTES / 2) {
@@ -386,8 +406,8 @@ final class Pager {
                     loaded -> order(loaded.commands(), applied -> {
                         flights.remove(flight);
                         tidying--;
-                        // There may be more; the next tick sees to it.
-                        tidyAtNanos = applied && loaded.whole() ? nowNanos : tidyAtNanos;
+                        // There may be more.
+                        tidyAtNanos = applied && loaded.whole() ? tidyAgainAtNanos : tidyAtNanos;
                     }));
         }
     }

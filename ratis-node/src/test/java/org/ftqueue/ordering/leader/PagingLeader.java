@@ -37,6 +37,8 @@ public final class PagingLeader {
 
     public Runnable afterApply = () -> {};
 
+    boolean diskFull;
+
     private long nanos;
     private final ParkedRequests parked = new ParkedRequests(() -> nanos);
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
@@ -47,12 +49,16 @@ public final class PagingLeader {
 
     /** @param chunks its reads must be complete when they return */
     PagingLeader(Chunks chunks, int memoryBytes) {
+        this(chunks, memoryBytes, new HeapBudget(1L << 30));
+    }
+
+    PagingLeader(Chunks chunks, int memoryBytes, HeapBudget heap) {
         replica = new Replica(Runnable::run, () -> nanos, chunks);
         pager = new Pager(
                 replica,
-                new ItemMemory(memoryBytes, new HeapBudget(1L << 30)),
-                () -> OptionalLong.of(Long.MAX_VALUE),
-                () -> true,
+                new ItemMemory(memoryBytes, heap),
+                () -> OptionalLong.of(diskFull ? 0 : Long.MAX_VALUE),
+                () -> !diskFull,
                 parked,
                 () -> replica.level()
                         .filter(level -> level.isAtLeast(Level.THIRD))
