@@ -28,6 +28,8 @@ public record Claim(Purpose purpose, int queueId, long heapBytes, long diskBytes
         FIRST_LEASES,
         /** Leases of items that have a record. */
         FURTHER_LEASES,
+        /** Leases of items that have a record or an index entry. A lease and a first failure make an entry longer. */
+        INDEXED_LEASES,
         /** Copies of items in a remembered answer. */
         ANSWER,
         /** Nothing, since the request settles a lost lease and is rejected. A request in flight could still make that lease. */

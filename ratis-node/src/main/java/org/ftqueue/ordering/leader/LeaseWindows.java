@@ -47,7 +47,9 @@ final class LeaseWindows {
         }
         long seconds = (nowNanos - window.widenedNanos()) / SECOND_NANOS;
         long end = Math.max(window.end(), claim.unacknowledged() - MOST_DEBT);
-        if (end < widest && !reserve.isExhausted()) {
+        // An index entry grows by a few bytes, and only workers can free a heap that is full of entries.
+        boolean cheap = claim.purpose() == Claim.Purpose.INDEXED_LEASES && reserve.resource() == Reserve.Resource.HEAP;
+        if (end < widest && (cheap || !reserve.isExhausted())) {
             end = Math.min(widest, end + seconds);
         }
         byQueue.put(claim.queueId(), new Window(end, window.widenedNanos() + seconds * SECOND_NANOS));

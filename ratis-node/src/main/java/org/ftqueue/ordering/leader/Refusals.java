@@ -37,7 +37,7 @@ final class Refusals {
             case REWRITE -> "it rejects moves, retries, and results that are longer than their jobs";
             case RESULT_RECORDS -> "it rejects results with a key, a delay or a time to live";
             case GAPS -> "it deletes no more items from the middle of a queue";
-            case FIRST_LEASES, FURTHER_LEASES ->
+            case FIRST_LEASES, FURTHER_LEASES, INDEXED_LEASES ->
                 "it leases no more items of this queue until some are acknowledged, popped or purged";
         };
         return of(request, reserve.resource(), reserve.description() + "; " + consequence);

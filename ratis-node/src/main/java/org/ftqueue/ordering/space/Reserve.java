@@ -37,13 +37,14 @@ public record Reserve(Resource resource, long usedBytes, long sizeBytes, String 
             case RESULT_RECORDS -> disk || allowsUntil(REWRITES_END, claim);
             case GAPS -> disk || allowsUntil(WHOLE - 1, claim);
             case FIRST_LEASES -> disk || !isExhausted();
-            case FURTHER_LEASES, ANSWER, LOST_LEASE -> true;
+            case FURTHER_LEASES, INDEXED_LEASES, ANSWER, LOST_LEASE -> true;
         };
     }
 
     /** Returns whether this claim is for leases that must keep pace with acknowledgements. A failed delivery takes space. */
     public boolean paces(Claim claim) {
         boolean grows = claim.purpose() == Claim.Purpose.FIRST_LEASES
+                || claim.purpose() == Claim.Purpose.INDEXED_LEASES
                 || (claim.purpose() == Claim.Purpose.FURTHER_LEASES && resource == Resource.DISK);
         return grows && pacesLeases() && !isSmall(bytesOf(claim), WHOLE);
     }

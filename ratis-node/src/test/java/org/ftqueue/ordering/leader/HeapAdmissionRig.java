@@ -33,6 +33,7 @@ import org.ftqueue.ordering.space.DiskSpace;
 import org.ftqueue.ordering.space.HeapBudget;
 import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
+import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.wire.LogEntryCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
@@ -48,7 +49,7 @@ abstract class HeapAdmissionRig extends BatcherRig {
     /** The second limit, the allowance for sessions above it, and the largest single request. */
     static final long BOUND = HEAP.secondLimitBytes() + HEAP.smallAnswerBytes() + 4 * MEBIBYTE;
 
-    final Replica replica = new Replica(Runnable::run);
+    final Replica replica = new Replica(Runnable::run, System::nanoTime, new HeapChunks());
     final EntryBatcher leader = batcher(
             2,
             new AdmissionControl(

@@ -158,7 +158,7 @@ public final class Claims {
                 int items = (int) Math.min(growth.answerItems(), queue.itemCount());
                 charge(
                         alone && queue.firstAreTracked(growth.answerItems())
-                                ? Purpose.FURTHER_LEASES
+                                ? furtherLeasesOf(queue)
                                 : Purpose.FIRST_LEASES,
                         queue,
                         items);
@@ -168,6 +168,10 @@ public final class Claims {
                 return;
             }
         }
+    }
+
+    private static Purpose furtherLeasesOf(QueueView queue) {
+        return queue.indexes() && queue.tracked().onDisk().size() > 0 ? Purpose.INDEXED_LEASES : Purpose.FURTHER_LEASES;
     }
 
     private List<QueueView> existing(Growth growth) {
