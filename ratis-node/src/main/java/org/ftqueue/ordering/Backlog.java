@@ -141,5 +141,8 @@ public interface Backlog {
 
         /** Returns what is on disk. */
         Figures figures();
+
+        /** Returns how many items on disk have an index entry. */
+        long indexEntries();
     }
 }

@@ -219,6 +219,7 @@ final class StorageMaintenance implements AutoCloseable {
 
         @Override
         public void written(long nanos) {
+            schedule.pauseFor(state.backlog().view().indexEntries());
             metrics.snapshotWritten(nanos);
         }
 

@@ -27,6 +27,9 @@ public final class SnapshotSchedule {
     /** With this much in chunks, a snapshot comes after at most this much log, or after twice its own length. */
     static final long BESIDE_CHUNKS_BYTES = 64 * DiskSpace.MEBIBYTE;
 
+    /** About ten times what it takes to write an index entry. */
+    private static final long PAUSE_NANOS_PER_INDEX_ENTRY = 50_000;
+
     private final int everyEntries;
     private final int everyMebibytes;
     private final long everyBytesInNeed;
@@ -46,6 +49,7 @@ public final class SnapshotSchedule {
     private long lastBytes;
     private long frozenHeldBytes;
     private long sinceNanos;
+    private long pauseNanos;
     private boolean anythingNew;
     private boolean wanted;
     private boolean writing;
@@ -101,17 +105,19 @@ public final class SnapshotSchedule {
             return false;
         }
         long now = clock.monotonicNanos();
-        boolean due = (need ? bytes + aheadBytes >= everyBytesInNeed : isLogLong())
+        boolean pausing = !need && now - sinceNanos < pauseNanos;
+        boolean due = (need ? bytes + aheadBytes >= everyBytesInNeed : isLogLong(pausing))
                 || (postponed
                         ? now - postponedNanos >= TimeUnit.SECONDS.toNanos(RETRY_SECONDS)
-                        : wanted || entries >= everyEntries || now - sinceNanos >= everyNanos);
+                        : (wanted && !pausing) || entries >= everyEntries || now - sinceNanos >= everyNanos);
         writing = due;
         return due;
     }
 
-    private boolean isLogLong() {
+    private boolean isLogLong(boolean pausing) {
         return bytes + aheadBytes >= disk.mostLogBytes()
-                || bytes >= Math.max(everyBytesBesideChunks, 2 * lastBytes)
+                || !pausing
+                        && bytes >= Math.max(everyBytesBesideChunks, 2 * lastBytes)
                         && chunkBytes.getAsLong() >= BESIDE_CHUNKS_BYTES
                 || bytes + aheadBytes >= everyBytes && bytes >= logForGrowth * growth();
     }
@@ -119,6 +125,14 @@ public final class SnapshotSchedule {
     /** Of a snapshot that this process did not write, only the length is known. */
     private long growth() {
         return heldBytes.getAsLong() - Math.max(frozenHeldBytes, lastBytes);
+    }
+
+    /**
+     * Puts off the snapshots that only shorten a restart or free chunks of a disk with enough space. An index entry has few bytes and
+     * takes long to write, so by their length alone, the snapshots of a large index would follow each other without a pause.
+     */
+    public synchronized void pauseFor(long indexEntries) {
+        pauseNanos = indexEntries * PAUSE_NANOS_PER_INDEX_ENTRY;
     }
 
     /** Makes a snapshot due, since it would free disk space. */

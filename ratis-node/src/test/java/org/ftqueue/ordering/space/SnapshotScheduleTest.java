@@ -69,6 +69,27 @@ class SnapshotScheduleTest {
         written(schedule);
     }
 
+    @Test
+    void aLargeIndexIsNotWrittenAgainAtOnceUnlessSpaceIsShortOrTheLogIsLong() {
+        long[] nanos = {0};
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(RaftConfig.DEFAULT, disk, 0, () -> 0, () -> 1_000 * MEBIBYTE, () -> nanos[0]);
+        schedule.pauseFor(1_000_000);
+        schedule.want();
+        apply(schedule, 1_023, MEBIBYTE);
+        assertThat(schedule.due(false)).isFalse();
+        apply(schedule, 1, MEBIBYTE);
+        written(schedule);
+
+        apply(schedule, 64, MEBIBYTE);
+        nanos[0] = 50_000_000_000L;
+        written(schedule);
+
+        apply(schedule, 1, 1);
+        schedule.want();
+        assertThat(schedule.due(true)).isTrue();
+    }
+
     /** Entries and age count as ever. */
     @Test
     void aLargeStateIsWrittenAfterAsMuchLogAsItWasLong() {

@@ -184,6 +184,13 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     }
 
     @Override
+    public long indexEntries() {
+        return queues.values().stream()
+                .mapToLong(queue -> queue.tracked().onDisk().size())
+                .sum();
+    }
+
+    @Override
     public Backlog.Figures figures() {
         long items = 0;
         long bytes = 0;
