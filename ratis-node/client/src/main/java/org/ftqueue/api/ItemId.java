@@ -1,6 +1,5 @@
 package org.ftqueue.api;
 
-import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,9 +13,6 @@ import java.util.regex.Pattern;
  */
 public record ItemId(int queueId, long number, int era) implements Comparable<ItemId> {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,10})-([0-9]{1,18})(?:\\.([0-9a-fA-F]{1,8}))?");
-    private static final Comparator<ItemId> ORDER = Comparator.comparingInt(ItemId::era)
-            .thenComparingInt(ItemId::queueId)
-            .thenComparingLong(ItemId::number);
 
     /** @throws IllegalArgumentException if no item can have these numbers */
     public ItemId {
@@ -48,7 +44,10 @@ public record ItemId(int queueId, long number, int era) implements Comparable<It
 
     @Override
     public int compareTo(ItemId other) {
-        return ORDER.compare(this, other);
+        if (era != other.era) {
+            return Integer.compare(era, other.era);
+        }
+        return queueId != other.queueId ? Integer.compare(queueId, other.queueId) : Long.compare(number, other.number);
     }
 
     /** Returns the id as text, such as {@code 3-1042} or {@code 3-1042.9f3a1c2e}. */

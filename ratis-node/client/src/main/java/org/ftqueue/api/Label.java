@@ -38,6 +38,14 @@ public final class Label implements Comparable<Label> {
      */
     public static Label ofUtf8(byte[] utf8) {
         Label label = new Label(utf8);
+        int bits = 0;
+        for (byte each : utf8) {
+            bits |= each;
+        }
+        if (bits >= 0) {
+            // ASCII needs no decoder.
+            return label;
+        }
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8));
         } catch (CharacterCodingException e) {

@@ -173,6 +173,9 @@ public final class WireReader {
     }
 
     private static String text(byte[] utf8, String field) {
+        if (isAscii(utf8)) {
+            return new String(utf8, StandardCharsets.ISO_8859_1);
+        }
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -181,6 +184,19 @@ public final class WireReader {
         } catch (CharacterCodingException e) {
             throw new WireException(field + " is not UTF-8");
         }
+    }
+
+    /** Checks eight bytes at a time. Under C1, a decoder passes twice over each byte. */
+    private static boolean isAscii(byte[] bytes) {
+        long bits = 0;
+        int at = 0;
+        for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
+            bits |= (long) LONG.get(bytes, at);
+        }
+        for (; at < bytes.length; at++) {
+            bits |= bytes[at];
+        }
+        return (bits & 0x8080_8080_8080_8080L) == 0;
     }
 
     /** The four-byte number that stands there. */

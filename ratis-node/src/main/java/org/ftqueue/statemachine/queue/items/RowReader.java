@@ -1,5 +1,6 @@
 package org.ftqueue.statemachine.queue.items;
 
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -61,8 +62,10 @@ final class RowReader {
     }
 
     Row row(Row base) {
-        long[] numbers = base.numbers().clone();
-        byte[][] texts = base.texts().clone();
+        long[] numbers = Arrays.copyOf(base.numbers(), base.numbers().length);
+        // Under C1, clone() is a call into the JVM.
+        byte[][] texts = new byte[base.texts().length][];
+        System.arraycopy(base.texts(), 0, texts, 0, texts.length);
         for (long mask = mask(); mask != 0; mask &= mask - 1) {
             int column = Long.numberOfTrailingZeros(mask);
             if (column < numbers.length) {
@@ -104,7 +107,17 @@ final class RowReader {
         at++;
     }
 
+    /** Short enough for C1 to inline. */
     private long varint() {
+        byte first = bytes[at];
+        if (first < 0) {
+            return longVarint();
+        }
+        at++;
+        return first;
+    }
+
+    private long longVarint() {
         long value = 0;
         for (int shift = 0; ; shift += 7) {
             byte next = bytes[at++];

@@ -33,13 +33,16 @@ public final class ColdIds {
             }
         }
         if (!wanted.isEmpty()) {
-            queue.parts().filter(part -> !part.moved().isEmpty()).forEachOrdered(part -> {
-                // An id is in one place, and the runs of a part are read only for those that are still wanted.
-                for (ItemId id : part.moved().among(wanted)) {
-                    wanted.remove(id);
-                    parts.put(part.last(), part);
-                }
-            });
+            queue.parts()
+                    .takeWhile(part -> !wanted.isEmpty())
+                    .filter(part -> !part.moved().isEmpty())
+                    .forEachOrdered(part -> {
+                        // An id is in one place, and the runs of a part are read only for those that are still wanted.
+                        for (ItemId id : part.moved().among(wanted)) {
+                            wanted.remove(id);
+                            parts.put(part.last(), part);
+                        }
+                    });
             queue.groups().parts().values().stream()
                     .filter(part -> part.groups()
                             .hasAny(part.first(), ownNumbers.subSet(part.first(), true, part.last(), true)))

@@ -47,8 +47,9 @@ public record StoredItem(
     public static final Comparator<StoredItem> BY_NUMBER = Comparator.comparingLong(StoredItem::number);
 
     /** The order in which items become ready. */
-    public static final Comparator<StoredItem> BY_TIME =
-            Comparator.comparingLong(StoredItem::readyAtNanos).thenComparingLong(StoredItem::number);
+    public static final Comparator<StoredItem> BY_TIME = (one, other) -> one.readyAtNanos != other.readyAtNanos
+            ? Long.compare(one.readyAtNanos, other.readyAtNanos)
+            : Long.compare(one.number, other.number);
 
     /** The order in which ready items expire. */
     public static final Comparator<StoredItem> BY_EXPIRY =
