@@ -15,10 +15,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.PushOptions;
@@ -35,6 +37,12 @@ final class FailingJobs {
     private static final int WORKERS = 4;
     private static final int BATCH = 250;
     private static final int HEALTHY_CLIENTS = 4;
+    private static final int WARM_UP_JOBS = 100_000;
+    private static final int PACED_JOBS = 2_000;
+    private static final int PACED_BATCH = 20;
+    private static final int PACED_PAIRS = 5;
+    private static final int WARM_UP_ROUNDS = 4;
+    private static final int PROGRESS_EVERY = 500_000;
 
     private final OutageRun run;
     private final int count;
@@ -55,14 +63,33 @@ final class FailingJobs {
         }
     }
 
+    /** Chooses random backoffs that end after the first pass, judged by its rate so far, so that all jobs wait at the same time. */
+    private final class FirstPass {
+        private final long begunNanos = System.nanoTime();
+        private final AtomicInteger failed = new AtomicInteger();
+        private final AtomicLong firstDueNanos = new AtomicLong(Long.MAX_VALUE);
+        private final double warmUpSeconds;
+
+        FirstPass(double secondsPerJob) {
+            warmUpSeconds = secondsPerJob * WARM_UP_JOBS;
+        }
+
+        long nextBackoffMillis() {
+            int done = failed.incrementAndGet();
+            double secondsPerJob = (warmUpSeconds + OutageRun.secondsSince(begunNanos)) / (WARM_UP_JOBS + done);
+            long millis = (long) (1e3 * (secondsPerJob * (count - done) + 10));
+            firstDueNanos.accumulateAndGet(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis), Math::min);
+            return millis + ThreadLocalRandom.current().nextInt(run.scaled(60_000));
+        }
+    }
+
     FailingJobs(OutageRun run) {
         this.run = run;
         this.count = run.scaled(5_000_000);
     }
 
     void measure() throws IOException, InterruptedException {
-        double expectedSeconds = warmUp();
-        Step succeeding = succeeding();
+        double secondsPerJob = warmUp();
         BulkJobs jobs = new BulkJobs(run.client(), "failing", BODY_BYTES);
         run.client()
                 .setOptions(jobs.queue(), new QueueOptions(2, Optional.empty()))
@@ -72,14 +99,13 @@ final class FailingJobs {
         long empty = heapBytes(node);
         run.push(jobs, count, PushOptions.NONE);
 
-        // The backoffs end after the first pass, so that all jobs wait at the same time.
-        long dueNanos = System.nanoTime() + (long) ((1.2 * expectedSeconds + 5) * 1e9);
+        FirstPass pass = new FirstPass(secondsPerJob);
         Function<TakenItem, QueueCommand> fail = job -> {
             if (job.item().deliveries() > 1) {
                 dead.add(job.item().id());
+                return BulkJobs.fail(job, 0);
             }
-            return BulkJobs.fail(
-                    job, millisUntil(dueNanos) + ThreadLocalRandom.current().nextInt(run.scaled(60_000)));
+            return BulkJobs.fail(job, pass.nextBackoffMillis());
         };
         step("fail", () -> work(jobs, count / 2, fail));
         long half = heapBytes(node);
@@ -90,7 +116,7 @@ final class FailingJobs {
                 "heap for each of %,d failed jobs (%,d still delayed), with all caches | %.0f bytes | ",
                 count, delayed, (double) (full - empty) / count);
         run.row("heap for each job of the second half | %.0f bytes | at most 48", 2.0 * (double) (full - half) / count);
-        TimeUnit.MILLISECONDS.sleep(millisUntil(dueNanos));
+        TimeUnit.MILLISECONDS.sleep(millisUntil(pass.firstDueNanos.get()));
 
         step("become dead letters", () -> work(jobs, count, fail));
         step(
@@ -101,7 +127,37 @@ final class FailingJobs {
                         (from, to) -> new QueueCommand.RetryItems(jobs.queue(), dead.subList(from, to))));
         step("finish", () -> work(jobs, count, jobs::finish));
         run.requireFinished(jobs, count);
-        report(succeeding.plus(succeeding()).rate());
+        report(succeeding().rate());
+        atEqualRates();
+    }
+
+    /** Above, the workers use all the CPU time that they get. Here, jobs succeed or fail at one rate, in turn. */
+    private void atEqualRates() {
+        BulkJobs jobs = new BulkJobs(run.client(), "paced", BODY_BYTES);
+        Function<TakenItem, QueueCommand> fail = job -> BulkJobs.fail(job, PushOptions.MAX_MILLIS);
+        run.push(jobs, WARM_UP_JOBS + 2 * PACED_PAIRS * PACED_JOBS, PushOptions.NONE);
+        // These fill the memory for items, so that further failures go to disk.
+        work(jobs, WARM_UP_JOBS, fail);
+        Step succeeding = new Step(0, 0);
+        Step failing = succeeding;
+        for (int pair = 0; pair < PACED_PAIRS; pair++) {
+            succeeding = succeeding.plus(besideHealthyQueue(() -> workPaced(jobs, jobs::finish)));
+            failing = failing.plus(besideHealthyQueue(() -> workPaced(jobs, fail)));
+        }
+        run.row(
+                "healthy queue beside %,.0f failures a second, against %,.0f successes | %.2f | 0.8",
+                PACED_PAIRS * PACED_JOBS / failing.seconds(),
+                PACED_PAIRS * PACED_JOBS / succeeding.seconds(),
+                failing.rate() / succeeding.rate());
+    }
+
+    /** Settles one job a millisecond. */
+    private static void workPaced(BulkJobs jobs, Function<TakenItem, QueueCommand> settlement) {
+        long begun = System.nanoTime();
+        for (int done = PACED_BATCH; done <= PACED_JOBS; done += PACED_BATCH) {
+            jobs.work(PACED_BATCH, PACED_BATCH, OutageRun.TIMEOUT, settlement);
+            LockSupport.parkNanos(begun + TimeUnit.MILLISECONDS.toNanos(done) - System.nanoTime());
+        }
     }
 
     private void report(double usual) {
@@ -114,16 +170,18 @@ final class FailingJobs {
         run.row("refusals of the healthy queue | %,d | 0", refusals.sum());
     }
 
-    /** Returns how many seconds it should take to fail every job once. */
+    /** Returns how many seconds it should take to fail a job. */
     private double warmUp() {
-        int some = Math.min(count, 100_000);
+        int some = Math.min(count, WARM_UP_JOBS);
         BulkJobs jobs = new BulkJobs(run.client(), "warm-up", BODY_BYTES);
-        run.push(jobs, 2 * some, PushOptions.NONE);
+        run.push(jobs, WARM_UP_ROUNDS * some, PushOptions.NONE);
         Runnable fail = () -> work(jobs, some, job -> BulkJobs.fail(job, PushOptions.MAX_MILLIS));
-        var unusedCold = besideHealthyQueue(fail);
+        for (int round = 1; round < WARM_UP_ROUNDS; round++) {
+            var unusedCold = besideHealthyQueue(fail);
+        }
         double seconds = besideHealthyQueue(fail).seconds();
         run.client().destroy(jobs.queue(), false).join();
-        return seconds * count / some;
+        return seconds / some;
     }
 
     private Step succeeding() {
@@ -136,16 +194,26 @@ final class FailingJobs {
     private void step(String name, Runnable action) {
         Step step = besideHealthyQueue(action);
         steps.merge(name, step, Step::plus);
-        System.out.printf(Locale.ROOT, "jobs %s: %.0f s%n", name, step.seconds());
+        System.out.printf(
+                Locale.ROOT, "jobs %s: %.1f s, beside %.0f healthy jobs a second%n", name, step.seconds(), step.rate());
     }
 
     private void work(BulkJobs jobs, int deliveries, Function<TakenItem, QueueCommand> settlement) {
+        long begun = System.nanoTime();
+        AtomicInteger settled = new AtomicInteger();
+        Function<TakenItem, QueueCommand> counting = job -> {
+            int number = settled.incrementAndGet();
+            if (number % PROGRESS_EVERY == 0) {
+                System.out.printf(
+                        Locale.ROOT, "  %,d of %,d after %.0f s%n", number, deliveries, OutageRun.secondsSince(begun));
+            }
+            return settlement.apply(job);
+        };
         Batches.run(
                 WORKERS,
                 WORKERS,
                 worker -> CompletableFuture.runAsync(
-                        () -> jobs.work((deliveries + worker) / WORKERS, BATCH, OutageRun.TIMEOUT, settlement),
-                        threads));
+                        () -> jobs.work((deliveries + worker) / WORKERS, BATCH, OutageRun.TIMEOUT, counting), threads));
     }
 
     private Step besideHealthyQueue(Runnable action) {
@@ -170,7 +238,7 @@ final class FailingJobs {
             BulkJobs jobs = new BulkJobs(client, "healthy", Integer.BYTES);
             while (running.get()) {
                 try {
-                    client.push(jobs.queue(), List.of(Item.of(0))).join();
+                    client.push(jobs.queue(), List.of(new byte[Integer.BYTES])).join();
                     jobs.work(1, 1, OutageRun.TIMEOUT, jobs::finish);
                     done.increment();
                 } catch (CompletionException refused) {

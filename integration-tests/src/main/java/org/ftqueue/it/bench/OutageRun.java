@@ -19,7 +19,7 @@ import org.ftqueue.it.process.TestCluster;
  */
 record OutageRun(TestCluster cluster, FtqClient client, NodeMeter meter, double scale, Table table) {
     /** Of each request, and of each wait for a job. */
-    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final int AT_ONCE = 4;
 

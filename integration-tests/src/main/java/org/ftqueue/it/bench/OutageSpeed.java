@@ -20,7 +20,7 @@ import org.ftqueue.it.process.TestCluster;
 import org.ftqueue.wire.queue.QueueOps;
 
 /**
- * Measures a cluster whose workers fail, or whose clients ask for too much. Each part gets three new nodes with the default heap. Exits
+ * Measures a cluster whose workers fail, or whose clients ask for too much. Each part gets three new nodes with heaps of 1 GiB. Exits
  * with code 1 if a part could not finish: a job was lost, repeated or refused, or a node failed. A missed aim only shows in the table.
  */
 public final class OutageSpeed {
@@ -28,6 +28,8 @@ public final class OutageSpeed {
     private static final Set<String> ON_DISK = Set.of("--delayed", "--listing");
 
     private static final int ON_DISK_KIBIBYTES = 2_048;
+
+    private static final int HEAP_MEBIBYTES = 1_024;
 
     private OutageSpeed() {}
 
@@ -55,7 +57,8 @@ public final class OutageSpeed {
                     ? ClusterSpec.ofThree().withItemMemory(ON_DISK_KIBIBYTES)
                     : ClusterSpec.ofThree();
             long begun = System.nanoTime();
-            try (TestCluster cluster = TestCluster.start(Distribution.ofSystemProperty(), spec);
+            try (TestCluster cluster =
+                            TestCluster.start(Distribution.ofSystemProperty(), spec.withSmallHeaps(HEAP_MEBIBYTES));
                     FtqClient client = FtqClient.connect(
                             ClientOptions.of(cluster.addresses()).withDeadline(OutageRun.TIMEOUT))) {
                 try {

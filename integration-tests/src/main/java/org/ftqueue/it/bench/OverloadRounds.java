@@ -19,7 +19,7 @@ import org.ftqueue.client.FtqClient;
 /** Asks for more than the cluster can serve, round after round, and counts only answers that come in time. */
 final class OverloadRounds {
     private static final int CONNECTIONS = 64;
-    private static final int ITEMS = 100;
+    private static final int ITEMS = 10;
     private static final int ITEM_BYTES = 16;
     private static final int FACTOR = 4;
     private static final int ROUNDS = 5;
@@ -31,13 +31,16 @@ final class OverloadRounds {
         this.run = run;
     }
 
-    /** A request pushes and pops many items, so that making four times too many takes little CPU time from the nodes. */
+    /** A request is short and moves items, so that making four times too many takes little CPU time from the nodes. */
     void ofCommands() throws InterruptedException {
         double seconds = Math.max(4, run.scaled(12));
         QueueRef queue = QueueRef.of(run.client().create(Label.of("overload")).join());
-        QueueCommand command = new QueueCommand.Transaction(List.of(
-                new QueueCommand.Push(queue, Collections.nCopies(ITEMS, new byte[ITEM_BYTES])),
-                new QueueCommand.Pop(queue, ITEMS, false)));
+        QueueRef other = QueueRef.of(run.client().create(Label.of("other")).join());
+        run.client()
+                .push(queue, Collections.nCopies(ITEMS, new byte[ITEM_BYTES]))
+                .join();
+        QueueCommand command = new QueueCommand.Transaction(
+                List.of(new QueueCommand.Move(queue, other, ITEMS), new QueueCommand.Move(other, queue, ITEMS)));
         ClientOptions options = ClientOptions.of(run.cluster().addresses()).withDeadline(DEADLINE);
         List<FtqClient> clients = Stream.generate(() -> FtqClient.connect(options))
                 .limit(CONNECTIONS)

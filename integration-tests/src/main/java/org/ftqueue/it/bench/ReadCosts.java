@@ -100,9 +100,7 @@ final class ReadCosts {
         // While a worker is busy with each group, another one makes the queue set all their items aside.
         List<TakenItem> held = new ArrayList<>();
         for (int worker = 0; worker <= GROUPS; worker++) {
-            held.addAll(run.client()
-                    .takeItems(List.of(jobs.queue()), 1, Duration.ofHours(1), Duration.ofSeconds(2), "busy")
-                    .join());
+            held.addAll(jobs.take(1, Duration.ofSeconds(2)));
         }
         double before = run.meter().chunkReadBytes();
         int pages = list(jobs, items);

@@ -4,12 +4,15 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.api.Reason;
+import org.ftqueue.api.RejectedException;
 import org.ftqueue.api.TakenItem;
 import org.ftqueue.client.FtqClient;
 
@@ -71,6 +74,19 @@ public final class BulkJobs {
         return repeated == 0 && finished.cardinality() == count;
     }
 
+    /** Leases up to so many jobs; none if the queue has none within the timeout. Blocks, and throws if the take is refused. */
+    public List<TakenItem> take(int count, Duration timeout) {
+        try {
+            return client.takeItems(List.of(queue), count, LEASE, timeout, "bulk")
+                    .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RejectedException refusal && refusal.reason() == Reason.QUEUE_EMPTY) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
     /**
      * Takes so many deliveries, and settles each take in one transaction. Blocks, and throws if a request is refused.
      *
@@ -80,8 +96,7 @@ public final class BulkJobs {
     public int work(int deliveries, int batch, Duration timeout, Function<TakenItem, QueueCommand> settlement) {
         int takes = 0;
         for (int left = deliveries; left > 0; takes++) {
-            List<TakenItem> jobs = client.takeItems(List.of(queue), Math.min(batch, left), LEASE, timeout, "bulk")
-                    .join();
+            List<TakenItem> jobs = take(Math.min(batch, left), timeout);
             if (jobs.isEmpty()) {
                 throw new IllegalStateException(
                         "no job came within " + timeout.toSeconds() + " s, with " + left + " to come");
