@@ -364,7 +364,7 @@ final class Dispatcher {
     private void tickWhileBusy() {
         if (!ticking && !(session.idle() && unnumbered.isEmpty() && inFlight.isEmpty())) {
             ticking = true;
-            thread.schedule(TICK_MILLIS, this::tick);
+            thread.schedule(pause.isBusy() ? 2 * TICK_MILLIS : TICK_MILLIS, this::tick);
         }
     }
 
@@ -380,7 +380,8 @@ final class Dispatcher {
         if (isSilent(now)) {
             route.leave("the node is silent");
         } else if (!inFlight.isEmpty()) {
-            route.seekNewerLeader(silence.isSuspicious());
+            // An overloaded node is slow, and a connection to the others from each client would add to the load.
+            route.seekNewerLeader(silence.isSuspicious() && !pause.isBusy());
         }
         // The session may have been left, and what waits needs another one.
         sendNew();

@@ -24,6 +24,11 @@ final class RetryPause {
         }
     }
 
+    /** Returns whether the last answer was {@link Reason#BUSY}. */
+    boolean isBusy() {
+        return busy;
+    }
+
     /** Returns the length of a pause that begins now. */
     long nextMillis() {
         long pause = millis;

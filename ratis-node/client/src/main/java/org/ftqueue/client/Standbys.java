@@ -29,6 +29,9 @@ final class Standbys {
     private EventThread.Timer lifetime = () -> {};
     private boolean staggering;
 
+    /** Of all reports so far. It spares each tick of each waiting client the search. */
+    private long newestTerm;
+
     Standbys(EventThread thread, String name) {
         this.thread = thread;
         this.name = name;
@@ -56,6 +59,9 @@ final class Standbys {
 
     /** Gives the caller a connection whose node knows a leader of a later term than this; empty if there is none. */
     Optional<Standby> takeNewerThan(long term) {
+        if (newestTerm <= term) {
+            return Optional.empty();
+        }
         Optional<Standby> found = greeted()
                 .filter(standby -> standby.leader().leader().isPresent()
                         && standby.leader().term() > term)
@@ -96,6 +102,7 @@ final class Standbys {
                     link.drop("it leads to no other node of the cluster");
                 }
             } else if (frame instanceof NodeFrame.Leader leader) {
+                newestTerm = Math.max(newestTerm, leader.term());
                 standby = welcome.map(other -> new Standby(link, other, leader));
             }
         }

@@ -35,6 +35,21 @@ class OverloadedClusterTest extends ClientFixture {
     private Outcome outcome = APPLIED;
     private int answerMillis = 1;
     private int attempts;
+    private boolean askedOthers;
+
+    @Test
+    void aSlowAnswerAfterBusyOpensNoConnectionToOtherNodes() {
+        Dispatcher dispatcher = dispatcher();
+        outcome = BUSY;
+        answerMillis = 500;
+        var unused = dispatcher.submit(Machine.QUEUE, new byte[1]);
+        thread.pass(Duration.ofMillis(600));
+        assertThat(askedOthers).isTrue();
+
+        askedOthers = false;
+        thread.pass(Duration.ofSeconds(5));
+        assertThat(askedOthers).isFalse();
+    }
 
     @Test
     void thePauseGrowsWhileTheClusterIsBusyAndIsShortAgainAfterwards() {
@@ -144,6 +159,11 @@ class OverloadedClusterTest extends ClientFixture {
             @Override
             public NodeAddress address() {
                 return NODE;
+            }
+
+            @Override
+            public void seekNewerLeader(boolean silent) {
+                askedOthers |= silent;
             }
 
             @Override
