@@ -1,25 +1,27 @@
 package org.ftqueue.it.bench;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
+import org.ftqueue.it.load.work.BulkJobs;
 
 /** Asks for more than the cluster can serve, round after round, and counts only answers that come in time. */
 final class OverloadRounds {
     private static final int CONNECTIONS = 64;
-    private static final int ITEMS = 10;
+    private static final int ITEMS = 20;
+    private static final int STOCK = 200_000;
     private static final int ITEM_BYTES = 16;
     private static final int FACTOR = 4;
     private static final int ROUNDS = 5;
@@ -34,19 +36,16 @@ final class OverloadRounds {
     /** A request is short and moves items, so that making four times too many takes little CPU time from the nodes. */
     void ofCommands() throws InterruptedException {
         double seconds = Math.max(4, run.scaled(12));
-        QueueRef queue = QueueRef.of(run.client().create(Label.of("overload")).join());
-        QueueRef other = QueueRef.of(run.client().create(Label.of("other")).join());
-        run.client()
-                .push(queue, Collections.nCopies(ITEMS, new byte[ITEM_BYTES]))
-                .join();
-        QueueCommand command = new QueueCommand.Transaction(
-                List.of(new QueueCommand.Move(queue, other, ITEMS), new QueueCommand.Move(other, queue, ITEMS)));
+        QueueRef one = stocked("one");
+        QueueRef other = stocked("other");
+        List<QueueCommand> moves =
+                List.of(new QueueCommand.Move(one, other, ITEMS), new QueueCommand.Move(other, one, ITEMS));
         ClientOptions options = ClientOptions.of(run.cluster().addresses()).withDeadline(DEADLINE);
         List<FtqClient> clients = Stream.generate(() -> FtqClient.connect(options))
                 .limit(CONNECTIONS)
                 .toList();
-        IntFunction<CompletableFuture<Answer>> request =
-                number -> clients.get(number % CONNECTIONS).submit(command);
+        IntFunction<CompletableFuture<Answer>> request = number -> clients.get(number % CONNECTIONS)
+                .submit(moves.get(ThreadLocalRandom.current().nextInt(2)));
         try {
             double best = 0;
             for (int inFlight : List.of(1_024, 256, 1_024, 4_096)) {
@@ -64,6 +63,12 @@ final class OverloadRounds {
         } finally {
             clients.forEach(FtqClient::abort);
         }
+    }
+
+    private QueueRef stocked(String label) {
+        BulkJobs jobs = new BulkJobs(run.client(), label, ITEM_BYTES);
+        run.push(jobs, STOCK, PushOptions.NONE);
+        return jobs.queue();
     }
 
     private void offer(IntFunction<CompletableFuture<Answer>> request, double best, double seconds)
