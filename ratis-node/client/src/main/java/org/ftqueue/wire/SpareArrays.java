@@ -53,9 +53,22 @@ final class SpareArrays {
     static void giveBack(byte[] array) {
         if (array.length >= LENGTH && array.length <= LONGEST && Integer.bitCount(array.length) == 1) {
             SpareArrays own = OF_THREAD.get();
+            if (own.bytes + array.length > MOST_BYTES
+                    && own.ofLength(array.length).isEmpty()) {
+                own.keepOneOfEachLength();
+            }
             if (own.bytes + array.length <= MOST_BYTES) {
                 own.ofLength(array.length).push(array);
                 own.bytes += array.length;
+            }
+        }
+    }
+
+    /** One of each length always fits. Otherwise, after a burst of one length, each message of another would need a new array. */
+    private void keepOneOfEachLength() {
+        for (Deque<byte[]> ofLength : arrays) {
+            while (ofLength.size() > 1) {
+                bytes -= ofLength.removeLast().length;
             }
         }
     }
