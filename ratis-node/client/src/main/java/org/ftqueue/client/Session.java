@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -47,6 +48,9 @@ final class Session {
 
     /** A command has missed its deadline, and commands have been waiting to be sent ever since. */
     private boolean behind;
+
+    /** An unsent command with an earlier deadline expires for the full window, and not for a silent cluster. */
+    private OptionalLong crowdedUntilNanos = OptionalLong.empty();
 
     Session(int maxOutstanding) {
         this.maxOutstanding = maxOutstanding;
@@ -254,7 +258,10 @@ final class Session {
                 leaving = true;
             }
         }
-        expireUnsent(nowNanos, whyUnsent);
+        boolean crowded = nowNanos != Long.MAX_VALUE
+                && crowdedUntilNanos.isPresent()
+                && nowNanos - crowdedUntilNanos.getAsLong() <= 0;
+        expireUnsent(nowNanos, crowded ? BEHIND : whyUnsent);
         leaveOnceAllHasEnded();
     }
 
@@ -264,8 +271,11 @@ final class Session {
      * still finish in time.
      */
     void shedIfFull(long untilNanos) {
-        if (behind && outstanding.size() + unsent.size() > maxOutstanding) {
-            expireUnsent(untilNanos, BEHIND);
+        if (outstanding.size() + unsent.size() > maxOutstanding) {
+            crowdedUntilNanos = OptionalLong.of(untilNanos);
+            if (behind) {
+                expireUnsent(untilNanos, BEHIND);
+            }
         }
     }
 
