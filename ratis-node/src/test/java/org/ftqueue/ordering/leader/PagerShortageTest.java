@@ -8,6 +8,7 @@ import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
@@ -60,6 +61,39 @@ class PagerShortageTest {
         }
 
         assertThat(leader.log.size() - before).isLessThan(600);
+    }
+
+    @Test
+    void aRequestThatComesDuringALoadDoesNotOvertakeTheOneThatWaits() {
+        int before = leader.log.size();
+        leader.beforeCommit = envelope -> {
+            if (envelope.kind() == Envelope.Kind.BACKLOG) {
+                leader.beforeCommit = later -> {};
+                leader.submit(Envelope.open());
+            }
+        };
+
+        apply(new QueueCommand.Pop(JOBS, 100, false));
+
+        assertThat(leader.log.stream()
+                        .skip(before)
+                        .map(entry -> entry.envelopes().get(0).kind()))
+                .containsSubsequence(Envelope.Kind.BACKLOG, Envelope.Kind.COMMAND, Envelope.Kind.OPEN);
+    }
+
+    @Test
+    void oneRoundOfSpillsMovesOnlyAPartOfMillionsOfEmptyItems() {
+        apply(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER));
+        apply(new QueueCommand.Purge(JOBS));
+        for (int pushed = 0; pushed < 2_000_000; pushed += 10_000) {
+            apply(new QueueCommand.Push(JOBS, Collections.nCopies(10_000, new byte[0])));
+        }
+
+        for (byte[] spill : leader.replica.backlog().view().spills(1 << 30, ItemMemory.ROUND_BYTES, 1 << 20, id -> 0)) {
+            leader.order(Envelope.backlog(spill));
+        }
+
+        assertThat(leader.replica.backlog().view().figures().items()).isBetween(1L, 1_000_000L);
     }
 
     private void pushThousand(PushOptions options) {

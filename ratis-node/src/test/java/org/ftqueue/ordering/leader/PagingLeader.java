@@ -93,6 +93,11 @@ public final class PagingLeader {
         return answer.join();
     }
 
+    /** Adds a request after those that wait, and drops its answer. */
+    void submit(Envelope request) {
+        submitted.add(new Submitted(request, outcome -> {}));
+    }
+
     /** Lets the pager look once, and orders what it wants. */
     void tick() {
         nanos = Math.max(nanos, replica.stampNanos()) + TimeUnit.MILLISECONDS.toNanos(Pager.TICK_MILLIS);
