@@ -44,7 +44,7 @@ class RequestTest(WithFakeNodes):
 
     def test_a_command_behind_a_full_window_is_shed_only_after_one_was_late(self):
         session, errors = _session.Session(), []
-        session.id = b"session"
+        session.id = _wire.POSITION.pack(5, 0)
         for deadline in [1] * _session.MAX_OUTSTANDING + [2, 9]:
             session.unsent.append(_session.Request(_wire.COMMAND, commands.push("q", "a"), lambda _, error: errors.append(error)))
             session.unsent[-1].deadline = deadline
