@@ -317,6 +317,9 @@ final class Dispatcher {
                 route.leave("the node knows no leader");
             }
         } else if (unnumbered.remove(operation)) {
+            if (operation == opening) {
+                session.shedIfFull(earliestDeadlineToSend(operation));
+            }
             operation.answered(outcome);
         } else if (outcome instanceof Outcome.Rejected refusal
                 && refusal.position().isEmpty()) {
@@ -331,11 +334,11 @@ final class Dispatcher {
         }
     }
 
-    /** A command needs twice the time that the last one took; at least a tenth of the timeout, and at most half. */
+    /** A command needs twice the time that the last one took with its retries; at least a tenth of the timeout, and at most half. */
     private long earliestDeadlineToSend(Operation answered) {
         long now = clock.monotonicNanos();
         long timeout = options.deadline().toNanos();
-        return now + Math.max(timeout / 10, Math.min(timeout / 2, 2 * (now - answered.attemptNanos())));
+        return now + Math.max(timeout / 10, Math.min(timeout / 2, 2 * (now - answered.firstAttemptNanos())));
     }
 
     private boolean isRetryable(Operation operation, Outcome.Rejected refusal) {
@@ -367,7 +370,7 @@ final class Dispatcher {
     private void tickWhileBusy() {
         if (!ticking && !(session.idle() && unnumbered.isEmpty() && inFlight.isEmpty())) {
             ticking = true;
-            thread.schedule(TICK_MILLIS, this::tick);
+            thread.schedule(pause.isBusy() ? 2 * TICK_MILLIS : TICK_MILLIS, this::tick);
         }
     }
 
@@ -383,7 +386,8 @@ final class Dispatcher {
         if (isSilent(now)) {
             route.leave("the node is silent");
         } else if (!inFlight.isEmpty()) {
-            route.seekNewerLeader(silence.isSuspicious());
+            // An overloaded node is slow, and a connection to the others from each client would add to the load.
+            route.seekNewerLeader(silence.isSuspicious() && !pause.isBusy());
         }
         // The session may have been left, and what waits needs another one.
         sendNew();

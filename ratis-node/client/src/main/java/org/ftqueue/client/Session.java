@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -44,6 +45,12 @@ final class Session {
 
     /** Some operation was turned away for good, and its number is not free yet. */
     private boolean withdrawing;
+
+    /** A command has missed its deadline, and commands have been waiting to be sent ever since. */
+    private boolean behind;
+
+    /** An unsent command with an earlier deadline expires for the full window, and not for a silent cluster. */
+    private OptionalLong crowdedUntilNanos = OptionalLong.empty();
 
     Session(int maxOutstanding) {
         this.maxOutstanding = maxOutstanding;
@@ -86,6 +93,7 @@ final class Session {
     }
 
     void add(Operation operation) {
+        behind &= !unsent.isEmpty();
         unsent.add(operation);
     }
 
@@ -236,6 +244,8 @@ final class Session {
      * @param whyUnsent what to tell of those that were never sent
      */
     void expire(long nowNanos, Outcome whyUnsent) {
+        Operation oldest = outstanding.isEmpty() ? unsent.peek() : outstanding.peek();
+        behind |= oldest != null && expired(oldest, nowNanos);
         while (!outstanding.isEmpty()
                 && expired(outstanding.peekLast(), nowNanos)
                 && !outstanding.peekLast().mayHaveHappened()) {
@@ -248,17 +258,24 @@ final class Session {
                 leaving = true;
             }
         }
-        expireUnsent(nowNanos, whyUnsent);
+        boolean crowded = nowNanos != Long.MAX_VALUE
+                && crowdedUntilNanos.isPresent()
+                && nowNanos - crowdedUntilNanos.getAsLong() <= 0;
+        expireUnsent(nowNanos, crowded ? BEHIND : whyUnsent);
         leaveOnceAllHasEnded();
     }
 
     /**
-     * Ends the unsent commands whose deadline comes before this time, if the window is full. Otherwise, under a lasting overload, each
-     * would be sent just before its deadline and end as unknown.
+     * Ends the unsent commands whose deadline comes before this time, if they exceed the window and a command has missed its deadline.
+     * Otherwise, under a lasting overload, each would be sent just before its deadline and end as unknown. Until one is late, all may
+     * still finish in time.
      */
     void shedIfFull(long untilNanos) {
-        if (outstanding.size() >= maxOutstanding) {
-            expireUnsent(untilNanos, BEHIND);
+        if (outstanding.size() + unsent.size() > maxOutstanding) {
+            crowdedUntilNanos = OptionalLong.of(untilNanos);
+            if (behind) {
+                expireUnsent(untilNanos, BEHIND);
+            }
         }
     }
 
