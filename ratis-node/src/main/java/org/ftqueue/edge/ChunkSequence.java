@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ftqueue.api.Label;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.ChunkOwner;
 
 /** The chunks of a list as one run of bytes, in the order of the list. Keeps one chunk in memory. Used by one thread at a time. */
 final class ChunkSequence {
@@ -17,7 +17,7 @@ final class ChunkSequence {
     private static final int MOST_TRIED_FIRST = 8;
 
     private final List<ChunkName> names;
-    private final Function<ChunkName, Optional<Label>> queueWith;
+    private final Function<ChunkName, Optional<ChunkOwner>> queueWith;
     private final HeldChunks chunks;
 
     /** The offset of each chunk, and then the length of all. */
@@ -27,7 +27,7 @@ final class ChunkSequence {
     private byte[] current = new byte[0];
 
     /** @param queueWith returns a queue that still needs a chunk; asked only for an error */
-    ChunkSequence(ChunkList list, HeldChunks chunks, Function<ChunkName, Optional<Label>> queueWith) {
+    ChunkSequence(ChunkList list, HeldChunks chunks, Function<ChunkName, Optional<ChunkOwner>> queueWith) {
         this.queueWith = queueWith;
         this.names = list.names();
         this.chunks = chunks;
@@ -88,9 +88,9 @@ final class ChunkSequence {
             // The cause comes last, since a long hint is cut.
             String remedy = queueWith
                     .apply(name)
-                    .map(queue -> "queue '" + queue + "' needs chunk " + name
+                    .map(owner -> "queue '" + owner.queue() + "' needs chunk " + name
                             + "; start the nodes that are down, or, if no copy is"
-                            + " left anywhere, run 'ftq queue skip-lost' once the queue has stalled at it")
+                            + " left anywhere, " + owner.remedy())
                     .orElse("no queue needs chunk " + name + " any more; begin the backup again");
             throw new IOException(remedy + " (" + e.getMessage() + ")", e);
         }

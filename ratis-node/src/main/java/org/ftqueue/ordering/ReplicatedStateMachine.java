@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 
 /**
@@ -76,7 +75,7 @@ public interface ReplicatedStateMachine extends StateMemory {
         }
 
         /** Returns a queue that needs this chunk, if there is one. Passes over all queues. Any thread. */
-        default Optional<Label> queueWith(ChunkName chunk) {
+        default Optional<ChunkOwner> queueWith(ChunkName chunk) {
             return Optional.empty();
         }
 

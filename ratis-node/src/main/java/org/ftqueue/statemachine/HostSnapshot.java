@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.ChunkOwner;
 import org.ftqueue.ordering.NewerVersionException;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
@@ -55,7 +55,7 @@ record HostSnapshot(
     }
 
     @Override
-    public Optional<Label> queueWith(ChunkName chunk) {
+    public Optional<ChunkOwner> queueWith(ChunkName chunk) {
         return queues.queueWith(chunk);
     }
 

@@ -1,6 +1,7 @@
 package org.ftqueue.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
@@ -8,10 +9,15 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
+import org.ftqueue.api.QueueCommand;
+import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RequestId;
 import org.ftqueue.api.SessionId;
 import org.ftqueue.wire.Golden;
+import org.ftqueue.wire.WireWriter;
+import org.ftqueue.wire.queue.QueueOps;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +32,19 @@ class LaterOptionsTest {
         });
         assertThat(refusal(golden, Level.FOURTH)).isNull();
         assertThat(refusal("command-add-schedule", Level.THIRD)).isNull();
+    }
+
+    /** Sessions remember the text, also on replicas of 0.3.0. */
+    @Test
+    void aStepThatNoTransactionTakesIsRejectedInTheReleasedWords() {
+        byte[] transaction = new WireWriter()
+                .u8(QueueOps.TRANSACTION.opcode())
+                .u16(1)
+                .bytes32(QueueOps.encode(new QueueCommand.Purge(QueueRef.of(1))))
+                .toByteArray();
+
+        assertThatThrownBy(() -> QueueOps.decodeCommand(transaction, Level.THIRD))
+                .hasMessage("a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
     }
 
     private static Outcome refusal(String golden, Level level) {

@@ -182,6 +182,7 @@ public sealed interface QueueCommand {
                         || operation instanceof OpenBatch
                         || operation instanceof CloseBatch
                         || operation instanceof Settlement)) {
+                    // Sessions remember this text, so it must equal that of earlier versions.
                     throw new IllegalArgumentException(
                             "a transaction is made of pushes, pops, takes, acks, releases, extensions and rejections");
                 }

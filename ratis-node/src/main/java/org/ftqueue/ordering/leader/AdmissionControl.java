@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
@@ -91,6 +92,8 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** Whether items are on their way to disk, so that a full heap is no reason for a definite refusal. */
     private volatile BooleanSupplier makingRoom = () -> false;
 
+    private volatile Predicate<Envelope> evicts = request -> false;
+
     public AdmissionControl(
             NodeId self, DiskSpace disk, HeapBudget heap, StateMemory state, Clock clock, EventLog events) {
         this.windows = new LeaseWindows(clock);
@@ -149,6 +152,11 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** Admits what adds only as far as the disks of the followers allow it too. The supplier must not block. */
     public void alsoRequire(Supplier<MajoritySpace> spaceOfFollowers) {
         followers = spaceOfFollowers;
+    }
+
+    /** Lets these requests use the end of the disk, as purges do. The predicate must not block. */
+    void treatAsPurges(Predicate<Envelope> evictions) {
+        evicts = evictions;
     }
 
     /** Returns how much this node and a majority can write until pushes are refused; negative while they are. */
@@ -299,7 +307,8 @@ public final class AdmissionControl implements EntryBatcher.Admission {
             }
             boolean wayOut = demand.kind() == Demand.Kind.CLEARING
                     || demand.kind() == Demand.Kind.SESSION
-                    || envelope.kind() == Envelope.Kind.CLOSE;
+                    || envelope.kind() == Envelope.Kind.CLOSE
+                    || evicts.test(envelope);
             return wayOut && disk.unclaimedBytes() - bytes >= disk.floorBytes();
         }
 

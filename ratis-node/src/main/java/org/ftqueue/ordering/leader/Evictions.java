@@ -1,8 +1,9 @@
 package org.ftqueue.ordering.leader;
 
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
@@ -15,7 +16,8 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
  * While this node leads, orders that done items and finished batches go before a push is refused for their sake. This is policy, as that
  * of the {@link Pager}. For one thread.
  *
- * <p>Evicted chunks free the disk only two snapshots later. So a nearly full disk sets a limit, which is lowered again only after a pause.
+ * <p>Evicted chunks free the disk only two snapshots later, or after a backup. So a nearly full disk sets a limit, which is lowered again
+ * only after a pause, and only if the disk has filled further or pushes are about to be refused.
  */
 final class Evictions {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -28,9 +30,10 @@ final class Evictions {
     private final AdmissionControl admission;
     private final BiConsumer<Envelope, Consumer<Outcome>> submission;
     private final Clock clock;
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final Set<Envelope> inFlight = ConcurrentHashMap.newKeySet();
     private long limitBytes = Long.MAX_VALUE;
     private long loweredNanos;
+    private long pushableWhenLowered;
 
     /** {@code submission} orders an envelope before those of clients. */
     Evictions(
@@ -46,7 +49,7 @@ final class Evictions {
 
     /** Must be called several times a second while this node accepts requests. */
     void look() {
-        if (inFlight.get() > 0) {
+        if (!inFlight.isEmpty()) {
             return;
         }
         Backlog.History history = state.backlog().history();
@@ -63,17 +66,25 @@ final class Evictions {
         }
     }
 
+    /** Returns whether this is one of its commands. Any thread. */
+    boolean hasOrdered(Envelope request) {
+        return inFlight.contains(request);
+    }
+
     private void followDisk(long keptBytes) {
         long pushable = admission.pushableDiskBytes();
         long wanted = admission.diskReserveBytes() + keptBytes / 8;
         long nowNanos = clock.monotonicNanos();
+        boolean worse = pushable < Math.max(pushableWhenLowered - wanted / 8, admission.diskReserveBytes() / 2);
         if (pushable >= wanted) {
             limitBytes = Long.MAX_VALUE;
         } else if (limitBytes == Long.MAX_VALUE
-                || nowNanos - loweredNanos >= (pushable < wanted / 2 ? PAUSE_WHEN_FULL_NANOS : PAUSE_NANOS)) {
+                || (worse
+                        && nowNanos - loweredNanos >= (pushable < wanted / 2 ? PAUSE_WHEN_FULL_NANOS : PAUSE_NANOS))) {
             limitBytes = Math.max(
                     admission.diskReserveBytes() / KEPT_SHARE, Math.min(limitBytes, keptBytes) - (wanted - pushable));
             loweredNanos = nowNanos;
+            pushableWhenLowered = pushable;
         }
     }
 
@@ -84,8 +95,10 @@ final class Evictions {
     }
 
     private void order(List<byte[]> commands) {
-        inFlight.addAndGet(commands.size());
-        commands.forEach(
-                command -> submission.accept(Envelope.backlog(command), outcome -> inFlight.decrementAndGet()));
+        for (byte[] command : commands) {
+            Envelope request = Envelope.backlog(command);
+            inFlight.add(request);
+            submission.accept(request, outcome -> inFlight.remove(request));
+        }
     }
 }

@@ -81,6 +81,7 @@ public final class LeaderServices {
         this.evictions = new Evictions(state, admission, batcher::addUrgent, clock);
         this.expiry = new SessionExpiry(self, admission.heap(), state, engine, runtime.background());
         admission.relyOn(pager::makesRoom);
+        admission.treatAsPurges(evictions::hasOrdered);
     }
 
     private void retryStalled() {

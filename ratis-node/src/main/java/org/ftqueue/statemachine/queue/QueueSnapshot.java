@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.Rate;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.ChunkOwner;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.command.LostChunks;
@@ -75,11 +77,11 @@ record QueueSnapshot(
     }
 
     @Override
-    public Optional<Label> queueWith(ChunkName chunk) {
+    public Optional<ChunkOwner> queueWith(ChunkName chunk) {
         return queues.stream()
                 .filter(queue -> LostChunks.needs(queue, chunk))
-                .map(QueueView::label)
-                .findFirst();
+                .min(Comparator.comparing(QueueView::holdsDone))
+                .map(queue -> new ChunkOwner(queue.label(), queue.holdsDone()));
     }
 
     @Override

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Identity;
-import org.ftqueue.api.Label;
 import org.ftqueue.api.LargestQueues;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
@@ -29,6 +28,7 @@ import org.ftqueue.api.SqsCommands;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.ordering.ChunkOwner;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.ordering.Claim;
 import org.ftqueue.ordering.ReplicatedStateMachine;
@@ -124,7 +124,7 @@ public final class QueueStateMachine implements StateMachine {
         ChunkList chunks();
 
         /** Returns the first queue that has an item in this chunk. Passes over all queues. */
-        Optional<Label> queueWith(ChunkName chunk);
+        Optional<ChunkOwner> queueWith(ChunkName chunk);
     }
 
     public QueueStateMachine(QueueChanges changes) {

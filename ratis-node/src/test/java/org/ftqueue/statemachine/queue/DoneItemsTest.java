@@ -26,11 +26,13 @@ import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueCommand.Reject;
 import org.ftqueue.api.QueueCommand.Release;
+import org.ftqueue.api.QueueCommand.SkipLost;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.QueuedItem;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.state.EndWatcher;
 import org.ftqueue.wire.QueueFields;
 import org.ftqueue.wire.WireWriter;
@@ -194,6 +196,37 @@ class DoneItemsTest extends JobScenario {
         queue.apply(new AcknowledgeUnkept(take()));
         assertGone(unkept);
         assertThat(details(JOBS).outcomes()).isEqualTo(new QueueOutcomes(101, 0, 0, 0, 50, 51));
+    }
+
+    @Test
+    void aLostChunkOfDoneItemsHasARemedyThatWorks() {
+        finish("r");
+        toDisk();
+        ChunkName chunk = queue.machine.freeze().chunks().names().get(0);
+        queue.chunks.damaged.add(chunk);
+
+        assertThat(queue.machine.freeze().queueWith(chunk).orElseThrow().remedy())
+                .contains("--keep-done 0");
+        queue.apply(Configure.keepDone(JOBS, 0));
+        assertThat(queue.machine.freeze().chunks().names()).isEmpty();
+    }
+
+    @Test
+    void aJobThatWasDoneIsNotReportedAsLost() {
+        push("a".repeat(1_000), NONE);
+        push("b".repeat(1_000), NONE);
+        List<Lease> leases = List.of(take(), take());
+        queue.spill(Long.MAX_VALUE, 0);
+        ChunkName chunk = queue.machine.freeze().chunks().names().get(0);
+        queue.chunks.damaged.add(chunk);
+        queue.apply(new AcknowledgeWith(leases.get(0), Item.of("r")));
+        queue.apply(new Release(leases.get(1), 0));
+        assertThat(queue.hint()).contains("stalled");
+
+        assertThat(queue.machine.freeze().queueWith(chunk).orElseThrow().remedy())
+                .contains("skip-lost");
+        assertThat(QueueReplies.decodeNumber(queue.apply(new SkipLost(JOBS)))).isOne();
+        assertThat(queue.machine.freeze().chunks().names()).isEmpty();
     }
 
     @Test

@@ -95,7 +95,9 @@ public final class LostChunks {
         long deleted = 0;
         if (chunk != null) {
             for (int id : queuesWith(chunk)) {
-                deleted += delete(queues.write(id), chunk);
+                Queue queue = queues.write(id);
+                long items = delete(queue, chunk);
+                deleted += queue.holdsDone() ? 0 : items;
             }
         }
         return Result.number(deleted);

@@ -32,9 +32,14 @@ record EvictionPlan(Collection<QueueView> done, BatchTable batches, ItemStore st
                 .filter(holder -> holder.amount() > 0);
     }
 
+    /** The newest items will follow the others to disk. Evicting the oldest would not free their heap. */
+    private static long heapOf(QueueView queue) {
+        return queue.heldBytes() - (queue.hasReadyOnDisk() ? queue.movableBytes() : 0);
+    }
+
     @Override
     public long heapBytes() {
-        return holders(QueueView::heldBytes).mapToLong(Holder::bytes).sum();
+        return holders(EvictionPlan::heapOf).mapToLong(Holder::bytes).sum();
     }
 
     @Override
@@ -44,7 +49,7 @@ record EvictionPlan(Collection<QueueView> done, BatchTable batches, ItemStore st
 
     @Override
     public List<byte[]> shrinkHeap(long mostBytes) {
-        return shrink(QueueView::heldBytes, mostBytes);
+        return shrink(EvictionPlan::heapOf, mostBytes);
     }
 
     @Override
