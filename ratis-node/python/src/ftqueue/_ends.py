@@ -9,7 +9,7 @@ from . import commands
 from ._engine import Engine, NodeWait
 from ._session import Callback
 from .commands import Command, Queue
-from .errors import RejectedError, UnavailableError
+from .errors import Reason, RejectedError, UnavailableError
 from .records import BatchInfo, QueuedItem
 
 T = TypeVar("T")
@@ -56,6 +56,8 @@ class EndWait(NodeWait, Generic[T]):
             except (UnavailableError, RejectedError) as error:
                 # A wait outlasts an outage, but a wrong address is reported after the client's timeout.
                 final = state is None if isinstance(error, UnavailableError) else not error.reason.retryable
+                if state is not None and isinstance(error, RejectedError) and error.reason is Reason.BUSY and self._is_over():
+                    return state
                 if final or self._is_over():
                     raise
             finally:

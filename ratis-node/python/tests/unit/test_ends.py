@@ -4,7 +4,7 @@ import asyncio
 import unittest
 from unittest import mock
 
-from ftqueue import UnavailableError, _dispatcher, _end_reads, _ends, _engine, commands
+from ftqueue import Reason, RejectedError, UnavailableError, _dispatcher, _end_reads, _ends, _engine, commands
 from ftqueue._wire import APPLIED, EMPTY, NO_POSITION
 
 SUBJECT = _ends.Subject(commands.show_batch("b"), lambda state: state == "finished")
@@ -28,6 +28,9 @@ class EndWaitTest(unittest.IsolatedAsyncioTestCase):
                 wait.cancel()
             elif answer == "unavailable":
                 raise UnavailableError
+            elif answer == "late-and-busy":
+                wait._deadline = 0
+                raise RejectedError(Reason.BUSY, "paced")
             return answer
 
         def send(frame):
@@ -52,6 +55,9 @@ class EndWaitTest(unittest.IsolatedAsyncioTestCase):
             "await read check>lost await read>unavailable cancel",
         ):
             await self.exchange(start + " await read>finished cancel")
+
+    async def test_the_last_state_stands_if_the_read_at_the_timeout_is_busy(self):
+        await self.exchange("await read check>retry cancel await read>late-and-busy cancel")
 
     async def test_a_cancelled_wait_leaves_the_node(self):
         await self.exchange("await read check>cancelled cancel")

@@ -93,8 +93,14 @@ class WorkerResultsTest extends WorkerFixture {
     }
 
     @Test
-    void anItemWithoutABatchCannotPushIntoIt() {
-        assertThat(failureOf(item -> item.pushToBatch("jobs", "b"))).contains("not a member of a running batch");
+    void aMemberOfARemovedBatchAddsPlainItems() {
+        cluster.raiseLevel(Level.NEWEST);
+        cluster.answered(client.batches().open(new BatchDefinition(BATCH, Label.of("results"), Item.of("end"))));
+        cluster.answered(client.push(QUEUE, List.of(Item.of("a")), PushOptions.NONE.inBatch(BATCH)));
+        cluster.answered(client.batches().remove(BATCH));
+        work(JOBS, 1, item -> item.pushToBatch("results", "b"));
+        cluster.pass(SECOND);
+        assertThat(popAll(RESULTS)).containsExactly("b");
     }
 
     @Test

@@ -78,7 +78,7 @@ class QueueOpsTest {
 
     /** A full cluster rejects these and no others, so that it can be drained. */
     @Test
-    void onlyCommandsThatStoreQueuesItemsOrSchedulesAdd() {
+    void onlyCommandsThatStoreQueuesItemsSchedulesOrBatchesAdd() {
         assertThat(GoldenQueueTest.commands().values().stream()
                         .filter(command -> QueueOps.steps(command).stream()
                                 .anyMatch(step -> QueueOps.growth(step).kind() == Growth.Kind.ADDS))
@@ -86,6 +86,7 @@ class QueueOpsTest {
                 .containsOnly(
                         "'add-schedule'",
                         "'create'",
+                        "'open-batch'",
                         "'push'",
                         "'push' with a delay or a key",
                         "'push' with attributes, a time of day or a time to live",

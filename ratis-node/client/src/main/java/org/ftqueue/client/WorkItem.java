@@ -118,14 +118,14 @@ public final class WorkItem {
 
     /**
      * As {@link #push(String, String...)}, and the new items are members of this item's batch, even if that is closed.
+     * Without a {@link #batch}, as after its time limit, they are members of none.
      *
-     * @throws IllegalStateException if {@link #batch} is empty, or the handler has ended
+     * @throws IllegalStateException if the handler has ended
      */
     public void pushToBatch(String label, String... items) {
-        Label name = batch().orElseThrow(() -> new IllegalStateException(
-                "item " + id() + " is not a member of a running batch; check batch() first, or use push"));
+        PushOptions options = batch().map(PushOptions.NONE::inBatch).orElse(PushOptions.NONE);
         push(new QueueCommand.Push(
-                QueueRef.of(Label.of(label)), Stream.of(items).map(Item::of).toList(), PushOptions.NONE.inBatch(name)));
+                QueueRef.of(Label.of(label)), Stream.of(items).map(Item::of).toList(), options));
     }
 
     /**

@@ -143,14 +143,10 @@ public class FtqTemplate {
 
     /**
      * As {@link #pushResult(WorkItem, String, Object)}, for a new member of this item's batch, which may be closed.
-     *
-     * @throws IllegalStateException if the item is in no running batch
+     * Without a running batch, as after its time limit, the job is a member of none.
      */
     public void pushToBatch(WorkItem item, String queue, Object job) {
-        Label batch = item.batch()
-                .orElseThrow(() -> new IllegalStateException(
-                        "item " + item.id() + " is in no running batch; use pushResult if its batch() is empty"));
-        pushResult(item, queue, job, PushOptions.NONE.inBatch(batch));
+        pushResult(item, queue, job, item.batch().map(PushOptions.NONE::inBatch).orElse(PushOptions.NONE));
     }
 
     /**

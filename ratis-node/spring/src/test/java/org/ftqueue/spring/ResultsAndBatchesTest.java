@@ -185,8 +185,9 @@ class ResultsAndBatchesTest {
                     .hasMessageContaining("remembers no id");
             ItemId id = jobs.pushForId("pages", 1);
             ftq.runDueJobs();
-            assertThat(jobs.status("pages", id).failure().orElseThrow().reason())
-                    .contains("is in no running batch");
+            assertThat(jobs.status("pages", id.plus(1)).state().word())
+                    .as("a job without a batch adds plain jobs")
+                    .isEqualTo("done");
         });
         run(application(true), (jobs, ftq, transactions) -> {
             jobs.openBatch("parent", "jobs", "");

@@ -7,6 +7,7 @@ import org.ftqueue.api.BatchInfo;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.wire.QueueFields;
+import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.WireReader;
 import org.ftqueue.wire.WireWriter;
 
