@@ -205,7 +205,7 @@ class Session:
         self._behind &= bool(self.unsent)
 
     def shed_if_full(self, until: float) -> None:
-        """Once a command was late, ends those behind a full window whose deadline is this near: their outcome would be unknown."""
+        """Once a command was late, ends those behind a full window whose deadline is this near: they would end as unknown."""
         while self._behind and len(self.outstanding) + len(self.unsent) > MAX_OUTSTANDING and self.unsent[0].deadline <= until:
             hint = "this client has more commands than the cluster answers in time; this one was not sent"
             self.unsent.popleft().end_unexecuted(Refusal(Reason.BUSY, hint))
