@@ -82,7 +82,7 @@ final class Drain {
         long readBefore = cluster.readBytes();
         long entriesBefore = cluster.entriesWithRequests();
         double batchesBefore = model.fullBatches();
-        if (!isEmptiedByWorker(jobs)) {
+        if (!isEmptiedByWorker(jobs, jobs.drain())) {
             return;
         }
         long entries = cluster.entriesWithRequests() - entriesBefore;
@@ -104,20 +104,25 @@ final class Drain {
         checkReads("draining", jobs, cluster.readBytes() - readBefore, bytes);
     }
 
-    private boolean isEmptiedByWorker(Conditions.Jobs jobs) {
-        Worker worker = new Worker(world, cluster, referee, jobs, jobs.drain());
+    private boolean isEmptiedByWorker(Conditions.Jobs jobs, Conditions.Handling handling) {
+        Worker worker = new Worker(world, cluster, referee, jobs, handling);
         worker.proceed();
         boolean shrinks = true;
         while (shrinks && model.size(jobs.queue()) > 0) {
             long before = model.size(jobs.queue());
             shrinks = world.await(Client.REFUSAL_MILLIS, () -> model.size(jobs.queue()) < before);
         }
-        if (!shrinks) {
+        // A move frees nothing, so a full cluster may refuse it. A consumer must still get the rest.
+        boolean moveRefused = !shrinks
+                && handling == Conditions.Handling.MOVE
+                && cluster.isFull()
+                && worker.lastRefusal().contains("rejects moves");
+        if (!shrinks && !moveRefused) {
             world.violated(
                     cluster.isFull() ? Check.CONSUMERS_WHEN_FULL : Check.PROGRESS,
                     "%s stops at %d items of %s; last refusal: %s; %s"
                             .formatted(
-                                    jobs.drain(),
+                                    handling,
                                     model.size(jobs.queue()),
                                     jobs.queue(),
                                     worker.lastRefusal(),
@@ -125,6 +130,9 @@ final class Drain {
         }
         worker.stop();
         worker.client.awaitIdle();
+        if (moveRefused) {
+            isEmptiedByWorker(jobs, Conditions.Handling.POP);
+        }
         return shrinks;
     }
 

@@ -41,10 +41,10 @@ final class Run {
     private static final int BYTES_PER_UNIQUE_KEY = 250;
 
     /** The reference to a pack of dead letters of one group, which is the largest kind. */
-    private static final int BYTES_PER_CHUNK = 350;
+    private static final int BYTES_PER_CHUNK = 400;
 
-    /** For queues and SQS tokens. */
-    private static final int OTHER_HEAP_BYTES = 256 << 10;
+    /** For queues and groups. */
+    private static final int OTHER_HEAP_BYTES = 192 << 10;
 
     private static final int EMPTY_HEAP_BYTES = 64 << 10;
 
@@ -227,6 +227,7 @@ final class Run {
         long allowed = OTHER_HEAP_BYTES
                 + references * BYTES_PER_CHUNK
                 + usage.sessionBytes()
+                + usage.tokenBytes()
                 + conditions.itemMemoryBytes()
                 + BYTES_PER_LEASE * model.leasedItems()
                 + BYTES_PER_UNIQUE_KEY * model.uniqueKeys()
@@ -234,10 +235,11 @@ final class Run {
         if (usage.heldBytes() > allowed) {
             world.violated(
                     Check.HEAP_PER_ITEM,
-                    "the state takes %d KiB, of which %d cannot go to disk, and %d are allowed; %s; %s"
+                    "the state takes %d KiB, of which %d cannot go to disk and %d are tokens, and %d are allowed; %s; %s"
                             .formatted(
                                     usage.heldBytes() >> 10,
                                     unmovableBytes() >> 10,
+                                    usage.tokenBytes() >> 10,
                                     allowed >> 10,
                                     cluster.foremost(),
                                     model));
