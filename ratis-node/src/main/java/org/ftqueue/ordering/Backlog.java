@@ -149,11 +149,16 @@ public interface Backlog {
          * @param mostBytes of all but the first kind together
          * @param mostParts up to so many references to chunks, small ones stay as they are
          * @param busy      by queue id, whether work can be put off because consumers may make it needless
+         * @param mayGrow whether the texts of failures may go from the heap to the disk
          */
-        List<Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy);
+        List<Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy, boolean mayGrow);
 
-        /** Returns the commands that stop long searches among groups where they are, or that let them go on. */
-        List<byte[]> searchLimits(boolean heapIsShort);
+        /**
+         * Returns the commands that stop long searches among groups where they are, or that let them go on.
+         *
+         * @param mostHeapBytes a search also stops if the tracked items of its queue take more, which a full disk cannot take over
+         */
+        List<byte[]> searchLimits(boolean heapIsShort, long mostHeapBytes);
 
         /** Returns what is on disk. */
         Figures figures();

@@ -275,8 +275,8 @@ final class Pager {
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
         exhaustedWaiting = memory.manyWait() && commands.isEmpty();
-        if (memory.manyWait()) {
-            limitSearches(movable);
+        if (memory.manyWait() || (diskFull && tight)) {
+            limitSearches(movable, limit);
         }
         if (!commands.isEmpty()) {
             spilling = true;
@@ -292,8 +292,12 @@ final class Pager {
     }
 
     /** A search adds index entries without a request, so admission cannot bound it. */
-    private void limitSearches(long movable) {
-        order(state.backlog().view().searchLimits(budget.isShort(state.heldBytes() - movable)), applied -> {});
+    private void limitSearches(long movable, long limit) {
+        order(
+                state.backlog()
+                        .view()
+                        .searchLimits(budget.isShort(state.heldBytes() - movable), diskFull ? limit : Long.MAX_VALUE),
+                applied -> {});
     }
 
     private static boolean isNeeded(Use use, long nowNanos) {
@@ -392,10 +396,11 @@ final class Pager {
                             mostBytes,
                             budget.chunkBytes(),
                             budget.mostReferences(),
-                            id -> roomy && uses.containsKey(id)));
+                            id -> roomy && uses.containsKey(id),
+                            mayRewrite.getAsBoolean() || budget.isShort(state.heldBytes() - movable)));
             tidyAgainAtNanos =
                     nowNanos + Math.min(TIDY_NANOS, TIDY_PAUSE_FACTOR * (clock.monotonicNanos() - begunNanos));
-            limitSearches(movable);
+            limitSearches(movable, limit);
         }
         while (!chores.isEmpty() && !isCrowded(movable, limit) && loadingBytes(nowNanos) < MOST_LOADING_BYTES / 2) {
             Backlog.Load load = chores.remove();

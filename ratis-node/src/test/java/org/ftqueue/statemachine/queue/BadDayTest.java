@@ -244,7 +244,7 @@ class BadDayTest {
         queue.machine
                 .backlog()
                 .view()
-                .tidy(4 << 20, 1 << 20, Long.MAX_VALUE, id -> false)
+                .tidy(4 << 20, 1 << 20, Long.MAX_VALUE, id -> false, true)
                 .forEach(queue::load);
         queue.spill(1 << 30, 0);
 
@@ -293,7 +293,7 @@ class BadDayTest {
             queue.machine
                     .backlog()
                     .view()
-                    .tidy(1 << 20, 64 << 10, Long.MAX_VALUE, id -> false)
+                    .tidy(1 << 20, 64 << 10, Long.MAX_VALUE, id -> false, true)
                     .forEach(queue::load);
             queue.spill(1 << 30, 0);
         }
@@ -398,7 +398,7 @@ class BadDayTest {
         push(12_000, 1, i -> PushOptions.NONE.inGroup(Label.of(i % 3)));
         assertThat(queue.take(3)).hasSize(3);
         queue.runUntilQuiet();
-        queue.order(queue.machine.backlog().view().searchLimits(true));
+        queue.order(queue.machine.backlog().view().searchLimits(true, Long.MAX_VALUE));
         queue.push("0", 0, 1);
         queue.push("free", -1, 1);
         queue.restart();
@@ -407,7 +407,7 @@ class BadDayTest {
         assertThat(queue.machine.backlog().view().figures().stoppedSearches()).isEqualTo(1);
         assertThat(queue.machine.nextDueNanos()).isPositive();
 
-        queue.order(queue.machine.backlog().view().searchLimits(false));
+        queue.order(queue.machine.backlog().view().searchLimits(false, Long.MAX_VALUE));
         assertThat(queue.take(1)).extracting(PagedQueue::number).containsExactly(-1);
     }
 

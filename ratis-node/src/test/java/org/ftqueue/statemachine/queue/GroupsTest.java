@@ -95,7 +95,11 @@ class GroupsTest {
             queue.runUntilQuiet();
         }
         assertThat(number(held.remove(groups))).isEqualTo(-1);
-        queue.machine.backlog().view().tidy(4 << 20, 256 << 10, 0, id -> false).forEach(queue::load);
+        queue.machine
+                .backlog()
+                .view()
+                .tidy(4 << 20, 256 << 10, 0, id -> false, true)
+                .forEach(queue::load);
         queue.restart();
 
         queue.countAnew();

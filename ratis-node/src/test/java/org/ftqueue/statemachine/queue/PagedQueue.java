@@ -93,7 +93,7 @@ final class PagedQueue implements QueueChanges {
     void tidyAndSpillAll() {
         for (int round = 0; round < MOST_ROUNDS; round++) {
             List<Backlog.Load> loads =
-                    machine.backlog().view().tidy(ITEM_MEMORY / 4, 4 << 10, Long.MAX_VALUE, id -> false);
+                    machine.backlog().view().tidy(ITEM_MEMORY / 4, 4 << 10, Long.MAX_VALUE, id -> false, true);
             loads.forEach(this::load);
             int before = chunks.stored.size();
             spill(1 << 30, 0);

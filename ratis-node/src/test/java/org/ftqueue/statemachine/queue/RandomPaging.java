@@ -40,7 +40,7 @@ final class RandomPaging {
             long kept = random.nextBoolean() ? 0 : random.nextInt(2_000);
             order(machine, view.spills(1L << random.nextInt(24), 1L << random.nextInt(24), chunkBytes, id -> kept));
         } else if (dice == 4) {
-            view.tidy(1 << 20, 4 * chunkBytes, 0, id -> false).forEach(load -> load(machine, load));
+            view.tidy(1 << 20, 4 * chunkBytes, 0, id -> false, true).forEach(load -> load(machine, load));
         } else if (dice == 5) {
             loadWanted(machine);
         } else if (dice == 6 && !late.isEmpty()) {

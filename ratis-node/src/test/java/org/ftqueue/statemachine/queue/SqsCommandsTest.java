@@ -320,7 +320,7 @@ class SqsCommandsTest {
         queue.machine
                 .backlog()
                 .view()
-                .tidy(0, 256 << 10, Long.MAX_VALUE, id -> false)
+                .tidy(0, 256 << 10, Long.MAX_VALUE, id -> false, true)
                 .forEach(queue::load);
         assertThat(call(SqsOps.DELETE, delete)).containsExactly(Status.DONE);
         assertThat(queue.machine.itemCount()).isEqualTo(1);

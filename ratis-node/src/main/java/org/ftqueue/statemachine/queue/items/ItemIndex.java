@@ -199,6 +199,11 @@ public final class ItemIndex implements ItemSet {
         return rows.heldBytes() + movedBytes + moved.size() * BYTES_PER_KEY + chunks.size() * BYTES_PER_CHUNK;
     }
 
+    /** Returns the heap of the entries alone, without the references to chunks. */
+    public long entryBytes() {
+        return rows.heldBytes() + movedBytes;
+    }
+
     /** Returns the sum of the lengths of the items. */
     public long bytes() {
         return bytes;

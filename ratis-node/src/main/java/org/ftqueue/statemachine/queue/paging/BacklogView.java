@@ -164,23 +164,27 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     }
 
     @Override
-    public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy) {
+    public List<Backlog.Load> tidy(long mostBytes, int chunkBytes, long mostParts, IntPredicate busy, boolean mayGrow) {
         List<Backlog.Load> loads = new ArrayList<>();
         queues.values().stream().filter(ReadyOnDisk::isMissing).forEach(queue -> loads.addAll(first(queue)));
-        loads.addAll(new TidyPlan(store, chunks, mostBytes, busy)
+        loads.addAll(new TidyPlan(store, chunks, mostBytes, busy, mayGrow)
                 .loads(queues.values(), chunkBytes, mostParts, mostReferenceBytes));
         return loads;
     }
 
     @Override
-    public List<byte[]> searchLimits(boolean heapIsShort) {
-        return queues.values().stream()
-                .filter(queue -> heapIsShort
-                        ? now.indexes() && queue.mostHeldBack() == 0 && queue.heldBackCount() >= LEAST_SEARCH_LIMIT
-                        : queue.mostHeldBack() > 0)
-                .map(queue -> new BacklogCommand.LimitSearch(queue.id(), heapIsShort ? queue.heldBackCount() : 0)
-                        .encode(store))
-                .toList();
+    public List<byte[]> searchLimits(boolean heapIsShort, long mostHeapBytes) {
+        List<byte[]> commands = new ArrayList<>();
+        for (QueueView queue : queues.values()) {
+            boolean limited = queue.mostHeldBack() > 0;
+            boolean stops = (heapIsShort && (limited || queue.heldBackCount() >= LEAST_SEARCH_LIMIT))
+                    || (queue.tracked().waitingCount() > 0 && queue.tracked().movableBytes(true) > mostHeapBytes);
+            if (now.indexes() && stops != limited) {
+                commands.add(
+                        new BacklogCommand.LimitSearch(queue.id(), stops ? queue.heldBackCount() : 0).encode(store));
+            }
+        }
+        return commands;
     }
 
     @Override

@@ -15,7 +15,7 @@ final class IndexChores {
     private static final int ENTRY_BYTES = 40;
 
     /** About what the reference to a pack takes more than that to a chunk of the index. So large items stay in the index. */
-    private static final int PACK_BYTES = 240;
+    private static final int PACK_BYTES = 288;
 
     /** Less heap is not worth a write, however many queues there are. */
     private static final int LEAST_BYTES = 2 << 10;
@@ -33,14 +33,23 @@ final class IndexChores {
         ItemIndex index = queue.tracked().onDisk();
         // Behind a blocked group, they would be set aside again.
         boolean blocked = !queue.groups().isEmpty() && queue.tracked().count(Standing.UNREADY) > 0;
-        long savedOfEach = ENTRY_BYTES - PACK_BYTES * index.storedBytes() / Math.max(1, index.size()) / chunkBytes;
+        long savedOfEach = ENTRY_BYTES
+                - PACK_BYTES
+                        * (index.storedBytes() + index.lateFailureBytes())
+                        / Math.max(1, index.size())
+                        / chunkBytes;
         if (!busy && !blocked && index.listableCount() * savedOfEach > leastBytes) {
             addDeadLetters(queue, loads, bytes);
-        } else if (index.lateFailureBytes() > leastBytes) {
+        } else if (textBytes(index) > leastBytes) {
             for (Iterator<StoredItem> items = index.withLateFailures(); items.hasNext() && loads.bytes() < bytes; ) {
                 loads.addBody(items.next());
             }
         }
+    }
+
+    /** Returns about the heap that late failures take. Neighbours share equal texts in the index, but would not on disk. */
+    private static long textBytes(ItemIndex index) {
+        return Math.min(index.lateFailureBytes(), index.entryBytes() - (long) ENTRY_BYTES * index.size());
     }
 
     /** Adds the first ones, with the parts among whose items they lie. */

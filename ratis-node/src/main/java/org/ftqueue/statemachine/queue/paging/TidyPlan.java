@@ -32,12 +32,14 @@ final class TidyPlan {
     private static final int MOST_EMPTIED = 256;
 
     private final IntPredicate busy;
+    private final boolean mayGrow;
     private final ItemStore store;
     private final Chunks chunks;
     private final List<Backlog.Load> planned = new ArrayList<>();
     private long leftBytes;
 
-    TidyPlan(ItemStore store, Chunks chunks, long mostBytes, IntPredicate busy) {
+    TidyPlan(ItemStore store, Chunks chunks, long mostBytes, IntPredicate busy, boolean mayGrow) {
+        this.mayGrow = mayGrow;
         this.busy = busy;
         this.store = store;
         this.chunks = chunks;
@@ -53,7 +55,9 @@ final class TidyPlan {
             parts += queue.fresh().cold().size() + queue.groups().parts().size();
             referenceBytes += queue.groups().referenceBytes();
             Loads loads = new Loads(queue, store, chunks);
-            if (hasIndex(queue) && leftBytes > 0) {
+            if (hasIndex(queue)
+                    && leftBytes > 0
+                    && (mayGrow || queue.tracked().onDisk().lateFailureBytes() == 0)) {
                 // Not all: with a lost chunk, a queue plans the same in every round.
                 IndexChores.add(queue, loads, leftBytes / 2 + 1, chunkBytes, busy.test(queue.id()), indexed);
             }
