@@ -21,6 +21,21 @@ class RecentKeysTest {
     private record Added(RecentKeys.Key key, RecentKeys.Row row, long at) {}
 
     @Test
+    void aTableWithFewRowsIsSmallWhateverItsCapacity() {
+        RecentKeys table = new RecentKeys(1 << 21, LIFE);
+        for (int i = 0; i < 100_000; i++) {
+            table.put(new RecentKeys.Key(0, i), i, -i, i / 1_000);
+        }
+        table.timePasses(LIFE + 98);
+
+        assertThat(table.heldBytes()).isLessThan(60_000);
+        assertThat(table.get(new RecentKeys.Key(0, 98_999))).isNull();
+        for (int i = 99_000; i < 100_000; i++) {
+            assertThat(table.get(new RecentKeys.Key(0, i))).isEqualTo(new RecentKeys.Row(i, -i));
+        }
+    }
+
+    @Test
     void itAnswersAsAListDoesAndAFrozenViewNeverChanges() throws IOException {
         Random random = new Random(Tier.seedOr(1));
         RecentKeys table = new RecentKeys(CAPACITY, LIFE);

@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * Remembers two numbers under each key for a fixed time, in 40 bytes. When it is full, it forgets the oldest key.
  *
  * <p>Rows are only appended, so a frozen view shares their pages. Each row names the previous one of its hash bucket. A search ends at
- * the first row that was forgotten, so forgetting needs no change of the buckets.
+ * the first row that was forgotten, so forgetting needs no change of the buckets. Their number follows that of the rows, so a
+ * table that is trimmed to a small heap is small.
  */
 public final class RecentKeys {
     private static final int PAGE_ROWS = 256;
-    private static final int ROWS_PER_BUCKET = 32;
+    private static final int ROWS_PER_BUCKET_WHEN_FULL = 32;
+    private static final int LEAST_ROWS_PER_BUCKET = 2;
 
     // The words of a row. The last has the detail in its upper half, and the distance to the previous row in its lower.
     private static final int HIGH = 0;
@@ -70,13 +72,38 @@ public final class RecentKeys {
         }
     }
 
-    long heldBytes() {
-        return isEmpty() ? 0 : ((end - first + PAGE_ROWS) * WORDS + buckets.length) * Long.BYTES;
+    public long heldBytes() {
+        return isEmpty() ? 0 : ((end - first + PAGE_ROWS) * WORDS + mostBuckets()) * Long.BYTES;
+    }
+
+    private int mostBuckets() {
+        return (int) Math.min(capacity / ROWS_PER_BUCKET_WHEN_FULL, (end - first) / LEAST_ROWS_PER_BUCKET + 1);
+    }
+
+    /** Links all rows anew if the buckets are too many or too few. A frozen view reads no link. */
+    private void fitBuckets() {
+        // Half of the most, so that a table of steady size is not linked again and again.
+        long wanted = Math.min(mostBuckets(), (end - first) / (2 * LEAST_ROWS_PER_BUCKET) + 1);
+        if (buckets.length > mostBuckets() || 2L * buckets.length <= wanted) {
+            buckets = new long[(int) Long.highestOneBit(wanted)];
+            for (long row = first; row < end; row++) {
+                link(row);
+            }
+        }
+    }
+
+    private void link(long row) {
+        long[] page = pageOf(pages, first, row);
+        int at = offsetOf(row);
+        int bucket = bucket(page[at + LOW]);
+        page[at + DETAIL_AND_LINK] =
+                (page[at + DETAIL_AND_LINK] & (-1L << 32)) | Math.min(row - buckets[bucket], Integer.MAX_VALUE);
+        buckets[bucket] = row;
     }
 
     /** Returns the newest row with this key, or null. */
     public @Nullable Row get(Key key) {
-        for (long row = isEmpty() ? 0 : buckets[bucket(key)]; row >= first; ) {
+        for (long row = isEmpty() ? 0 : buckets[bucket(key.low())]; row >= first; ) {
             long[] page = pageOf(pages, first, row);
             int at = offsetOf(row);
             if (page[at + LOW] == key.low() && page[at + HIGH] == key.high()) {
@@ -92,9 +119,7 @@ public final class RecentKeys {
         if (isFull(0)) {
             forgetBefore(first + 1);
         }
-        if (isEmpty()) {
-            buckets = new long[capacity / ROWS_PER_BUCKET];
-        }
+        fitBuckets();
         if (end % PAGE_ROWS == 0) {
             pages = Arrays.copyOf(pages, pages.length + 1);
             pages[pages.length - 1] = new long[PAGE_ROWS * WORDS];
@@ -105,8 +130,8 @@ public final class RecentKeys {
         page[at + LOW] = key.low();
         page[at + END_NANOS] = stampNanos + lifeNanos;
         page[at + VALUE] = value;
-        page[at + DETAIL_AND_LINK] = ((long) detail << 32) | Math.min(end - buckets[bucket(key)], Integer.MAX_VALUE);
-        buckets[bucket(key)] = end++;
+        page[at + DETAIL_AND_LINK] = (long) detail << 32;
+        link(end++);
     }
 
     /** Forgets the rows whose time is over. */
@@ -126,6 +151,8 @@ public final class RecentKeys {
         first = row;
         if (isEmpty()) {
             clear();
+        } else {
+            fitBuckets();
         }
     }
 
@@ -136,8 +163,8 @@ public final class RecentKeys {
         end = first;
     }
 
-    private int bucket(Key key) {
-        return (int) key.low() & (buckets.length - 1);
+    private int bucket(long low) {
+        return (int) low & (buckets.length - 1);
     }
 
     private static long[] pageOf(long[][] pages, long first, long row) {
