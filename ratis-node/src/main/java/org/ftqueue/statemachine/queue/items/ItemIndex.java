@@ -21,7 +21,9 @@ public final class ItemIndex implements ItemSet {
     static final ItemIndex NONE = new ItemIndex();
 
     private static final long BYTES_PER_KEY = HeapSize.TREE_NODE + HeapSize.BOXED_LONG;
-    private static final long BYTES_PER_CHUNK = BYTES_PER_KEY + 40 + 32;
+
+    /** The heap of a reference to a chunk. */
+    public static final long BYTES_PER_CHUNK = BYTES_PER_KEY + 40 + 32;
 
     /**
      * What the items need of one chunk.

@@ -40,7 +40,7 @@ final class IndexChores {
                         / chunkBytes;
         if (!busy && !blocked && index.listableCount() * savedOfEach > leastBytes) {
             addDeadLetters(queue, loads, bytes);
-        } else if (textBytes(index) > leastBytes) {
+        } else if (textBytes(index) - addedReferenceBytes(index, chunkBytes) > leastBytes) {
             for (Iterator<StoredItem> items = index.withLateFailures(); items.hasNext() && loads.bytes() < bytes; ) {
                 loads.addBody(items.next());
             }
@@ -50,6 +50,11 @@ final class IndexChores {
     /** Returns about the heap that late failures take. Neighbours share equal texts in the index, but would not on disk. */
     private static long textBytes(ItemIndex index) {
         return Math.min(index.lateFailureBytes(), index.entryBytes() - (long) ENTRY_BYTES * index.size());
+    }
+
+    /** Returns the heap for the references to the further chunks that late failures would fill. */
+    private static long addedReferenceBytes(ItemIndex index, int chunkBytes) {
+        return ItemIndex.BYTES_PER_CHUNK * index.lateFailureBytes() / chunkBytes;
     }
 
     /** Adds the first ones, with the parts among whose items they lie. */
