@@ -62,7 +62,7 @@ public final class Pops {
             return refusal;
         }
         return new Result.Items(
-                pop.count() == 1 ? List.of(queue.pop(stampNanos)) : removeFirst(queue, stampNanos, pop));
+                pop.count() == 1 ? List.of(queue.pop(stampNanos)) : removeFirst(queue, stampNanos, pop, count));
     }
 
     private Result top(Query.Top top) {
@@ -98,7 +98,7 @@ public final class Pops {
     }
 
     /** Removes ready items up to the count of the pop, as many as one reply carries: at least one if there is one. */
-    private List<Body> removeFirst(Queue queue, long stampNanos, Pop pop) {
+    private List<Body> removeFirst(Queue queue, long stampNanos, Pop pop, int count) {
         List<Body> items = new ArrayList<>(Math.min(pop.count(), 16));
         long bytes = 0;
         while (items.size() < pop.count() && queue.delivers(stampNanos) && queue.firstIsInHeap()) {
@@ -111,6 +111,7 @@ public final class Pops {
             items.add(queue.pop(stampNanos));
             heads.advance(queue);
         }
+        queues.wants().served(queue, count, items.size());
         return items;
     }
 
@@ -152,6 +153,7 @@ public final class Pops {
             queue.remove(item, Departure.MOVED);
             heads.advance(queue);
         }
+        queues.wants().served(queue, wanted, items.size());
         return items;
     }
 }

@@ -122,7 +122,10 @@ public final class Takes {
         for (int taken = 0; taken < count; taken++) {
             StoredItem first = answer.successor(queue);
             if (first == null) {
-                if (!queue.delivers(stampNanos) || !queue.firstIsInHeap()) {
+                if (!queue.delivers(stampNanos)) {
+                    break;
+                } else if (!queue.firstIsInHeap()) {
+                    queues.wants().served(queue, count, taken);
                     break;
                 }
                 first = queue.firstReady();

@@ -41,6 +41,21 @@ public final class Wants {
         return waits;
     }
 
+    /**
+     * Must be called when an operation has got its items. Among groups it ends at the first one on disk, and does not wait. A whole
+     * batch is loaded then, or a consumer that asks for more than is loaded ahead would get only that each time. The list is left
+     * out: it is loaded by chunks, and all its items may be held back.
+     */
+    public void served(QueueView queue, int count, int got) {
+        if (got < count
+                && !queue.groups().isEmpty()
+                && NextItem.exists(queue)
+                && !queue.firstIsFresh()
+                && !queue.firstIsInHeap()) {
+            needFirst(queue, count);
+        }
+    }
+
     /** Asks for the first ready item, which is on disk, for a move task or for retention. */
     public void needForTask(QueueView queue) {
         note(queue, Backlog.Want.OF_TASK);
