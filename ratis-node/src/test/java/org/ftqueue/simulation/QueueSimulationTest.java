@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs seeds of the simulation with the checks of the build, and shows that the simulation notices sabotage. */
+/** Runs seeds of the simulation, and shows that the simulation notices sabotage. */
 @Slow
 class QueueSimulationTest {
     private static final Label JOBS = Label.of("jobs");
@@ -44,7 +44,7 @@ class QueueSimulationTest {
     void aSeedPasses(long seed) {
         assertThat(Run.of(seed).complete().violations())
                 .as("integration-tests/simulate --seed %d", seed)
-                .doesNotContainKeys(Check.ofBuild().toArray(Check[]::new));
+                .isEmpty();
     }
 
     private static Run withAllFaults(int items) {
@@ -140,12 +140,7 @@ class QueueSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "--seed x, needs a number",
-        "--seconds, needs a number",
-        "--checks speed, the checks are answers",
-        "7, unknown option"
-    })
+    @CsvSource({"--seed x, needs a number", "--seconds, needs a number", "7, unknown option"})
     void theCommandExplainsWrongArguments(String arguments, String explanation) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         assertThat(Simulate.execute(List.of(arguments.split(" ")), new PrintStream(text, true, StandardCharsets.UTF_8)))

@@ -3,27 +3,21 @@ package org.ftqueue.simulation;
 import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** The command {@code integration-tests/simulate}. Exits with code 1 if a check fails, and with 2 for wrong arguments. */
 public final class Simulate {
     private static final String USAGE = """
-        usage: simulate [--seed N] [--seconds N] [--checks all|NAME,...] [--trace]
+        usage: simulate [--seed N] [--seconds N] [--trace]
           --seed     run this seed; with --seconds, begin at it (default: a random one)
           --seconds  run one seed after the other for so long
-          --checks   also fail for these checks
           --trace    print the state of each simulated second""";
 
     private final PrintStream out;
-    private final Set<Check> checks = Check.ofBuild();
     private final Map<Check, Integer> counts = new EnumMap<>(Check.class);
     private long firstSeed = new SecureRandom().nextLong(1_000_000_000_000L);
     private long seconds;
@@ -62,34 +56,18 @@ public final class Simulate {
             switch (option) {
                 case "--seed" -> firstSeed = number(option, words);
                 case "--seconds" -> seconds = number(option, words);
-                case "--checks" -> Arrays.stream(value(words).split(",", -1)).forEach(this::enable);
                 case "--trace" -> trace = true;
                 default -> throw new IllegalArgumentException("unknown option '" + option + "'");
             }
         }
     }
 
-    private static String value(Iterator<String> words) {
-        return words.hasNext() ? words.next() : "";
-    }
-
     private static long number(String option, Iterator<String> words) {
-        String word = value(words);
+        String word = words.hasNext() ? words.next() : "";
         if (!word.matches("[0-9]{1,18}")) {
             throw new IllegalArgumentException(option + " needs a number of up to 18 digits, not '" + word + "'");
         }
         return Long.parseLong(word);
-    }
-
-    private void enable(String name) {
-        List<Check> named = Arrays.stream(Check.values())
-                .filter(check -> name.equals("all") || name.equals(check.word()))
-                .toList();
-        if (named.isEmpty()) {
-            throw new IllegalArgumentException("unknown check '" + name + "'; the checks are "
-                    + Arrays.stream(Check.values()).map(Check::word).collect(Collectors.joining(", ")));
-        }
-        checks.addAll(named);
     }
 
     private boolean runSeeds() {
@@ -104,9 +82,8 @@ public final class Simulate {
                 .orElse(Duration.ZERO)
                 .toSeconds();
         out.printf("seeds: %d, from %d, in %d s of CPU time%n", seeds, firstSeed, cpuSeconds);
-        counts.forEach((check, count) ->
-                out.printf("  %s%s: %d failed%n", check.word(), checks.contains(check) ? "" : " (off)", count));
-        return Collections.disjoint(checks, counts.keySet());
+        counts.forEach((check, count) -> out.printf("  %s: %d failed%n", check.word(), count));
+        return counts.isEmpty();
     }
 
     private void run(long seed) {
@@ -115,9 +92,8 @@ public final class Simulate {
             run.traceTo(out::println);
         }
         Run.Result result = run.complete();
-        Map<Check, String> failed = new EnumMap<>(result.violations());
+        Map<Check, String> failed = result.violations();
         failed.keySet().forEach(check -> counts.merge(check, 1, Integer::sum));
-        failed.keySet().retainAll(checks);
         if (seconds == 0 || !failed.isEmpty()) {
             out.printf(
                     "seed %d: %d entries, fingerprint %08x, %s%n",

@@ -1,0 +1,21 @@
+package org.ftqueue.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.ftqueue.Slow;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One seed for each fault that only long runs have found. A change to what {@link Conditions} draws needs new seeds here. */
+@Slow
+class FoundFaultsTest {
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "960883964450, SQS tokens alone do not fill a small heap",
+        "646049894050, pops among groups get more than is loaded ahead",
+        "831121813399, failures are not written again if that takes more heap"
+    })
+    void theSeedPasses(long seed, String claim) {
+        assertThat(Run.of(seed).complete().violations()).as(claim).isEmpty();
+    }
+}
