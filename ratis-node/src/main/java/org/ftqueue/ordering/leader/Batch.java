@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.env.Clock;
 import org.ftqueue.env.OutputBudget;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.wire.LogEntryCodec;
@@ -26,6 +27,8 @@ public final class Batch implements ReplicatedStateMachine.Answers {
     private final List<Consumer<Outcome>> answers;
     private final LongSupplier roomBytes;
     private final Object[] outcomes;
+    private final Clock clock;
+    private long firstOutcomeNanos;
     private int reads;
     private long readBytes;
     private final AtomicBoolean handedOut = new AtomicBoolean();
@@ -35,7 +38,13 @@ public final class Batch implements ReplicatedStateMachine.Answers {
      * @param answers who waits, in the order of the envelopes
      * @param roomBytes the memory for large answers to reads; asked when the entry is applied
      */
-    public Batch(long callId, LogEntryCodec.Encoded encoded, List<Consumer<Outcome>> answers, LongSupplier roomBytes) {
+    public Batch(
+            long callId,
+            LogEntryCodec.Encoded encoded,
+            List<Consumer<Outcome>> answers,
+            LongSupplier roomBytes,
+            Clock clock) {
+        this.clock = clock;
         this.roomBytes = roomBytes;
         this.callId = callId;
         this.encoded = encoded;
@@ -72,7 +81,19 @@ public final class Batch implements ReplicatedStateMachine.Answers {
 
     @Override
     public void now(int ordinal, Outcome outcome) {
-        outcomes[ordinal] = isTooMuch(ordinal, outcome) ? ReadTurns.TOO_MUCH : outcome;
+        collect(ordinal, isTooMuch(ordinal, outcome) ? ReadTurns.TOO_MUCH : outcome);
+    }
+
+    private void collect(int ordinal, Object outcome) {
+        outcomes[ordinal] = outcome;
+        if (ordinal == 0) {
+            firstOutcomeNanos = clock.monotonicNanos();
+        }
+    }
+
+    /** Returns the time since its first outcome, which leaves out the timers that were due before its requests. */
+    long applyNanos() {
+        return clock.monotonicNanos() - firstOutcomeNanos;
     }
 
     /** Whoever reads can ask again; what a command did is remembered anyway, within the bounds of its session. */
@@ -101,7 +122,7 @@ public final class Batch implements ReplicatedStateMachine.Answers {
 
     @Override
     public void later(int ordinal, Supplier<Outcome> evaluation) {
-        outcomes[ordinal] = evaluation;
+        collect(ordinal, evaluation);
     }
 
     /** Hands out the collected outcomes; those that take a while are evaluated by {@code background}, and those that wait for a load are parked. */

@@ -78,6 +78,7 @@ public final class EntryBatcher {
     private final Admission admission;
     private final ReadTurns reads;
     private final LoadShedder shedder;
+    private final ApplyCost cost = new ApplyCost();
 
     private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
     /** They go before all others: the leader's own commands, and requests that have waited for these. */
@@ -142,9 +143,14 @@ public final class EntryBatcher {
     /** @param answer called once; on the caller's thread if the envelope is turned away at once */
     void add(Envelope envelope, Consumer<Outcome> answer) {
         long nowNanos = shedder.nowNanos();
+        int count = waitingCount.get();
         Waiting oldest = waiting.peek();
         Outcome refusal = shedder.refusal(
-                envelope, waitingCount.get(), waitingBytes.get(), oldest == null ? 0 : nowNanos - oldest.sinceNanos());
+                envelope,
+                count,
+                waitingBytes.get(),
+                cost.nanosOf(count),
+                oldest == null ? 0 : nowNanos - oldest.sinceNanos());
         if (refusal != null) {
             answer.accept(refusal);
             return;
@@ -252,7 +258,8 @@ public final class EntryBatcher {
     }
 
     private boolean isExpectingMore() {
-        return waitingCount.get() < expected && waitingBytes.get() < LARGE_ENTRY_BYTES;
+        int count = waitingCount.get();
+        return count < expected && !cost.fillsEntry(count) && waitingBytes.get() < LARGE_ENTRY_BYTES;
     }
 
     /**
@@ -273,7 +280,7 @@ public final class EntryBatcher {
             takenBytes += next.envelope().command().length;
             next.answer().accept(ReadTurns.TOO_MUCH);
         }
-        while (!builder.full()) {
+        while (!builder.full() && !cost.fillsEntry(answers.size())) {
             Waiting first = urgent.poll();
             next = first == null ? next() : first;
             if (next == null) {
@@ -342,7 +349,8 @@ public final class EntryBatcher {
      */
     private void submit(List<Consumer<Outcome>> answers, Runnable finished) {
         inFlight.incrementAndGet();
-        Batch batch = new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes);
+        Batch batch =
+                new Batch(lastCallId.incrementAndGet(), builder.finish(), answers, reads::roomBytes, shedder.clock());
         inFlightBytes.addAndGet(batch.bytes().length);
         batches.put(batch.callId(), new InFlight(batch, pace.sent(), finished));
         submission.submit(batch);
@@ -354,6 +362,7 @@ public final class EntryBatcher {
         if (entry != null) {
             pace.applied(entry.sentNanos());
         }
+        cost.learn(batch.size(), batch.applyNanos());
         if (batch.reads() > 0) {
             reads.learn(batch.reads(), batch.readBytes());
         }

@@ -26,6 +26,12 @@ final class LoadShedder {
 
     private static final long MANY_BYTES = 16L << 20;
 
+    /** With so much work waiting, the log is busy until a refused client has sent again. */
+    static final long ENOUGH_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** Sessions with more unacknowledged commands than this are refused first. */
+    static final int FAIR_COMMANDS = 8;
+
     /** The refused command may have been a repetition, so that it never comes again. */
     static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -44,20 +50,33 @@ final class LoadShedder {
         this.clock = clock;
     }
 
+    Clock clock() {
+        return clock;
+    }
+
     /** Returns the arrival time for a request that comes now. */
     long nowNanos() {
         return clock.monotonicNanos();
     }
 
-    /** Returns the refusal of a request that would wait behind so many others, the first of them for so long; null if it may wait. */
+    /**
+     * Returns the refusal of a request that would wait behind so many others; null if it may wait.
+     *
+     * @param workNanos how long it will take to apply them
+     * @param waitedNanos how long the first of them has waited
+     */
     @Nullable
-    Outcome refusal(Envelope envelope, int waiting, long waitingBytes, long waitedNanos) {
+    Outcome refusal(Envelope envelope, int waiting, long waitingBytes, long workNanos, long waitedNanos) {
         boolean numbered = envelope.kind() == Envelope.Kind.COMMAND && !envelope.isAcknowledgement();
         if (numbered && !gaps.isEmpty() && isAfterGap(envelope)) {
             return OVERLOADED;
         }
         boolean late = waitedNanos >= LONGEST_WAIT_NANOS;
-        if (waiting < (late ? MANY : MAX_WAITING) && waitingBytes < (late ? MANY_BYTES : MAX_WAITING_BYTES)) {
+        boolean deep = numbered && envelope.number() - envelope.acknowledgedThrough() > FAIR_COMMANDS;
+        boolean tooMuchWork = deep ? workNanos >= ENOUGH_WORK_NANOS : late && workNanos >= LONGEST_WAIT_NANOS;
+        if (!tooMuchWork
+                && waiting < (late ? MANY : MAX_WAITING)
+                && waitingBytes < (late ? MANY_BYTES : MAX_WAITING_BYTES)) {
             return null;
         }
         if (numbered) {

@@ -8,10 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.ordering.Recipient;
 import org.ftqueue.wire.LogEntryCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The batcher with more requests than the log takes, in virtual time. */
 class OverloadTest extends BatcherRig {
@@ -52,6 +55,52 @@ class OverloadTest extends BatcherRig {
 
         assertThat(refused).isPositive();
         assertThat((long) batcher.pending() * COMMAND_BYTES).isLessThan(LoadShedder.MAX_WAITING_BYTES / 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 100", "50, 50, 32", "0, 50, 400", "50, 0, 400"})
+    void anEntryIsBoundedByItsWorkUnlessOnlyOneEntryWasSlow(int firstMillis, int secondMillis, int requests) {
+        applyAnEntryAt(firstMillis);
+        applyAnEntryAt(secondMillis);
+        addOfManySessions(401);
+        apply(take(), 1);
+        assertThat(take().size()).isEqualTo(requests);
+    }
+
+    @Test
+    void halfASecondOfWorkRefusesDeepPipelinesAndASecondOfWaitingRefusesAll() {
+        applyAnEntryAt(1);
+        applyAnEntryAt(1);
+        addSmall(2_000);
+        assertThat(batcher.pending()).isEqualTo(500);
+        assertThat(add(request(2, LoadShedder.FAIR_COMMANDS, 1))).isNotDone();
+        addOfManySessions(500);
+        assertThat(batcher.pending()).isEqualTo(1_001);
+        passMillis(1_000);
+        assertThat(add(request(3, 1, 1)).getNow(null)).hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+    }
+
+    /** The entry also spends a minute in the log, which must not count. */
+    private void applyAnEntryAt(int millisPerRequest) {
+        addOfManySessions(1 + ApplyCost.LEAST_REQUESTS);
+        apply(take(), 1);
+        Batch batch = take();
+        passMillis(60_000);
+        for (int ordinal = 0; ordinal < batch.size(); ordinal++) {
+            batch.now(ordinal, new Outcome.Applied(new Position(2, ordinal), new byte[0]));
+            passMillis(millisPerRequest);
+        }
+        batcher.applied(batch);
+    }
+
+    private synchronized void passMillis(int millis) {
+        nanos += TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    private void addOfManySessions(int count) {
+        for (int session = 100; session < 100 + count; session++) {
+            batcher.add(request(session, 1, 1), outcome -> {});
+        }
     }
 
     @Test

@@ -43,7 +43,7 @@ class EntrySubmissionTest {
         List<Outcome> outcomes = new ArrayList<>();
         LogEntryCodec.Builder entry = new LogEntryCodec.Builder().start(1);
         entry.add(Envelope.open());
-        Batch batch = new Batch(1, entry.finish(), List.of(outcomes::add), () -> Long.MAX_VALUE);
+        Batch batch = new Batch(1, entry.finish(), List.of(outcomes::add), () -> Long.MAX_VALUE, () -> 0);
         submission.open(request -> {
             if (logged) {
                 batch.logging();
