@@ -153,8 +153,8 @@ final class LeaderRoute implements Route, NodeLink.Listener, KnownNodes.Listener
         if (!ready || cluster.id().isEmpty()) {
             return;
         }
-        if (silent) {
-            standbys.extend(nodes.alternativesTo(link.address()), cluster.id().get(), node, nodes.enoughOthers());
+        if (silent && standbys.needsMore(nodes.enoughOthers())) {
+            standbys.extend(nodes.alternativesTo(link.address()), cluster.id().get(), node);
         }
         standbys.takeNewerThan(ledTerm).ifPresent(this::replaceLink);
     }

@@ -343,6 +343,7 @@ final class NodeLink implements Connection.Handler {
             connect();
         } else if (!down) {
             down = true;
+            out.release();
             if (connection != null) {
                 connection.close();
             }

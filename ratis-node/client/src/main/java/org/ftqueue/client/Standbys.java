@@ -28,6 +28,7 @@ final class Standbys {
     private final List<Attempt> attempts = new ArrayList<>();
     private EventThread.Timer lifetime = () -> {};
     private boolean staggering;
+    private long greetedNodes;
 
     /** Of all reports so far. It spares each tick of each waiting client the search. */
     private long newestTerm;
@@ -38,15 +39,20 @@ final class Standbys {
     }
 
     /**
-     * Connects to the next of these addresses, unless enough nodes have greeted or the last attempt has only just begun.
+     * Returns false if so many other nodes have greeted, or the last attempt has only just begun. Each tick of each waiting client asks,
+     * so it must be cheap.
+     */
+    boolean needsMore(int wanted) {
+        return !staggering && greetedNodes < wanted;
+    }
+
+    /**
+     * Connects to the next of these addresses, if one is left.
      *
      * @param silent the client's own node
-     * @param wanted how many other nodes are enough
      */
-    void extend(List<NodeAddress> addresses, UUID cluster, NodeId silent, int wanted) {
-        if (staggering
-                || attempts.size() >= Math.min(addresses.size(), MOST_CONNECTIONS)
-                || greeted().map(standby -> standby.welcome().node()).distinct().count() >= wanted) {
+    void extend(List<NodeAddress> addresses, UUID cluster, NodeId silent) {
+        if (attempts.size() >= Math.min(addresses.size(), MOST_CONNECTIONS)) {
             return;
         }
         if (attempts.isEmpty()) {
@@ -67,7 +73,13 @@ final class Standbys {
                         && standby.leader().term() > term)
                 .findFirst();
         found.ifPresent(standby -> attempts.removeIf(attempt -> attempt.link.equals(standby.link())));
+        countGreeted();
         return found;
+    }
+
+    private void countGreeted() {
+        greetedNodes =
+                greeted().map(standby -> standby.welcome().node()).distinct().count();
     }
 
     private Stream<Standby> greeted() {
@@ -104,6 +116,7 @@ final class Standbys {
             } else if (frame instanceof NodeFrame.Leader leader) {
                 newestTerm = Math.max(newestTerm, leader.term());
                 standby = welcome.map(other -> new Standby(link, other, leader));
+                countGreeted();
             }
         }
 
@@ -115,6 +128,7 @@ final class Standbys {
         @Override
         public void down(String why) {
             standby = Optional.empty();
+            countGreeted();
         }
     }
 }

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDatagramChannel;
@@ -27,6 +28,12 @@ import org.ftqueue.tls.Tls;
  */
 public class Sockets implements AutoCloseable {
     static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
+
+    /**
+     * Enough reads of 64 KiB for the longest answer. With Netty's 16, a thread with thousands of connections would hold an unfinished
+     * answer of each, before it finished any.
+     */
+    private static final int READS_IN_A_ROW = 64;
 
     private final EventLoopGroup loops;
     private final Class<? extends Channel> clientType;
@@ -118,6 +125,9 @@ public class Sockets implements AutoCloseable {
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
                 .handler(new Initializer(channel -> {
+                    channel.config()
+                            .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
+                            .maxMessagesPerRead(READS_IN_A_ROW);
                     LinkFaults.ofProcess()
                             .of(host, port)
                             .ifPresent(link -> channel.pipeline().addLast(new FaultyLink(link, Clock.system())));
