@@ -8,6 +8,7 @@ from collections.abc import Callable
 from itertools import count
 
 from . import _details, _wire
+from ._overload import DrainRate
 from ._route import Route
 from ._session import Callback, Refusal, Request, Session
 from ._settings import Settings
@@ -48,6 +49,7 @@ class Dispatcher:
         self._loop, self._timeout = loop, settings.timeout
         self._route = Route(settings, self)
         self._session = Session()
+        self._drain = DrainRate()
         self.unread = UnreadFailures(loop)
         #: Requests from a reserved place on, or after `_barrier`, which is a read that holds them back.
         self._held_back: deque[Request] = deque()
@@ -328,7 +330,8 @@ class Dispatcher:
         request.in_flight = False
         if not rejection or rejection.reason not in (Reason.BUSY, Reason.OUT_OF_ORDER):
             self._retry_factor = 1
-            self._session.shed_if_full(self._loop.time() + self._timeout / 10)
+            now, session = self._loop.time(), self._session
+            session.shed_if_full(now + self._timeout / 5, self._drain.answered(now, len(session.unsent), self._timeout))
         if status == _wire.APPLIED:
             self._applied(request, position, reply)
         elif rejection:
@@ -368,6 +371,8 @@ class Dispatcher:
             self._retry_soon(refusal.reason is Reason.BUSY)
             if refusal.reason in (Reason.NO_LEADER, Reason.STOPPING):
                 self._route.leave(refusal.hint)
+            elif in_session and refusal.reason is Reason.BUSY:
+                self._session.window.refused(request.number - self._session.acknowledged)
         elif in_session:
             self._session.rejected(request, refusal)
         else:

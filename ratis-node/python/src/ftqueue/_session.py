@@ -8,6 +8,7 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from . import _wire
+from ._overload import SendWindow
 from .commands import Command
 from .errors import Detail, FtqError, OutcomeUnknownError, Reason, RejectedError, UnavailableError
 
@@ -116,6 +117,7 @@ class Session:
         self.outstanding: deque[Request] = deque()
         #: A command has missed its deadline, and commands have been waiting to be sent ever since.
         self._behind = False
+        self.window = SendWindow(MAX_OUTSTANDING)
         self._reset()
 
     def _reset(self) -> None:
@@ -130,7 +132,7 @@ class Session:
 
     def next_to_send(self) -> Request | None:
         """Numbers and returns the next command; None if there is none or it has to wait."""
-        if not self.unsent or not self.id or self.leaving or self.withdrawing or len(self.outstanding) >= MAX_OUTSTANDING:
+        if not self.unsent or not self.id or self.leaving or self.withdrawing or len(self.outstanding) >= self.window.size:
             return None
         request = self.unsent.popleft()
         self._behind &= bool(self.unsent)
@@ -161,6 +163,7 @@ class Session:
         while outstanding and outstanding[0].settled and not outstanding[0].told_unknown:
             outstanding.popleft()
             self.acknowledged += 1
+            self.window.answered(not outstanding and not self.unsent)
         if self.leaving:
             self._leave_when_all_have_ended()
 
@@ -204,9 +207,11 @@ class Session:
             self.unsent.popleft().end_unexecuted(why_unsent)
         self._behind &= bool(self.unsent)
 
-    def shed_if_full(self, until: float) -> None:
-        """Once a command was late, ends those behind a full window whose deadline is this near: they would end as unknown."""
-        while self._behind and len(self.outstanding) + len(self.unsent) > MAX_OUTSTANDING and self.unsent[0].deadline <= until:
+    def shed_if_full(self, until: float, too_many: bool = False) -> None:
+        """Once a command was late, or `too_many` wait, ends those behind a full window whose deadline is this near."""
+        if not (self._behind or too_many):
+            return
+        while self.unsent and len(self.outstanding) + len(self.unsent) > self.window.size and self.unsent[0].deadline <= until:
             hint = "this client has more commands than the cluster answers in time; this one was not sent"
             self.unsent.popleft().end_unexecuted(Refusal(Reason.BUSY, hint))
 

@@ -58,6 +58,7 @@ final class Dispatcher {
     private final SessionAllowance allowance;
     private final SilenceTimeout silence;
     private final RetryPause pause = new RetryPause();
+    private final DrainRate drain;
     private final UnreadFailures unread;
     private Operation opening;
     private long lastCorrelation;
@@ -85,6 +86,7 @@ final class Dispatcher {
         this.thread = thread;
         this.unread = new UnreadFailures(thread);
         this.session = new Session(options.maxOutstanding());
+        this.drain = new DrainRate(options.deadline().toNanos());
         this.route = routes.make(options, thread, new RouteEvents());
         this.inboxes = new InboxWatches(route, thread, () -> ++lastCorrelation);
         this.awaits = new ItemAwaits(route, () -> ++lastCorrelation);
@@ -315,17 +317,22 @@ final class Dispatcher {
             retrySoon();
             if (refusal.reason() == Reason.NO_LEADER || refusal.reason() == Reason.STOPPING) {
                 route.leave("the node knows no leader");
+            } else if (refusal.reason() == Reason.BUSY
+                    && operation.request() != null
+                    && !unnumbered.contains(operation)) {
+                session.slowDown(operation);
             }
         } else if (unnumbered.remove(operation)) {
             if (operation == opening) {
-                session.shedIfFull(earliestDeadlineToSend(operation));
+                session.shedIfFull(earliestDeadlineToSend(operation, nowNanos()), false);
             }
             operation.answered(outcome);
         } else if (outcome instanceof Outcome.Rejected refusal
                 && refusal.position().isEmpty()) {
             session.turnedAway(operation, refusal);
         } else {
-            session.shedIfFull(earliestDeadlineToSend(operation));
+            long now = nowNanos();
+            session.shedIfFull(earliestDeadlineToSend(operation, now), drain.answered(now, session.unsentCount()));
             session.answered(operation, outcome);
         }
         if (session.withdrawing()) {
@@ -334,11 +341,10 @@ final class Dispatcher {
         }
     }
 
-    /** A command needs twice the time that the last one took with its retries; at least a tenth of the timeout, and at most half. */
-    private long earliestDeadlineToSend(Operation answered) {
-        long now = clock.monotonicNanos();
+    /** A command needs twice the time that the last one took with its retries; at least a fifth of the timeout, and at most half. */
+    private long earliestDeadlineToSend(Operation answered, long now) {
         long timeout = options.deadline().toNanos();
-        return now + Math.max(timeout / 10, Math.min(timeout / 2, 2 * (now - answered.firstAttemptNanos())));
+        return now + Math.max(timeout / 5, Math.min(timeout / 2, 2 * (now - answered.firstAttemptNanos())));
     }
 
     private boolean isRetryable(Operation operation, Outcome.Rejected refusal) {

@@ -32,7 +32,7 @@ final class Session {
 
     private final ArrayDeque<Operation> unsent = new ArrayDeque<>();
     private final ArrayDeque<Operation> outstanding = new ArrayDeque<>();
-    private final int maxOutstanding;
+    private final SendWindow window;
     private SessionId id;
     private long next = 1;
     private long acknowledgedThrough;
@@ -53,7 +53,7 @@ final class Session {
     private OptionalLong crowdedUntilNanos = OptionalLong.empty();
 
     Session(int maxOutstanding) {
-        this.maxOutstanding = maxOutstanding;
+        this.window = new SendWindow(maxOutstanding);
     }
 
     Optional<SessionId> id() {
@@ -92,7 +92,14 @@ final class Session {
         return !unsent.isEmpty();
     }
 
+    int unsentCount() {
+        return unsent.size();
+    }
+
     void add(Operation operation) {
+        if (idle()) {
+            window.reset();
+        }
         behind &= !unsent.isEmpty();
         unsent.add(operation);
     }
@@ -104,7 +111,7 @@ final class Session {
      *                 would hold up those behind it
      */
     Optional<Operation> takeUnsent(IntFunction<Optional<Outcome>> tooLarge) {
-        while (id != null && !leaving && !withdrawing && !unsent.isEmpty() && outstanding.size() < maxOutstanding) {
+        while (id != null && !leaving && !withdrawing && !unsent.isEmpty() && outstanding.size() < window.size()) {
             Operation operation = unsent.poll();
             Optional<Outcome> refusal = tooLarge.apply(operation.commandBytes());
             if (refusal.isEmpty()) {
@@ -134,8 +141,14 @@ final class Session {
         return refusal.reason().passing() || refusal.reason() == Reason.OUT_OF_ORDER;
     }
 
+    /** The cluster was too busy for this outstanding command. */
+    void slowDown(Operation operation) {
+        window.refused(operation.request().number() - acknowledgedThrough);
+    }
+
     /** The cluster has answered. */
     void answered(Operation operation, Outcome outcome) {
+        window.answered();
         boolean expired = outcome instanceof Outcome.Rejected refusal && refusal.reason() == Reason.SESSION_EXPIRED;
         if (expired && !operation.mayHaveHappenedBefore()) {
             // Its only attempts were refused, so the next session can execute it.
@@ -269,11 +282,13 @@ final class Session {
      * Ends the unsent commands whose deadline comes before this time, if they exceed the window and a command has missed its deadline.
      * Otherwise, under a lasting overload, each would be sent just before its deadline and end as unknown. Until one is late, all may
      * still finish in time.
+     *
+     * @param tooMany whether it is known already that they will not
      */
-    void shedIfFull(long untilNanos) {
-        if (outstanding.size() + unsent.size() > maxOutstanding) {
+    void shedIfFull(long untilNanos, boolean tooMany) {
+        if (outstanding.size() + unsent.size() > window.size()) {
             crowdedUntilNanos = OptionalLong.of(untilNanos);
-            if (behind) {
+            if (behind || tooMany) {
                 expireUnsent(untilNanos, BEHIND);
             }
         }
@@ -281,7 +296,7 @@ final class Session {
 
     /** Ends the command with this future if it waits for a place in a full window. */
     void dropIfWaiting(CompletableFuture<Answer> answer) {
-        if (outstanding.size() >= maxOutstanding && unsent.removeIf(operation -> operation.future() == answer)) {
+        if (outstanding.size() >= window.size() && unsent.removeIf(operation -> operation.future() == answer)) {
             answer.complete(new Answer(Optional.empty(), BEHIND));
         }
     }

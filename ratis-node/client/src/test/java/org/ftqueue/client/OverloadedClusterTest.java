@@ -74,9 +74,7 @@ class OverloadedClusterTest extends ClientFixture {
     void aBurstThatFitsItsTimeoutIsExecutedWhole(int millis, int windows) {
         Dispatcher dispatcher = dispatcher();
         answerMillis = millis;
-        List<CompletableFuture<Answer>> answers = Stream.generate(() -> dispatcher.submit(Machine.QUEUE, new byte[1]))
-                .limit((long) windows * ClientOptions.MAX_OUTSTANDING)
-                .toList();
+        List<CompletableFuture<Answer>> answers = submit(dispatcher, windows * ClientOptions.MAX_OUTSTANDING);
 
         thread.pass(Duration.ofSeconds(31));
 
@@ -85,7 +83,7 @@ class OverloadedClusterTest extends ClientFixture {
     }
 
     @Test
-    void atFourTimesTheCapacityTheRateStaysAndOnlyTheFirstLateWindowIsUnknown() {
+    void atFourTimesTheCapacityTheRateStaysAndNoOutcomeIsUnknown() {
         Dispatcher dispatcher = dispatcher();
         answerMillis = 1_000;
         int capacity = ClientOptions.MAX_OUTSTANDING;
@@ -105,10 +103,44 @@ class OverloadedClusterTest extends ClientFixture {
                         .count())
                 .isGreaterThan((seconds - 3L) * capacity);
         assertThat(outcomes.stream().filter(Outcome.Unknown.class::isInstance).count())
-                .isLessThanOrEqualTo(capacity);
+                .isZero();
         assertThat(outcomes.stream().filter(Outcome.Rejected.class::isInstance).distinct())
                 .singleElement()
                 .hasFieldOrPropertyWithValue("reason", Reason.BUSY);
+    }
+
+    @Test
+    void aBacklogFromALongPauseIsExecutedWhole() {
+        Dispatcher dispatcher = dispatcher();
+        outcome = BUSY;
+        List<CompletableFuture<Answer>> answers = submit(dispatcher, 5_000);
+        thread.pass(Duration.ofSeconds(27));
+        outcome = APPLIED;
+        thread.pass(Duration.ofSeconds(4));
+        answers.forEach(answer -> assertApplied(answer));
+    }
+
+    @Test
+    void afterBusyFewCommandsAreOutstandingAndThenMoreAgain() {
+        Dispatcher dispatcher = dispatcher();
+        List<CompletableFuture<Answer>> answers = submit(dispatcher, 10_000);
+        thread.pass(Duration.ofMillis(3));
+        outcome = BUSY;
+        thread.pass(Duration.ofMillis(1));
+        outcome = APPLIED;
+        answerMillis = 100;
+        thread.pass(Duration.ofMillis(150));
+        assertThat(dispatcher.session().outstanding()).hasSizeBetween(8, 40);
+        thread.pass(Duration.ofSeconds(2));
+        assertThat(dispatcher.session().outstanding()).hasSize(ClientOptions.MAX_OUTSTANDING);
+        thread.pass(Duration.ofSeconds(10));
+        answers.forEach(answer -> assertApplied(answer));
+    }
+
+    private static List<CompletableFuture<Answer>> submit(Dispatcher dispatcher, int count) {
+        return Stream.generate(() -> dispatcher.submit(Machine.QUEUE, new byte[1]))
+                .limit(count)
+                .toList();
     }
 
     @Test

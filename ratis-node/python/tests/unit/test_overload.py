@@ -1,0 +1,55 @@
+"""A dispatcher with more commands than its node answers, in virtual time."""
+
+import unittest
+from collections import Counter
+from types import SimpleNamespace
+from unittest import mock
+
+from ftqueue import Reason, _dispatcher, _session, _wire, commands
+
+WINDOW = _session.MAX_OUTSTANDING
+
+
+class OverloadTest(unittest.TestCase):
+    def setUp(self):
+        self.now, self.ends = 0, Counter()
+        loop = SimpleNamespace(time=lambda: self.now, call_later=lambda *_: None)
+        with mock.patch.object(_dispatcher, "Route", return_value=mock.Mock(newest_level=4, send=len)):
+            self.dispatcher = _dispatcher.Dispatcher(mock.Mock(timeout=10, addresses=[]), loop)
+        self.dispatcher._session.id = _wire.POSITION.pack(1, 0)
+
+    def submit(self, count):
+        def ended(_, error):
+            self.ends[type(error).__name__ if error else "applied"] += 1
+
+        for _ in range(count):
+            self.dispatcher.add(_session.Request(_wire.COMMAND, commands.Command(b"x", bytes), ended))
+        self.dispatcher.flush()
+
+    def answer(self, after_seconds, status=_wire.APPLIED, reply=b""):
+        """Answers all that is in flight, and returns how many that were."""
+        self.now += after_seconds
+        self.dispatcher._expire(self.now)
+        correlations = list(self.dispatcher._in_flight)
+        for correlation in correlations:
+            self.dispatcher.answered(correlation, status, _wire.NO_POSITION, reply)
+        self.dispatcher.send_all()
+        return len(correlations)
+
+    def test_at_four_times_the_capacity_the_rate_stays_and_no_outcome_is_unknown(self):
+        for _ in range(20):
+            self.submit(4 * WINDOW)
+            self.answer(1)
+        self.assertEqual((self.ends["applied"], set(self.ends)), (20 * WINDOW, {"applied", "RejectedError"}))
+
+    def test_a_backlog_from_a_long_pause_is_executed_whole(self):
+        self.submit(10 * WINDOW)
+        for seconds in [9] + [0.01] * 9:
+            self.answer(seconds)
+        self.assertEqual(self.ends, {"applied": 10 * WINDOW})
+
+    def test_after_busy_few_commands_are_outstanding_and_then_more_again(self):
+        self.submit(20 * WINDOW)
+        self.answer(0, _wire.REJECTED, Reason.BUSY.value.to_bytes(2, "big"))
+        sizes = [self.answer(0) for _ in range(20)]
+        self.assertEqual((sizes[0], sizes[1], sizes[-1]), (WINDOW, 40, WINDOW))
