@@ -13,6 +13,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.QueueCommand.Query.Top;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.client.Answer;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.it.process.ClusterSpec;
@@ -91,6 +92,17 @@ public final class ManyClients {
         CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new)).join();
     }
 
+    /**
+     * Drops the item at once. A future that has waited is in the old generation, where it keeps its value alive even as garbage. This
+     * one JVM would copy gigabytes, on the cores that the nodes need.
+     */
+    private static CompletableFuture<Boolean> isServed(CompletableFuture<Answer> read) {
+        return read.thenApply(answer -> {
+            read.obtrudeValue(null);
+            return answer.outcome() instanceof Outcome.Applied;
+        });
+    }
+
     List<Round> read(int readers) throws InterruptedException {
         List<Round> rounds = new ArrayList<>();
         QueueRef queue = QueueRef.of(first.create(Label.of("large")).join());
@@ -100,10 +112,10 @@ public final class ManyClients {
             Histogram millis = new ConcurrentHistogram(TimeUnit.MINUTES.toMillis(10), 3);
             long from = System.nanoTime();
             List<CompletableFuture<Boolean>> answers = clients.stream()
-                    .map(client -> client.read(new Top(queue, false)).thenApply(answer -> {
+                    .map(client -> isServed(client.read(new Top(queue, false))).thenApply(served -> {
                         millis.recordValue(
                                 Duration.ofNanos(System.nanoTime() - from).toMillis());
-                        return answer.outcome() instanceof Outcome.Applied;
+                        return served;
                     }))
                     .toList();
             all(answers);

@@ -20,7 +20,10 @@ import org.ftqueue.it.load.work.BulkJobs;
 /** Asks for more than the cluster can serve, round after round, and counts only answers that come in time. */
 final class OverloadRounds {
     private static final int CONNECTIONS = 64;
-    private static final int ITEMS = 20;
+
+    /** That a request moves. */
+    private static final int ITEMS = Integer.getInteger("ftq.moved", 20);
+
     private static final int STOCK = 200_000;
     private static final int ITEM_BYTES = 16;
     private static final int FACTOR = 4;

@@ -108,7 +108,9 @@ final class ReadCosts {
         run.client().transaction(held.stream().map(jobs::finish).toList()).join();
         jobs.work(items - held.size(), BATCH, OutageRun.TIMEOUT, jobs::finish);
         run.requireFinished(jobs, items);
-        return new Cost(items, pages, listed - before, run.meter().chunkReadBytes() - listed);
+        Cost cost = new Cost(items, pages, listed - before, run.meter().chunkReadBytes() - listed);
+        System.out.println(shape + " " + cost);
+        return cost;
     }
 
     private int deleteSome(BulkJobs jobs, int count) {
