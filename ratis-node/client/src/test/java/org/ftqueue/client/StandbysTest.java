@@ -29,10 +29,10 @@ class StandbysTest extends ClientFixture {
                                             new NodeId("n2"));
                                     return standbys.needsMore(2) && !standbys.needsMore(1);
                                 },
-                                thread::execute)
+                                thread)
                         .join());
         thread.execute(standbys::close);
-        assertThat(CompletableFuture.supplyAsync(() -> standbys.needsMore(1), thread::execute)
+        assertThat(CompletableFuture.supplyAsync(() -> standbys.needsMore(1), thread)
                         .join())
                 .isTrue();
     }
