@@ -97,19 +97,25 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         chat.timePasses(stampNanos);
         DigestChain.Link link = chain.next(entry);
         List<Envelope> envelopes = entry.envelopes();
+        Outcome last = null;
         for (int ordinal = 0; ordinal < envelopes.size(); ordinal++) {
             Position at = new Position(index, ordinal);
             Envelope envelope = envelopes.get(ordinal);
             if (envelope.kind() == Envelope.Kind.READ) {
-                StateMachine.Reading reading = read(at, envelope);
+                Outcome repeated =
+                        last == null ? null : RepeatedRead.outcome(at, envelope, envelopes.get(ordinal - 1), last);
+                StateMachine.Reading reading =
+                        repeated == null ? read(at, envelope) : new StateMachine.Reading.Now(repeated);
                 if (reading instanceof StateMachine.Reading.Later later) {
                     answers.later(ordinal, later.evaluation());
+                    last = null;
                     continue;
                 }
-                answers.now(ordinal, link.add(((StateMachine.Reading.Now) reading).outcome()));
+                last = ((StateMachine.Reading.Now) reading).outcome();
             } else {
-                answers.now(ordinal, link.add(execute(at, envelope)));
+                last = execute(at, envelope);
             }
+            answers.now(ordinal, link.add(last));
         }
         chain = link.close();
     }

@@ -42,6 +42,10 @@ import org.ftqueue.wire.WireWriter;
 final class BinaryConnection implements Connection.Handler {
     private static final int MAX_OUTSTANDING = 16_384;
     private static final long MAX_UNSENT_BYTES = 32 << 20;
+
+    /** Collecting more would need a new array for each burst of large answers. */
+    private static final int FLUSH_BYTES = 512 << 10;
+
     private static final Outcome SLOW_READER =
             Outcome.rejected(Reason.BUSY, "too many bytes of answers wait to be read on this connection; ask again");
     private static final Outcome NODES_WITHOUT_TLS = Outcome.rejected(
@@ -471,6 +475,8 @@ final class BinaryConnection implements Connection.Handler {
             if (outcome instanceof Outcome.Applied applied) {
                 OutputBudget.ofProcess().left(applied.reply().length);
             }
+            // After a long wait this is in the old generation, where even garbage keeps a reply alive.
+            outcome = null;
         }
     }
 
@@ -491,6 +497,9 @@ final class BinaryConnection implements Connection.Handler {
         Runnable next;
         while ((next = replies.poll()) != null) {
             next.run();
+            if (out.length() >= FLUSH_BYTES) {
+                flush();
+            }
         }
         flush();
         readIfRoom();
