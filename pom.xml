@@ -67,7 +67,6 @@
     <jnats.version>2.21.1</jnats.version>
     <jobrunr.version>9.0.1</jobrunr.version>
     <hikari.version>7.0.2</hikari.version>
-    <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jol.version>0.17</jol.version>
     <junit.version>6.1.3</junit.version>
@@ -244,16 +243,6 @@
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>
         <version>${jnats.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-generator-annprocess</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
@@ -592,12 +581,6 @@
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
                   <version>${nullaway.version}</version>
-                </path>
-                <!-- With this list, javac no longer finds the generator of the benchmarks on the class path. -->
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>

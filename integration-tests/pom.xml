@@ -82,15 +82,6 @@
       <artifactId>jnats</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-generator-annprocess</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.ftqueue</groupId>
       <artifactId>ftqueue-client</artifactId>
       <version>${project.version}</version>
@@ -215,7 +206,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,jmh-core,jopt-simple,commons-math3,ftqueue-outbox,postgresql,HikariCP,jobrunr,asm,jackson-databind,jackson-core,jackson-annotations</includeArtifactIds>
+              <includeArtifactIds>awaitility,hamcrest,jgroups,zookeeper,zookeeper-jute,snappy-java,metrics-core,amqp-client,jnats,ftqueue-outbox,postgresql,HikariCP,jobrunr,asm,jackson-databind,jackson-core,jackson-annotations</includeArtifactIds>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.ftqueue.it.bench.peer.NatsBacklog;
 import org.ftqueue.it.bench.peer.Peer;
 import org.ftqueue.it.bench.peer.RabbitBacklog;
@@ -39,50 +38,31 @@ public final class DiskBacklog {
         double many = numbers.size() > 1 ? numbers.get(1) : 0.3 * one;
         double kept = numbers.size() > 2 ? numbers.get(2) : 0.1 * one;
         double seconds = numbers.size() > 3 ? numbers.get(3) : 8;
-        Predicate<String> runs = Parts.chosen(args, "--backlogs", "--pairs", "--short");
-        requireDisk(
-                Math.max(BacklogPairs.MEGABYTES, runs.test("--backlogs") ? Math.max(one, Math.max(many, kept)) : 0));
+        requireDisk(Math.max(one, Math.max(many, kept)));
 
         Distribution distribution = Distribution.ofSystemProperty();
         DiskBacklog bench = new DiskBacklog();
-        if (runs.test("--backlogs")) {
-            systems(distribution, !List.of(args).contains(NO_PEERS)).forEach((name, start) -> {
+        systems(distribution, !List.of(args).contains(NO_PEERS)).forEach((name, start) -> {
+            bench.run(
+                    name,
+                    "one queue",
+                    start,
+                    (system, column) -> new BacklogRun(system, column, one).oneQueue(seconds));
+            if (many > 0) {
                 bench.run(
                         name,
-                        "one queue",
+                        "1,000 queues",
                         start,
-                        (system, column) -> new BacklogRun(system, column, one).oneQueue(seconds));
-                if (many > 0) {
-                    bench.run(
-                            name,
-                            "1,000 queues",
-                            start,
-                            (system, column) -> new BacklogRun(system, column, many).manyQueues());
-                }
-                if (kept > 0) {
-                    bench.run(
-                            name,
-                            "1 in 100 kept",
-                            start,
-                            (system, column) -> new BacklogRun(system, column, kept).someKept());
-                }
-            });
-        }
-        Callable<BacklogSystem> ours = () -> new FtqBacklog(distribution, FtqBacklog.SPEC);
-        if (runs.test("--pairs")) {
-            bench.run(FtqSystem.NAME, "backlog against a short queue", ours, (system, column) -> {
-                try (BacklogSystem other = ours.call()) {
-                    new BacklogPairs(system, other, column).backlog();
-                }
-            });
-        }
-        if (runs.test("--short")) {
-            bench.run(FtqSystem.NAME, "short queue against the baseline", ours, (system, column) -> {
-                try (BacklogSystem other = baseline(distribution)) {
-                    new BacklogPairs(system, other, column).shortQueues();
-                }
-            });
-        }
+                        (system, column) -> new BacklogRun(system, column, many).manyQueues());
+            }
+            if (kept > 0) {
+                bench.run(
+                        name,
+                        "1 in 100 kept",
+                        start,
+                        (system, column) -> new BacklogRun(system, column, kept).someKept());
+            }
+        });
         System.out.print("\n" + bench.table);
         System.exit(bench.failed ? 1 : 0);
     }
@@ -114,12 +94,5 @@ public final class DiskBacklog {
             failed = true;
             column.put(what + ", failure", e.toString().lines().findFirst().orElse(""));
         }
-    }
-
-    /** The baseline is the distribution in {@code ftq.baseline}, or else this one with all items in the heap. */
-    private static BacklogSystem baseline(Distribution distribution) {
-        return Distribution.baseline()
-                .map(other -> new FtqBacklog(other, FtqBacklog.SPEC))
-                .orElseGet(() -> new FtqBacklog(distribution, FtqBacklog.SPEC.withItemMemory(0)));
     }
 }

@@ -1,7 +1,6 @@
 package org.ftqueue.it.bench;
 
 import java.util.List;
-import org.ftqueue.api.QueueRef;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
@@ -59,15 +58,6 @@ public final class FtqSystem implements LinkedSystem {
     public FtqTarget connectTo(int node, int connections) {
         NodeAddress home = cluster.home(cluster.nodes().get(node));
         return FtqTarget.connect(ClientOptions.of(List.of(home)).withOnlyThese().withFollowLeader(false), connections);
-    }
-
-    /** The same nodes without the client library. */
-    Target connectFrames(int connections) throws Exception {
-        List<QueueRef> queues;
-        try (FtqTarget target = connect(1)) {
-            queues = target.queues();
-        }
-        return new FrameTarget(cluster.address(cluster.awaitLeader()), connections, queues);
     }
 
     @Override

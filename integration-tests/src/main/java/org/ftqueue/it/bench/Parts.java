@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lets flags choose the parts of a benchmark that run. */
-final class Parts {
+public final class Parts {
     private Parts() {}
 
     /** Returns whether the part with a flag runs: those that the arguments name do, or all if they name none. */
@@ -15,7 +15,7 @@ final class Parts {
     }
 
     /** Returns the arguments that are not flags. */
-    static List<Double> numbers(String[] args) {
+    public static List<Double> numbers(String[] args) {
         return Stream.of(args)
                 .filter(argument -> !argument.startsWith("--"))
                 .map(Double::valueOf)

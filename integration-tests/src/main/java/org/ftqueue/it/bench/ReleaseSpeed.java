@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.ftqueue.it.process.Distribution;
 
 /**
- * Compares this build with the distribution in {@code ftq.baseline} under the loads of {@link Compare}, each with its own client
+ * Compares this build with the distribution in {@code ftq.baseline} under the loads of {@link Workload}, each with its own client
  * library. Both clusters run at once and are measured in turn, so that a machine whose speed changes slows both alike. The order of the
  * starts and the order within a pair alternate, so even numbers of both are fair.
  */

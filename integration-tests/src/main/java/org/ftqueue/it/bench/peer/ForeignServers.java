@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.it.process.Distribution;
@@ -30,12 +31,18 @@ public final class ForeignServers implements AutoCloseable {
 
     /** Whether all of these can be run; says which cannot. */
     public static boolean areInstalled(String... programs) {
-        List<String> path = List.of(System.getenv("PATH").split(File.pathSeparator));
-        List<String> absent = Stream.of(programs)
-                .filter(program -> path.stream().noneMatch(entry -> Files.isExecutable(Path.of(entry, program))))
-                .toList();
+        List<String> absent =
+                Stream.of(programs).filter(program -> find(program).isEmpty()).toList();
         absent.forEach(program -> System.out.println(program + " is not installed, so it is left out"));
         return absent.isEmpty();
+    }
+
+    /** Returns the first program of this name on the PATH. */
+    static Optional<Path> find(String program) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(entry -> Path.of(entry, program).toAbsolutePath())
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     public Path directory() {

@@ -34,7 +34,7 @@ public final class NatsSystem implements MeasuredSystem {
     private final ForeignServers servers = new ForeignServers("nats");
     private final String[] urls;
 
-    private interface ItemWorkers extends Target.OfItems, Target.Workers {}
+    private interface ItemWorkers extends Target.OfItems, Target.Workers, Target.Purgeable {}
 
     public NatsSystem() throws IOException, InterruptedException {
         List<Integer> ports = ForeignServers.freePorts(2 * NODES);
@@ -133,6 +133,11 @@ public final class NatsSystem implements MeasuredSystem {
                     }
                     consumer.fetch(1, Duration.ofSeconds(10)).get(0).ack();
                 });
+            }
+
+            @Override
+            public void purge() throws IOException, JetStreamApiException {
+                open.get(0).jetStreamManagement().purgeStream("queues");
             }
 
             @Override

@@ -11,8 +11,7 @@ public enum Peer {
     ZOOKEEPER("ZooKeeper"),
     ETCD("etcd", "etcd"),
     RABBITMQ("RabbitMQ", "rabbitmq-server"),
-    NATS("NATS", "nats-server"),
-    BEANSTALKD("beanstalkd, one server", "beanstalkd");
+    NATS("NATS", "nats-server");
 
     private final String title;
     private final String[] programs;
@@ -40,21 +39,20 @@ public enum Peer {
             case ETCD -> new EtcdSystem(PeerNetwork.direct());
             case RABBITMQ -> new RabbitSystem();
             case NATS -> new NatsSystem();
-            case BEANSTALKD -> new BeanstalkSystem();
         };
     }
 
     /**
      * Starts new servers that reach each other through links.
      *
-     * @throws UnsupportedOperationException for NATS and beanstalkd
+     * @throws UnsupportedOperationException for NATS
      */
     public LinkedSystem startLinked(Distribution distribution) throws Exception {
         return switch (this) {
             case ZOOKEEPER -> new ZooKeeperSystem(distribution, PeerNetwork.linked());
             case ETCD -> new EtcdSystem(PeerNetwork.linked());
             case RABBITMQ -> new RabbitSystem(PeerNetwork.linked());
-            case NATS, BEANSTALKD -> throw new UnsupportedOperationException(this + " cannot be started with links");
+            case NATS -> throw new UnsupportedOperationException(this + " cannot be started with links");
         };
     }
 

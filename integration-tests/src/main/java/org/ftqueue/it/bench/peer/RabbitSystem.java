@@ -15,7 +15,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.ftqueue.it.bench.LinkedSystem;
 import org.ftqueue.it.bench.Target;
@@ -23,7 +22,8 @@ import org.ftqueue.it.link.Links;
 
 /** Three nodes and one quorum queue, which forces its log to the disk before it confirms, by default. */
 public final class RabbitSystem implements LinkedSystem {
-    private static final Path INSTALLED = Path.of("/usr/lib/rabbitmq/lib");
+    /** Debian's programs on the PATH change to the user and the data of its service; these are the ones that they call. */
+    private static final Path OF_DEBIAN = Path.of("/usr/lib/rabbitmq/bin");
 
     private final ForeignServers servers = new ForeignServers("rabbitmq");
     private final Path programs;
@@ -37,9 +37,9 @@ public final class RabbitSystem implements LinkedSystem {
 
     RabbitSystem(PeerNetwork network) throws IOException {
         this.network = network;
-        try (Stream<Path> versions = Files.list(INSTALLED)) {
-            programs = versions.findFirst().orElseThrow().resolve("sbin");
-        }
+        Path onPath =
+                ForeignServers.find("rabbitmq-server").orElseThrow().getParent().toRealPath();
+        programs = onPath.equals(Path.of("/usr/sbin")) && Files.isDirectory(OF_DEBIAN) ? OF_DEBIAN : onPath;
         List<Integer> free = ForeignServers.freePorts(2 * NODES + 1);
         ports = free.subList(0, 2 * NODES);
         mapperPort = free.get(2 * NODES);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.ftqueue.it.bench.Parts;
 import org.ftqueue.it.bench.wire.Circumstances;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.shell.bench.multicast.MulticastPlan;
@@ -30,25 +31,29 @@ public final class SequencerSpeed {
 
     private SequencerSpeed() {}
 
-    /** @param args repetitions, seconds a measurement */
+    /** @param args repetitions, seconds a measurement; {@code --no-loss} for three members without loss only */
     public static void main(String[] args) throws Exception {
-        int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 5;
-        int seconds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
+        List<Double> numbers = Parts.numbers(args);
+        int repetitions = numbers.isEmpty() ? 3 : numbers.get(0).intValue();
+        int seconds = numbers.size() > 1 ? numbers.get(1).intValue() : 2;
+        boolean whole = !List.of(args).contains("--no-loss");
         Distribution distribution = Distribution.ofSystemProperty();
         String circumstances = Circumstances.now(distribution);
         List<Series> losses = new ArrayList<>();
-        for (double loss : new double[] {0, 0.01, 0.1, 0.3}) {
+        for (double loss : whole ? new double[] {0, 0.01, 0.1, 0.3} : new double[] {0}) {
             addBoth(losses, plan(MEMBERS, loss, LARGE, false, seconds));
         }
         List<Series> shapes = new ArrayList<>();
-        addBoth(shapes, plan(MORE_MEMBERS, 0, LARGE, false, seconds));
         shapes.add(new Series(MulticastSystem.FTQUEUE, plan(MEMBERS, 0, USUAL, false, seconds)));
-        shapes.add(new Series(MulticastSystem.FTQUEUE, plan(MEMBERS, 0, LARGE, true, seconds)));
+        if (whole) {
+            addBoth(shapes, plan(MORE_MEMBERS, 0, LARGE, false, seconds));
+            shapes.add(new Series(MulticastSystem.FTQUEUE, plan(MEMBERS, 0, LARGE, true, seconds)));
+        }
         for (int repetition = 1; repetition <= repetitions; repetition++) {
             run(losses, repetition);
         }
         run(shapes, 1);
-        String pushes = new QueuePushes(distribution, seconds).run(Math.min(2, repetitions));
+        String pushes = whole ? new QueuePushes(distribution, seconds).run(Math.min(2, repetitions)) : "";
         System.out.printf(
                 Locale.ROOT,
                 "%n%s, %d repetitions of %d s; messages of %d bytes.%n%n",
