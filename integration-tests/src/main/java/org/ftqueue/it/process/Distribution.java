@@ -103,6 +103,9 @@ public record Distribution(Path home, Optional<Path> before) {
      */
     public List<String> nodeJvmOptions() {
         List<String> options = new ArrayList<>();
+        if (System.getProperty("os.name").equals("Linux") && Files.exists(home.resolve("conf/jvm-linux.options"))) {
+            options.addAll(jvmOptions("jvm-linux.options"));
+        }
         options.addAll(jvmOptions("jvm.options"));
         if (!Boolean.getBoolean(ALONE)) {
             options.addAll(jvmOptions("jvm-local.options"));
