@@ -34,6 +34,11 @@ public interface Chunks {
      */
     void add(ChunkName name, byte[] bytes);
 
+    /** Takes a new chunk in parts; otherwise as {@link #add(ChunkName, byte[])}. */
+    default void add(ChunkName name, ChunkBytes bytes) {
+        add(name, bytes.joined());
+    }
+
     /**
      * Returns the bytes of a chunk, checked against its name; nobody may change them. The future always ends, on any thread: with an
      * {@link IOException} of one line if no good copy is to be had, here or from another node. That is an

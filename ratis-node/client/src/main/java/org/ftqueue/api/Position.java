@@ -29,4 +29,15 @@ public record Position(long index, int ordinal) implements Comparable<Position> 
     public String toString() {
         return index + "-" + ordinal;
     }
+
+    /** Written out, since each request looks its session up, and the generated method is slow without an optimising compiler. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Position at && index == at.index && ordinal == at.ordinal;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(index) + ordinal;
+    }
 }

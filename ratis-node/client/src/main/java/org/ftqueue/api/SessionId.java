@@ -45,4 +45,15 @@ public record SessionId(Position opened) implements Comparable<SessionId> {
     public String toString() {
         return opened.toString();
     }
+
+    /** Written out as {@link Position#equals} is. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof SessionId id && opened.equals(id.opened);
+    }
+
+    @Override
+    public int hashCode() {
+        return opened.hashCode();
+    }
 }

@@ -83,6 +83,7 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     private final AtomicBoolean warned = new AtomicBoolean();
 
     private volatile Shortage shortage = Shortage.NONE;
+    private volatile boolean bulkFits;
     private volatile Optional<String> reported = Optional.empty();
     private volatile Supplier<MajoritySpace> followers = () -> MajoritySpace.UNKNOWN;
 
@@ -117,6 +118,7 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** Looks how things stand, for {@link #shortage} and {@link #forTime}. */
     public void look() {
         look(state.usage());
+        bulkFits = BulkEntries.fit(heap, pushableDiskBytes());
         // Only here, or a state at its limit would log with every entry.
         if (reported.isEmpty() && warned.getAndSet(false)) {
             events.room(Optional.empty());
@@ -210,6 +212,11 @@ public final class AdmissionControl implements EntryBatcher.Admission {
     /** What there is too little of, in one line; empty if there is enough of everything. */
     public Optional<String> shortage() {
         return reported;
+    }
+
+    @Override
+    public boolean allowsBulk() {
+        return bulkFits && !shortage.exists();
     }
 
     @Override

@@ -50,6 +50,11 @@ public final class EntryBatcher {
     interface Admission {
         /** Looks how things stand; called before each entry is filled. */
         EntryAdmission begin();
+
+        /** Returns whether {@link BulkEntries} fit, as of the last look. Any thread. */
+        default boolean allowsBulk() {
+            return false;
+        }
     }
 
     /** Tells the times of the next entry. Called on the thread that fills entries. */
@@ -202,7 +207,14 @@ public final class EntryBatcher {
     /** Several on the way make entries smaller, unless there is enough for a large one already. */
     private boolean hasRoomAtOnce() {
         int onTheWay = inFlight.get();
-        return onTheWay < pace.configured() || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES;
+        return onTheWay < pace.configured()
+                || onTheWay < MOST_LARGE_ENTRIES && waitingBytes.get() >= LARGE_ENTRY_BYTES
+                || isBulkWaiting();
+    }
+
+    private boolean isBulkWaiting() {
+        return BulkEntries.allowAnother(inFlight.get(), waitingCount.get(), waitingBytes.get())
+                && admission.allowsBulk();
     }
 
     /** Has the submitter send what waits while there is room in the pipe. Any thread. */
@@ -247,7 +259,7 @@ public final class EntryBatcher {
      * clients would take turns, and each request would wait for the entry of the other half.
      */
     private void gather() {
-        if (inFlight.get() == 0 && isExpectingMore()) {
+        if (inFlight.get() == 0 && isExpectingMore() && !isBulkWaiting()) {
             gatherer = Thread.currentThread();
             if (isExpectingMore()) {
                 parkNanos.accept(GATHER_NANOS);

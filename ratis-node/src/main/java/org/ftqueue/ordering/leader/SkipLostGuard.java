@@ -62,6 +62,11 @@ final class SkipLostGuard implements EntryBatcher.Admission {
     }
 
     @Override
+    public boolean allowsBulk() {
+        return others.allowsBulk();
+    }
+
+    @Override
     public EntryAdmission begin() {
         return new Entry(others.begin());
     }

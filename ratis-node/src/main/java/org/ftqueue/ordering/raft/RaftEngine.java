@@ -29,6 +29,7 @@ import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.ftqueue.api.ClusterChange;
 import org.ftqueue.api.Envelope;
@@ -58,6 +59,7 @@ import org.ftqueue.ordering.leader.LeaderLog;
 import org.ftqueue.ordering.leader.LeaderRuntime;
 import org.ftqueue.ordering.leader.LeaderServices;
 import org.ftqueue.ordering.raft.chunk.ChunkStore;
+import org.ftqueue.ordering.raft.disk.PurgedSegments;
 import org.ftqueue.ordering.raft.rpc.PeerSecurity;
 import org.ftqueue.ordering.raft.rpc.RecipientCheck;
 import org.ftqueue.ordering.raft.rpc.RoundTrips;
@@ -444,7 +446,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
 
     private void purgeLog(long through) {
         try {
-            server.getDivision(group.getGroupId()).getRaftLog().purge(transfers.purgeLimit(through));
+            RaftLog log = server.getDivision(group.getGroupId()).getRaftLog();
+            long limit = transfers.purgeLimit(through);
+            PurgedSegments.freeInBackground(machine.directory(), limit, () -> log.purge(limit));
         } catch (IOException | RuntimeException closed) {
             // What is left goes with the next snapshot.
         }

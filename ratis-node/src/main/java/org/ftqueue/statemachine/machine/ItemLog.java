@@ -26,7 +26,7 @@ public final class ItemLog {
     private static final int SIGNPOST_CHUNKS = 64;
 
     /** Fewer than eight of them would fill a chunk, and leave up to half of it empty. */
-    private static final int LARGE_ITEM_BYTES = LARGEST_CHUNK_BYTES / 8;
+    public static final int LARGE_ITEM_BYTES = LARGEST_CHUNK_BYTES / 8;
 
     /** Invariant: holds the first item. */
     private Chunk head;

@@ -139,10 +139,14 @@ public final class QueueReplies {
     // ---- transactions
 
     public static byte[] replies(List<byte[]> replies) {
-        WireWriter out = new WireWriter(64);
+        int length = BEFORE_ELEMENTS;
+        for (byte[] reply : replies) {
+            length += BESIDE_ITEM + reply.length;
+        }
+        WireWriter out = new WireWriter(length);
         out.u16(replies.size());
         replies.forEach(out::bytes32);
-        return out.toByteArray();
+        return out.array();
     }
 
     /** Returns the replies to the operations of a transaction, in their order. */

@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ftqueue.env.DurableFiles;
 import org.ftqueue.env.FileAccess;
+import org.ftqueue.ordering.ChunkBytes;
 
 /**
- * The files {@code chunks.NUMBER} of a real directory. It uses no channels: an interrupt would close them, and each thread would keep
+ * The files {@code chunks.NUMBER} of a real directory. Readers use no channels: an interrupt would close them, and each thread would keep
  * a direct buffer. A deletion closes the files that are kept open, so that it frees its space at once.
  */
 final class ChunkDirectory implements ChunkDisk {
@@ -23,6 +24,7 @@ final class ChunkDirectory implements ChunkDisk {
 
     private final Path directory;
     private final KeptFiles kept = new KeptFiles();
+    private final GatheringBuffer buffer = new GatheringBuffer();
 
     ChunkDirectory(Path directory) {
         this.directory = directory;
@@ -110,6 +112,11 @@ final class ChunkDirectory implements ChunkDisk {
             public void write(long offset, byte[] bytes) throws IOException {
                 out.seek(offset);
                 out.write(bytes);
+            }
+
+            @Override
+            public void write(long offset, ChunkBytes bytes) throws IOException {
+                buffer.write(out.getChannel(), offset, bytes);
             }
 
             @Override

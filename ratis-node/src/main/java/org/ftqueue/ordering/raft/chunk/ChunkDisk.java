@@ -3,6 +3,7 @@ package org.ftqueue.ordering.raft.chunk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import org.ftqueue.ordering.ChunkBytes;
 
 /** Numbered files in one directory. Every method may block. Nothing is durable before it is forced. Thread-safe. */
 public interface ChunkDisk {
@@ -59,6 +60,11 @@ public interface ChunkDisk {
     interface Output extends Closeable {
         /** Writes the bytes at this offset. */
         void write(long offset, byte[] bytes) throws IOException;
+
+        /** Writes a chunk at this offset. Only for the one thread that appends chunks, which must not be interrupted. */
+        default void write(long offset, ChunkBytes bytes) throws IOException {
+            write(offset, bytes.joined());
+        }
 
         /** Cuts the file off at this length. */
         void truncate(long length) throws IOException;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.ftqueue.env.FileErrors;
+import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.raft.chunk.ChunkFormat.Entry;
 import org.jspecify.annotations.Nullable;
@@ -143,12 +144,13 @@ final class ChunkFiles {
     }
 
     /** Appends a chunk, which has its place there from now on; closes the file if that makes it {@code fileBytes} long. */
-    void append(ChunkName name, byte[] bytes, long fileBytes) throws IOException {
+    void append(ChunkName name, ChunkBytes bytes, long fileBytes) throws IOException {
         if (open == null) {
             open = disk.write(++lastFile);
         }
         Entry entry = new Entry(name, length + ChunkFormat.HEADER_BYTES);
-        write(open, entry, bytes);
+        open.write(length, ChunkFormat.header(entry));
+        open.write(entry.offset(), bytes);
         entries.add(entry);
         length = entry.end();
         hasCopies |= index.add(lastFile, entry);

@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.ftqueue.observe.ChunkFigures;
 import org.ftqueue.observe.EventLog;
+import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
@@ -136,6 +137,11 @@ public final class ChunkStore implements Chunks, AutoCloseable {
 
     @Override
     public void add(ChunkName name, byte[] bytes) {
+        add(name, ChunkBytes.of(bytes));
+    }
+
+    @Override
+    public void add(ChunkName name, ChunkBytes bytes) {
         requireWritable();
         sweeper.made(name);
         writer.addUnless(() -> local.isStoredIntact(name), name, bytes);

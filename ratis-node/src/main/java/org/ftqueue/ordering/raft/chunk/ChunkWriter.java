@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.space.ChunkRoom;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class ChunkWriter {
     private final Consumer<ChunkName> onWritten;
     private final BiConsumer<String, Throwable> onFailure;
     private final Executor thread = ChunkThreads.pool("chunk-writer", 1);
-    private final Map<ChunkName, byte[]> unwritten = new HashMap<>();
+    private final Map<ChunkName, ChunkBytes> unwritten = new HashMap<>();
     private volatile long unwrittenBytes;
 
     /** Why nothing is written any more; null while all is well. */
@@ -50,7 +51,7 @@ final class ChunkWriter {
 
     /** Has a chunk written, unless it waits for that already. Never blocks. */
     void add(ChunkName name, byte[] bytes) {
-        addUnless(() -> false, name, bytes);
+        addUnless(() -> false, name, ChunkBytes.of(bytes));
     }
 
     /**
@@ -58,9 +59,9 @@ final class ChunkWriter {
      *
      * @param stored asked on the writer's thread, and may block
      */
-    synchronized void addUnless(BooleanSupplier stored, ChunkName name, byte[] bytes) {
+    synchronized void addUnless(BooleanSupplier stored, ChunkName name, ChunkBytes bytes) {
         if (unwritten.putIfAbsent(name, bytes) == null) {
-            unwrittenBytes += bytes.length;
+            unwrittenBytes += name.length();
             CompletableFuture<Boolean> unused = submit(() -> {
                 if (!stored.getAsBoolean()) {
                     append(name, bytes);
@@ -72,7 +73,7 @@ final class ChunkWriter {
 
     /** Writes a chunk; returns when it has its new place, which is not durable yet. */
     void put(ChunkName name, byte[] bytes) throws IOException {
-        ChunkThreads.await(submit(() -> append(name, bytes)));
+        ChunkThreads.await(submit(() -> append(name, ChunkBytes.of(bytes))));
     }
 
     /** Returns when all chunks that were handed over before have their places. */
@@ -92,7 +93,8 @@ final class ChunkWriter {
 
     /** Returns a chunk that waits to be written, else null. It has its place in the index before it stops waiting. */
     synchronized byte @Nullable [] unwritten(ChunkName name) {
-        return unwritten.get(name);
+        ChunkBytes bytes = unwritten.get(name);
+        return bytes == null ? null : bytes.joined();
     }
 
     long unwrittenBytes() {
@@ -137,7 +139,7 @@ final class ChunkWriter {
                 .join();
     }
 
-    private void append(ChunkName name, byte[] bytes) throws IOException {
+    private void append(ChunkName name, ChunkBytes bytes) throws IOException {
         files.append(name, bytes, room.get().fileBytes());
         onWritten.accept(name);
     }

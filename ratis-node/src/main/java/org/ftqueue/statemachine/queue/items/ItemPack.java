@@ -7,9 +7,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.ftqueue.api.Level;
+import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.machine.ItemLog;
 import org.ftqueue.statemachine.queue.store.ItemExtras;
 import org.ftqueue.statemachine.queue.store.ItemStore;
 import org.ftqueue.statemachine.queue.store.StoredItem;
@@ -141,16 +144,28 @@ public final class ItemPack {
         return START_BYTES + records.length() + bodyBytes;
     }
 
-    /** Returns the pack. */
-    public byte[] bytes() {
-        byte[] pack = new byte[length()];
-        byte[] start = new WireWriter(START_BYTES)
+    /** Returns the pack for a chunk, without a copy of its bodies if they are large on average. */
+    public ChunkBytes parts() {
+        if (bodyBytes < entries.size() * ItemLog.LARGE_ITEM_BYTES) {
+            return ChunkBytes.of(bytes());
+        }
+        List<byte[]> parts = new ArrayList<>(List.of(head()));
+        entries.forEach(entry -> parts.add(store.bytesOf(entry.item().body())));
+        return new ChunkBytes(parts);
+    }
+
+    private byte[] head() {
+        return new WireWriter(START_BYTES + records.length())
                 .u8(FORMAT)
                 .u32(entries.size())
                 .u32(records.length())
-                .toByteArray();
-        System.arraycopy(start, 0, pack, 0, START_BYTES);
-        System.arraycopy(records.array(), 0, pack, START_BYTES, records.length());
+                .raw(records.array(), 0, records.length())
+                .array();
+    }
+
+    /** Returns the pack. */
+    public byte[] bytes() {
+        byte[] pack = Arrays.copyOf(head(), length());
         int at = START_BYTES + records.length();
         for (Entry entry : entries) {
             store.copy(entry.item().body(), pack, at);

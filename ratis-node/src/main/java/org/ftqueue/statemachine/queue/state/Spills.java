@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
@@ -92,7 +93,7 @@ public final class Spills {
             if (pack.entries().isEmpty()) {
                 return;
             }
-            list.addCold(ColdPart.of(add(pack.bytes()), pack.entries()));
+            list.addCold(ColdPart.of(add(pack.parts()), pack.entries()));
             leftBytes -= pack.length();
         }
     }
@@ -132,7 +133,7 @@ public final class Spills {
 
     private void replace(TrackedItems tracked, ItemPack pack) {
         if (!pack.entries().isEmpty()) {
-            tracked.addPart(ColdPart.of(add(pack.bytes()), pack.entries()));
+            tracked.addPart(ColdPart.of(add(pack.parts()), pack.entries()));
             pack.entries().forEach(entry -> tracked.remove(entry.item()));
         }
     }
@@ -163,7 +164,7 @@ public final class Spills {
             }
             at += storedBytes(item, notes);
         }
-        ChunkName chunk = add(bytes);
+        ChunkName chunk = add(ChunkBytes.of(bytes));
         at = 0;
         for (StoredItem item : items) {
             ColdBody place = ColdBody.in(chunk, bytes, at, item.body().length(), notes ? FailureNote.length(item) : 0);
@@ -176,8 +177,8 @@ public final class Spills {
         return item.body().length() + (withNote ? FailureNote.length(item) : 0);
     }
 
-    private ChunkName add(byte[] bytes) {
-        ChunkName name = ChunkName.of(queues.nextChunkNumber(), bytes);
+    private ChunkName add(ChunkBytes bytes) {
+        ChunkName name = bytes.name(queues.nextChunkNumber());
         chunks.add(name, bytes);
         return name;
     }

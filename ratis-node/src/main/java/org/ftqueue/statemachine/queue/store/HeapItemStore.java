@@ -147,6 +147,11 @@ public final class HeapItemStore implements ItemStore {
     }
 
     @Override
+    public byte[] bytesOf(Body body) {
+        return ((Slice) body).bytes();
+    }
+
+    @Override
     public BodyList newList() {
         return new Packed(new ItemLog());
     }

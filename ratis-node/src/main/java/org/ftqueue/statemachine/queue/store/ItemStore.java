@@ -24,6 +24,9 @@ public interface ItemStore extends QueueReplies.Bodies<Body> {
     /** Returns where a body that {@link #view} returned begins in its array. */
     int offsetOf(Body body);
 
+    /** Returns the bytes of a body, which nobody may change. A large or retained body is not copied. */
+    byte[] bytesOf(Body body);
+
     /** Returns an empty list. */
     BodyList newList();
 
