@@ -37,6 +37,9 @@ record TlsEngines(SslContext client, SslContext server) {
     /** Offered as an application protocol (ALPN), which no node selects. */
     private static final String ASKS_FOR_JDK = "ftq-any-key";
 
+    /** Netty passes the key through a store in memory, with an empty password. PKCS #12 would hash that 10,000 times each way. */
+    private static final String KEY_STORE = "JKS";
+
     /** For a connection to a node. */
     static SSLEngine toNode(Tls tls, ByteBufAllocator memory) {
         if (tls.needsJdk()) {
@@ -73,6 +76,7 @@ record TlsEngines(SslContext client, SslContext server) {
         try {
             return new TlsEngines(
                     (own ? client.keyManager(identity.key(), chain) : client)
+                            .keyStoreType(KEY_STORE)
                             .trustManager(tls.trust())
                             .endpointIdentificationAlgorithm(null)
                             .protocols(PROTOCOLS)
@@ -87,6 +91,7 @@ record TlsEngines(SslContext client, SslContext server) {
 
     private static SslContext server(Tls tls, IdentityFile identity, X509Certificate[] chain) throws SSLException {
         return SslContextBuilder.forServer(identity.key(), chain)
+                .keyStoreType(KEY_STORE)
                 .trustManager(tls.trust())
                 .clientAuth(ClientAuth.OPTIONAL)
                 .protocols(PROTOCOLS)
