@@ -1,5 +1,6 @@
 package org.ftqueue.it.process;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -78,21 +79,32 @@ public final class ClassArchive {
         if (!Files.exists(script)) {
             return Optional.empty();
         }
-        Path archive = directory.resolve("classes.jsa");
         Path lock = home.resolveSibling(home.getFileName() + ".lock");
         // Several JVMs run tests at the same time.
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = channel.lock()) {
-            if (held.isValid() && !fits(archive)) {
+            if (held.isValid() && fitting(script).isEmpty()) {
                 run(script);
             }
-            return Optional.of(archive).filter(ClassArchive::fits);
+            return fitting(script);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** As {@code bin/ftq} decides. */
+    private static Optional<Path> fitting(Path script) throws IOException {
+        if (!Files.readString(script).contains("FTQ_CDS")) {
+            return Optional.of(script.resolveSibling("classes.jsa")).filter(ClassArchive::fits);
+        }
+        ProcessBuilder ftq =
+                new ProcessBuilder(script.resolveSibling("../bin/ftq").toString());
+        ftq.environment().put("FTQ_CDS", "path");
+        try (BufferedReader output = ftq.start().inputReader()) {
+            return output.lines().findFirst().map(Path::of).filter(Files::exists);
+        }
+    }
+
+    /** As {@code bin/ftq} of release 0.3.0 decides. */
     private static boolean fits(Path archive) {
         Path directory = archive.getParent();
         try {

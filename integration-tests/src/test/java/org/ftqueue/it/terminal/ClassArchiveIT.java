@@ -41,7 +41,7 @@ class ClassArchiveIT {
     void nothingIsSaidOfOneThatIsDamagedOrForOtherJars() throws IOException {
         Path made = ClassArchive.of(INSTALLED).orElseThrow();
         Distribution other = LinkedDistribution.in(directory.resolve("other"), jar -> true);
-        Path archive = other.home().resolve("lib").resolve(made.getFileName());
+        Path archive = archiveOf(other);
         String version = ftq(INSTALLED).run("--version").out();
         for (long size : new long[] {Files.size(made), Files.size(made) / 2, 0}) {
             Files.deleteIfExists(archive);
@@ -50,7 +50,6 @@ class ClassArchiveIT {
             try (FileChannel channel = FileChannel.open(archive, StandardOpenOption.WRITE)) {
                 channel.truncate(size);
             }
-            claimToFit(archive, other);
             assertThat(ftq(other).run("--version")).isEqualTo(new Ended(0, version, ""));
         }
     }
@@ -59,22 +58,15 @@ class ClassArchiveIT {
     @Test
     void oneFromBeforeAJarWasReplacedIsNotUsed() throws IOException {
         Distribution other = LinkedDistribution.in(directory.resolve("other"), jar -> true);
-        Path lib = other.home().resolve("lib");
-        Path archive = Files.copy(ClassArchive.of(INSTALLED).orElseThrow(), lib.resolve("classes.jsa"));
-        claimToFit(archive, other);
+        Files.copy(ClassArchive.of(INSTALLED).orElseThrow(), archiveOf(other));
         Path jar = other.jars("shell").get(0);
-        Files.move(jar, directory.resolve("taken out"));
-        Files.move(directory.resolve("taken out"), jar);
+        Files.copy(Files.move(jar, directory.resolve("taken out")), jar);
         assertThat(loaded(other))
                 .contains("org.ftqueue.shell.Ftq source: file:", "java.lang.Object source: shared objects file");
     }
 
-    private static void claimToFit(Path archive, Distribution distribution) throws IOException {
-        Path lib = archive.getParent();
-        Files.writeString(
-                lib.resolve("classes.for"),
-                System.getProperty("java.version") + " " + distribution.home().toRealPath() + "\n");
-        Files.setLastModifiedTime(archive, Files.getLastModifiedTime(lib));
+    private Path archiveOf(Distribution distribution) {
+        return Path.of(ftq(distribution).with("FTQ_CDS", "path").run().out().strip());
     }
 
     private String loaded(Distribution distribution) {

@@ -1,0 +1,83 @@
+package org.ftqueue.shell.packaging;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeStatus;
+import org.ftqueue.shell.command.FtqRoot;
+import org.ftqueue.shell.command.cert.LocalCertificates;
+import org.ftqueue.shell.environment.Environment;
+import org.ftqueue.shell.local.LocalCluster;
+import org.ftqueue.shell.local.LocalDirectory;
+import org.ftqueue.shell.local.NewCluster;
+
+/**
+ * Loads the classes that nodes and commands need, for {@code lib/make-class-archive}. The nodes run in this JVM, which has a time
+ * limit, so a killed script leaves no server behind.
+ */
+final class ArchiveTraining {
+    private static final int LIMIT_MINUTES = 5;
+
+    /** Some fail on purpose. */
+    private static final String COMMANDS = """
+            version; status; use; timing on; cluster status; cluster health -o table; local status; access show;
+            queue create jobs; queue push jobs x y z; queue size jobs; queue size jobs -o json; queue list -o table;
+            queue list -o csv; queue show jobs; queue top jobs; queue items jobs; queue take jobs; queue ack jobs 1-0-1;
+            queue release jobs 1-0-1; queue pop jobs; work jobs --until-empty -- true; queue pop jobs;
+            queue pop jobs --wait 1ms; queue purge jobs --yes; queue limits; cluster step-down; queue push jobs x; queue pop jobs;
+            cluster verify; backup create backup.ftqb; queue destroy jobs;
+            qCreate 7; qPush 2 1; qTop 2; qSize 2; qId 7; qPop 2; qDestroy 2;
+            chat create ann; chat send ann hello --as ann; chat read --as ann; chat list
+            """;
+
+    private ArchiveTraining() {}
+
+    /** Writes two clusters into the current directory. Exits with 0 if both have served, and otherwise with 1. */
+    public static void main(String[] ignored) throws IOException, InterruptedException {
+        Runtime jvm = Runtime.getRuntime();
+        CompletableFuture.delayedExecutor(LIMIT_MINUTES, TimeUnit.MINUTES).execute(() -> jvm.halt(1));
+        int code = 1;
+        try {
+            train(create("plain", 3), COMMANDS);
+            LocalCluster secured = create("secured", 1).withTls();
+            LocalCertificates.complete(secured);
+            train(secured, "queue list");
+            code = 0;
+        } finally {
+            jvm.halt(code);
+        }
+    }
+
+    private static LocalCluster create(String name, int nodes) throws IOException {
+        return new NewCluster(name, nodes).writeTo(LocalDirectory.create(Path.of(name)));
+    }
+
+    private static void train(LocalCluster cluster, String commands) throws IOException, InterruptedException {
+        String file = cluster.directory().clusterFile().toString();
+        for (NodeId id : cluster.ids()) {
+            new Thread(() -> runNode(file, id)).start();
+        }
+        // Without the deadline of 'ftq local': this JVM may get little of a busy machine.
+        while (cluster.view().leader().flatMap(NodeStatus::clusterId).isEmpty()) {
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+        cluster.awaitLeader(Map.of());
+        ftq("--dir", cluster.directory().root().toString(), "--keep-going", "-e", commands);
+    }
+
+    private static void runNode(String file, NodeId id) {
+        try {
+            ftq("node", "start", "--config", file, "--id", id.value(), "--bootstrap");
+        } finally {
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private static void ftq(String... words) {
+        FtqRoot.run(Environment.ofProcess(), List.of(words));
+    }
+}
