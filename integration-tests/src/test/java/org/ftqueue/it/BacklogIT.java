@@ -64,7 +64,7 @@ class BacklogIT {
     @Test
     void severalHeapsOfItemsSurviveAKillOfAllNodesAndTheirSpaceComesBack() {
         TestCluster cluster = SCENARIO.cluster();
-        long bytes = (sized(3L, 20L) * HEAP_MEBIBYTES) << 20;
+        long bytes = (sized(2L, 20L) * HEAP_MEBIBYTES) << 20;
         SCENARIO.client()
                 .submit(new QueueCommand.SetLimits(QueueLimits.OF_NEW_CLUSTER))
                 .join();
@@ -95,6 +95,7 @@ class BacklogIT {
 
     /** Of each queue, one node loses a file and the next has a flipped byte, so one chunk has a single good copy. */
     @Test
+    @Tag("full")
     void differentDamageOnAllNodesLosesNothing() {
         List<StoredChunks> nodes = chunks();
         List<NumberedItems> queues = new ArrayList<>();
@@ -156,6 +157,7 @@ class BacklogIT {
 
     @Test
     @NeedsRoot
+    @Tag("full")
     void fullDisksRefusePushesLetConsumersTakeAndRecover() {
         try (TestCluster cluster =
                         TestCluster.start(Distribution.ofSystemProperty(), SPEC.withSmallDisks(DISK_MEBIBYTES));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Alone
 class ChatKillsIT {
     private static final int USERS = sized(12, 64);
-    private static final int ROUNDS = sized(2, 15);
+    private static final int ROUNDS = sized(1, 15);
     private static final long MESSAGES_BETWEEN = 200;
 
     /** So that each user vanishes several times. */

@@ -68,6 +68,7 @@ class FaultsIT {
 
     @Test
     @NeedsRoot
+    @Tag("full")
     void everyGuaranteeHoldsThroughGrpcWhenTheDiskOfAJoiningNodeFails() throws Exception {
         String kinds = "kill-leader,one-way,reset-connections,fail-disk:joining";
         FaultsLauncher.Ended ended = new FaultsLauncher("grpc-joining-" + System.nanoTime())

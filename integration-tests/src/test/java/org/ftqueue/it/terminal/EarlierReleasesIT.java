@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,12 +37,17 @@ import org.ftqueue.config.ClusterConfigFile;
 import org.ftqueue.config.DataCentreConfig;
 import org.ftqueue.it.process.ConfigPorts;
 import org.ftqueue.it.process.FileTree;
+import org.ftqueue.it.process.SharedCluster;
 import org.ftqueue.it.protocol.Json;
 import org.ftqueue.it.release.Releases;
 import org.ftqueue.it.upgrade.StoredTransaction;
 import org.ftqueue.lab.causal.node.DataCentreNode;
 import org.ftqueue.shell.environment.ClusterChoice;
+import org.ftqueue.shell.repl.LineParser;
+import org.ftqueue.shell.repl.Statement;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -93,6 +99,11 @@ class EarlierReleasesIT {
         return Tier.sized(lastOfRelease.values().stream(), clusters());
     }
 
+    @BeforeAll
+    static void stopIdleNodes() {
+        SharedCluster.discard();
+    }
+
     @BeforeEach
     void findCommand() {
         ftq = new InProcessFtq(UserEnvironment.at(files.resolve("home")));
@@ -115,7 +126,13 @@ class EarlierReleasesIT {
 
     /** Runs a line that means the cluster, group or run in this directory. */
     private FtqCommand.Ended run(String directory, String line) {
-        return ftq.run("--dir", files.resolve(directory).toString(), "-o", "json", "-e", line);
+        List<String> words =
+                new ArrayList<>(List.of("--dir", files.resolve(directory).toString(), "-o", "json"));
+        List<Statement> statements = Assertions.assertDoesNotThrow(() -> LineParser.parse(line));
+        // With -e, ftq builds the whole tree of commands, which takes longer than most of them.
+        boolean single = statements.size() == 1 && !line.contains(" -o ") && !line.contains(" --dir ");
+        words.addAll(single ? statements.get(0).words() : List.of("-e", line));
+        return ftq.run(words);
     }
 
     private void succeed(String directory, String line) {
