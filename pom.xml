@@ -78,9 +78,11 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
+    <!-- The profile "lint" checks the format. -->
+    <spotless.check.skip>true</spotless.check.skip>
 
     <!-- Options of the JVM that runs the tests: small, one collector thread, quick to start and to hash passwords. -->
-    <test.jvm.options>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
+    <test.jvm.options>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dftq.password.iterations=1000 -Dftq.raft.checkRules=true</test.jvm.options>
     <!-- Options that bin/ftq, too, gives to a newer JVM; a profile sets them. -->
     <test.jvm.access/>
     <!-- Decides which ports are a test JVM's own; Surefire and Failsafe put the number in. -->
@@ -518,17 +520,19 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone on all code and NullAway on main code, except on the files in .ci/lint-exempt.properties.
+      <!-- With -Dlint, as in .ci/run: the formatter's check,
+           Error Prone on all code and NullAway on main code, except on the files in .ci/lint-exempt.properties.
            They run in Maven's JVM; .mvn/jvm.config opens the internals of javac to them.
            Warnings are errors only here, so that a new warning of a later JDK stops no build. -->
       <id>lint</id>
       <activation>
         <jdk>[17,26)</jdk>
         <property>
-          <name>!skipTests</name>
+          <name>lint</name>
         </property>
       </activation>
       <properties>
+        <spotless.check.skip>false</spotless.check.skip>
         <lint.paths>-XepExcludedPaths:.*/(generated-sources/.*|${lint.exempt})[.]java</lint.paths>
         <!-- These ask for Guava or Error Prone's annotations, or object to byte[] items, literal addresses and values()[i]. -->
         <lint.off>-Xep:ImmutableEnumChecker:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AddressSelection:OFF -Xep:EnumOrdinal:OFF</lint.off>
@@ -605,16 +609,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The formatter, like the lint, uses internals of javac. An enforcer rule above reports that both are left out. -->
-      <id>jdk-26-and-later</id>
-      <activation>
-        <jdk>[26,)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
     </profile>
     <profile>
       <id>jdk-23-and-later</id>
