@@ -13,7 +13,8 @@ class FoundFaultsTest {
     @CsvSource({
         "960883964450, SQS tokens alone do not fill a small heap",
         "646049894050, pops among groups get more than is loaded ahead",
-        "831121813399, failures are not written again if that takes more heap"
+        "831121813399, failures are not written again if that takes more heap",
+        "948608824207, a search stops while its items still fit the disk"
     })
     void theSeedPasses(long seed, String claim) {
         assertThat(Run.of(seed).complete().violations()).as(claim).isEmpty();

@@ -98,6 +98,9 @@ final class Pager {
     /** Whether a spill was due at the last look, and the disk had no space for it. */
     private boolean diskFull;
 
+    /** The same for twice that spill. Searches stop then, while the items that they have passed can still go back to disk. */
+    private boolean diskNearlyFull;
+
     /** While disk and heap are both full, the size of the state from which nothing is loaded. */
     private long loadsEndAtBytes = Long.MAX_VALUE;
 
@@ -255,6 +258,7 @@ final class Pager {
         // All or nothing: no snapshot fits such a disk either, and a part of the items would take the space that the
         // log needs to drain them.
         diskFull = spare.getAsLong() < movable;
+        diskNearlyFull = spare.getAsLong() < 2 * movable;
         if (diskFull) {
             lookAtBytes = movable + step;
         } else if (due) {
@@ -275,7 +279,7 @@ final class Pager {
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
         exhaustedWaiting = memory.manyWait() && commands.isEmpty();
-        if (memory.manyWait() || (diskFull && tight)) {
+        if (memory.manyWait() || (diskNearlyFull && tight)) {
             limitSearches(movable, limit);
         }
         if (!commands.isEmpty()) {
@@ -296,7 +300,8 @@ final class Pager {
         order(
                 state.backlog()
                         .view()
-                        .searchLimits(budget.isShort(state.heldBytes() - movable), diskFull ? limit : Long.MAX_VALUE),
+                        .searchLimits(
+                                budget.isShort(state.heldBytes() - movable), diskNearlyFull ? limit : Long.MAX_VALUE),
                 applied -> {});
     }
 
