@@ -7,6 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.PushOptions;
@@ -52,20 +53,24 @@ final class OverloadRounds {
         try {
             double best = 0;
             for (int inFlight : List.of(1_024, 256, 1_024, 4_096)) {
-                best = Math.max(
-                        best,
-                        ClosedLoop.run(
-                                        slot -> request.apply(slot).thenAccept(FtqTarget::requireApplied),
-                                        inFlight,
-                                        1,
-                                        seconds / 2)
-                                .operationsPerSecond());
+                best = Math.max(best, rate(request, inFlight, seconds / 2));
             }
             run.row("best rate | %,.0f requests a second | ", best);
             offer(request, best, seconds);
+            // Each ends after the backlog of its connection.
+            CompletableFuture.allOf(
+                            IntStream.range(0, CONNECTIONS).mapToObj(request).toArray(CompletableFuture<?>[]::new))
+                    .join();
+            run.row("afterwards, without overload | %.2f of the best | ", rate(request, 4_096, seconds / 2) / best);
         } finally {
             clients.forEach(FtqClient::abort);
         }
+    }
+
+    private static double rate(IntFunction<CompletableFuture<Answer>> request, int inFlight, double seconds)
+            throws InterruptedException {
+        return ClosedLoop.run(slot -> request.apply(slot).thenAccept(FtqTarget::requireApplied), inFlight, 1, seconds)
+                .operationsPerSecond();
     }
 
     private QueueRef stocked(String label) {
