@@ -14,7 +14,8 @@ class FoundFaultsTest {
         "960883964450, SQS tokens alone do not fill a small heap",
         "646049894050, pops among groups get more than is loaded ahead",
         "831121813399, failures are not written again if that takes more heap",
-        "948608824207, a search stops while its items still fit the disk"
+        "948608824207, a search stops while its items still fit the disk",
+        "182495410541, the model knows that the leader has stopped a search"
     })
     void theSeedPasses(long seed, String claim) {
         assertThat(Run.of(seed).complete().violations()).as(claim).isEmpty();

@@ -197,9 +197,15 @@ final class Worker extends Actor {
             }
         }
 
-        /** The model knows no limit on the search among groups, so only the node can tell. */
+        /** Only the node knows how far a search has come. A wait does not show it once elections have held replicated time up. */
         private boolean isSearching() {
-            return jobs.groups() > 0 && waiter.check() == WaitState.THROTTLED && !woken;
+            if (jobs.groups() == 0) {
+                return false;
+            }
+            WaitState state = waiter.check();
+            boolean stopped = state == WaitState.RETRY
+                    && node.replica.backlog().view().figures().stoppedSearches() > 0;
+            return (state == WaitState.THROTTLED || stopped) && !woken;
         }
 
         private void wake() {

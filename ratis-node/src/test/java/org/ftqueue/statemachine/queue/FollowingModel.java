@@ -54,6 +54,10 @@ public final class FollowingModel {
     private final ModelState state = model.state;
     private final SqsModel sqs = new SqsModel(model);
     private final Map<String, Added> schedules = new TreeMap<>();
+
+    /** By queue id, the number of held-back items at which the leader has stopped the search; 0 once it may go on. */
+    private final Map<Integer, Long> searchLimits = new TreeMap<>();
+
     private final boolean searchesMayStop;
     private final Set<String> seen;
     private double fullBatches;
@@ -89,13 +93,17 @@ public final class FollowingModel {
         // A rejection does not show how many items the steps before it got.
         boolean undecidable = steps.size() > 1
                 && steps.stream().anyMatch(step -> sources(step).stream().anyMatch(FollowingModel::hasGroups));
-        if (!undecidable && !isStoppedSearch(outcome)) {
+        if (!undecidable && !isStoppedSearch(steps.stream().flatMap(this::searchedBy), outcome)) {
             compare(command, outcome, model.apply(asNative));
         }
     }
 
-    private boolean isStoppedSearch(Outcome outcome) {
-        return searchesMayStop
+    private Stream<ModelQueue> searchedBy(QueueCommand step) {
+        return step instanceof Move move ? Stream.ofNullable(state.find(move.from())) : sources(step).stream();
+    }
+
+    private boolean isStoppedSearch(Stream<ModelQueue> searched, Outcome outcome) {
+        return (searchesMayStop || searched.anyMatch(this::isAtSearchLimit))
                 && outcome instanceof Outcome.Rejected rejected
                 && rejected.hint().contains("is still searching");
     }
@@ -172,7 +180,12 @@ public final class FollowingModel {
     }
 
     private boolean mayWithhold(ModelQueue queue) {
-        return searchesMayStop && hasGroups(queue);
+        return (searchesMayStop || isAtSearchLimit(queue)) && hasGroups(queue);
+    }
+
+    private boolean isAtSearchLimit(ModelQueue queue) {
+        long limit = searchLimits.getOrDefault(queue.id, 0L);
+        return limit > 0 && queue.items.size() > limit;
     }
 
     static boolean hasGroups(ModelQueue queue) {
@@ -216,13 +229,21 @@ public final class FollowingModel {
             state.evict(evict);
             seen.add("eviction");
         });
+        if (command[Integer.BYTES] == BacklogCommand.LIMIT_SEARCH
+                && decode(command) instanceof BacklogCommand.LimitSearch limit) {
+            searchLimits.put(limit.queueId(), limit.mostHeldBack());
+        }
     }
 
     static Optional<BacklogCommand.Evict> evictionIn(byte[] command) {
+        return command[Integer.BYTES] == BacklogCommand.EVICT
+                ? Optional.of((BacklogCommand.Evict) decode(command))
+                : Optional.empty();
+    }
+
+    private static BacklogCommand decode(byte[] command) {
         try {
-            return command[Integer.BYTES] == BacklogCommand.EVICT
-                    ? Optional.of((BacklogCommand.Evict) BacklogCommand.decode(command, new HeapItemStore()))
-                    : Optional.empty();
+            return BacklogCommand.decode(command, new HeapItemStore());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -234,7 +255,8 @@ public final class FollowingModel {
             new JobAnswers(model, seen).check(query, outcome);
         } else if (query instanceof Query.Items items) {
             checkPage(items, outcome);
-        } else if (!isStoppedSearch(outcome)) {
+        } else if (!(query instanceof Query.Top top
+                && isStoppedSearch(Stream.ofNullable(state.find(top.queue())), outcome))) {
             compare(query, outcome, model.read(query));
         }
     }
