@@ -616,8 +616,6 @@
         <jdk>[23,)</jdk>
       </activation>
       <properties>
-        <!-- Without it, javac no longer runs the generator of the benchmarks from the class path. -->
-        <maven.compiler.proc>full</maven.compiler.proc>
         <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
       </properties>
     </profile>
