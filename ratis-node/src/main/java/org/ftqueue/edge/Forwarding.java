@@ -4,9 +4,12 @@ import java.util.function.Consumer;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
+import org.ftqueue.api.Reason;
 
 /** Carries envelopes to the node that leads. */
 public interface Forwarding {
+    /** The outcome of a request that was not sent, since too many others have no answer yet. */
+    Outcome LINK_FULL = Outcome.rejected(Reason.BUSY, "the link to the leader is full");
 
     /**
      * Sends the envelope to the node. Any thread; envelopes of one thread arrive in its order.

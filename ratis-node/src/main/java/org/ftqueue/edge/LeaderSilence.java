@@ -8,6 +8,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.Clock;
+import org.ftqueue.ordering.Recipient;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +58,17 @@ public final class LeaderSilence {
             @Override
             public void forward(NodeId leader, Envelope envelope, Consumer<Outcome> answer) {
                 Requests requests = begin(leader);
-                forwarding.forward(leader, envelope, outcome -> {
-                    end(requests, outcome);
-                    answer.accept(outcome);
+                forwarding.forward(leader, envelope, new Recipient() {
+                    @Override
+                    public boolean waits() {
+                        return Recipient.waits(answer);
+                    }
+
+                    @Override
+                    public void accept(Outcome outcome) {
+                        end(requests, outcome);
+                        answer.accept(outcome);
+                    }
                 });
             }
 
@@ -85,12 +94,21 @@ public final class LeaderSilence {
 
     private synchronized void end(Requests requests, Outcome outcome) {
         requests.inFlight--;
+        if (isOwnRefusal(outcome)) {
+            return;
+        }
         requests.endedNanos = clock.monotonicNanos();
         requests.lastFailed = outcome instanceof Outcome.Unknown
                 || (outcome instanceof Outcome.Rejected rejected && rejected.reason() == Reason.NO_LEADER);
         if (!requests.lastFailed) {
             requests.restart(requests.endedNanos);
         }
+    }
+
+    /** These say nothing about the leader. An equal refusal by the leader is another object. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isOwnRefusal(Outcome outcome) {
+        return outcome == Recipient.DROPPED || outcome == Forwarding.LINK_FULL || outcome == LargeAnswers.NO_MEMORY;
     }
 
     private synchronized void forget(NodeId former) {

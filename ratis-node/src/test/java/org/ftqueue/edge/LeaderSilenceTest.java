@@ -11,6 +11,7 @@ import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
 import org.ftqueue.env.VirtualClock;
+import org.ftqueue.ordering.Recipient;
 import org.junit.jupiter.api.Test;
 
 class LeaderSilenceTest {
@@ -58,6 +59,32 @@ class LeaderSilenceTest {
         assertThat(silence.failure(LEADER)).isPresent();
         clock.advance(LeaderSilence.LIMIT);
         assertThat(silence.failure(LEADER)).isEmpty();
+    }
+
+    @Test
+    void theLinkSeesThatACallerHasLeft() {
+        forward();
+        forwarding.forward(LEADER, Envelope.open(), new Recipient() {
+            @Override
+            public boolean waits() {
+                return false;
+            }
+
+            @Override
+            public void accept(Outcome outcome) {}
+        });
+        assertThat(inFlight.stream().map(answer -> Recipient.waits(answer))).containsExactly(true, false);
+    }
+
+    @Test
+    void aRefusalByThisNodeEndsNoSilence() {
+        forward();
+        clock.advance(LeaderSilence.LIMIT);
+        for (Outcome own : List.of(Recipient.DROPPED, Forwarding.LINK_FULL, LargeAnswers.NO_MEMORY)) {
+            forward();
+            inFlight.remove(1).accept(own);
+            assertThat(silence.failure(LEADER)).isPresent();
+        }
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.ftqueue.api.Level;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Reason;
+import org.ftqueue.edge.Forwarding;
 import org.ftqueue.edge.LargeAnswers;
 import org.ftqueue.edge.NodeDirectory;
 import org.ftqueue.env.Connection;
@@ -111,7 +112,7 @@ final class LeaderLink implements Connection.Handler {
             }
             if (awaitingAnswer.size() + beforeWelcome.size() >= MAX_OUTSTANDING
                     || outstandingBytes >= MAX_OUTSTANDING_BYTES) {
-                next.answer().accept(Outcome.rejected(Reason.BUSY, "the link to the leader is full"));
+                next.answer().accept(Forwarding.LINK_FULL);
                 continue;
             }
             if (next.envelope().kind() == Envelope.Kind.READ
