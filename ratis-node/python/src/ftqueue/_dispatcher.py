@@ -105,6 +105,7 @@ class Dispatcher:
     def _admit(self, request: Request) -> None:
         if request.kind == _wire.COMMAND and not request.number:
             self._session.unsent.append(request)
+            self._drain.last_deadline = request.deadline
         else:
             self._unnumbered[request] = None
             self._unsent_unnumbered.append(request)
@@ -331,7 +332,9 @@ class Dispatcher:
         if not rejection or rejection.reason not in (Reason.BUSY, Reason.OUT_OF_ORDER):
             self._retry_factor = 1
             now, session = self._loop.time(), self._session
-            session.shed_if_full(now + self._timeout / 5, self._drain.answered(now, len(session.unsent), self._timeout))
+            executed = request.number > 0 and (rejection.log_index > 0 if rejection else status == _wire.APPLIED)
+            too_many = executed and self._drain.answered(now, len(session.unsent), self._timeout)
+            session.shed_if_full(now + self._timeout / 5, too_many)
         if status == _wire.APPLIED:
             self._applied(request, position, reply)
         elif rejection:

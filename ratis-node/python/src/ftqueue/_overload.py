@@ -30,19 +30,27 @@ class DrainRate:
 
     def __init__(self) -> None:
         self._rates: deque[float] = deque(maxlen=_PERIODS)
-        self._since = 0.0
+        self._since = self._backlog_since = 0.0
+        #: The deadline of the newest command.
+        self.last_deadline = 0.0
         self._answers = 0
 
     def answered(self, now: float, waiting: int, timeout: float) -> bool:
-        """Notes an answer. Returns whether the commands that wait to be sent need more than a whole timeout."""
+        """Notes an answer. Returns whether commands kept coming, and those that wait need more than a whole timeout.
+
+        A single burst keeps all its time: the cluster may get faster, and no later command would gain from its end.
+        """
         if not waiting:
             self._rates.clear()
             self._answers = 0
             return False
-        if self._answers and now - self._since > timeout / _PERIODS_PER_TIMEOUT:
+        if not self._answers:
+            self._backlog_since = now
+        elif now - self._since > timeout / _PERIODS_PER_TIMEOUT:
             self._rates.append(self._answers / (now - self._since))
             self._answers = 0
         if not self._answers:
             self._since = now
         self._answers += 1
-        return len(self._rates) == _PERIODS and waiting > max(self._rates) * timeout
+        lasting = self.last_deadline - timeout - self._backlog_since >= timeout / _PERIODS_PER_TIMEOUT * _PERIODS
+        return lasting and len(self._rates) == _PERIODS and waiting > max(self._rates) * timeout

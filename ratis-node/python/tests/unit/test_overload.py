@@ -48,6 +48,20 @@ class OverloadTest(unittest.TestCase):
             self.answer(seconds)
         self.assertEqual(self.ends, {"applied": 10 * WINDOW})
 
+    def test_a_burst_that_begins_slowly_is_executed_whole(self):
+        self.submit(20 * WINDOW)
+        for seconds in [1.2] * 7 + [0.01] * 13:
+            self.answer(seconds)
+        self.assertEqual(self.ends, {"applied": 20 * WINDOW})
+
+    def test_the_refusals_during_a_long_election_are_no_overload(self):
+        for _ in range(7):
+            self.submit(3 * WINDOW)
+            self.answer(1.2, _wire.REJECTED, Reason.NO_LEADER.value.to_bytes(2, "big"))
+        for _ in range(21):
+            self.answer(0.01)
+        self.assertEqual(self.ends, {"applied": 21 * WINDOW})
+
     def test_after_busy_few_commands_are_outstanding_and_then_more_again(self):
         self.submit(20 * WINDOW)
         self.answer(0, _wire.REJECTED, Reason.BUSY.value.to_bytes(2, "big"))

@@ -211,6 +211,7 @@ final class Dispatcher {
                 next.operation().expiredUnsent(CLOSED);
             } else if (next.numbered()) {
                 session.add(next.operation());
+                drain.submitted(next.operation().deadlineNanos());
             } else {
                 unnumbered.add(next.operation());
                 unsentUnnumbered.add(next.operation());

@@ -83,6 +83,17 @@ class OverloadedClusterTest extends ClientFixture {
     }
 
     @Test
+    void aBurstThatBeginsSlowlyIsExecutedWhole() {
+        Dispatcher dispatcher = dispatcher();
+        answerMillis = 4_000;
+        List<CompletableFuture<Answer>> answers = submit(dispatcher, 5_000);
+        thread.pass(Duration.ofSeconds(21));
+        answerMillis = 1;
+        thread.pass(Duration.ofSeconds(10));
+        answers.forEach(answer -> assertApplied(answer));
+    }
+
+    @Test
     void atFourTimesTheCapacityTheRateStaysAndNoOutcomeIsUnknown() {
         Dispatcher dispatcher = dispatcher();
         answerMillis = 1_000;
