@@ -458,7 +458,11 @@ final class Dispatcher {
 
         @Override
         public void burstEnded() {
-            admitAll();
+            // Otherwise that runs once the thread has read all its connections, and the requests of its clients leave
+            // together.
+            if (!admitting.get()) {
+                admitAll();
+            }
         }
 
         @Override
