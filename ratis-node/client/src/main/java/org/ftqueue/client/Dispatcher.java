@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Machine;
 import org.ftqueue.api.Outcome;
@@ -44,6 +46,8 @@ final class Dispatcher {
     private final Clock clock;
     private final EventThread thread;
     private final Route route;
+    private final IntFunction<Optional<Outcome>> tooLarge;
+    private final Runnable admitAll = this::admitAll;
 
     private final ConcurrentLinkedQueue<Incoming> incoming = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean admitting = new AtomicBoolean();
@@ -88,6 +92,7 @@ final class Dispatcher {
         this.session = new Session(options.maxOutstanding());
         this.drain = new DrainRate(options.deadline().toNanos());
         this.route = routes.make(options, thread, new RouteEvents());
+        this.tooLarge = route::tooLarge;
         this.inboxes = new InboxWatches(route, thread, () -> ++lastCorrelation);
         this.awaits = new ItemAwaits(route, () -> ++lastCorrelation);
         this.allowance = new SessionAllowance(clock.monotonicNanos());
@@ -167,15 +172,26 @@ final class Dispatcher {
                             "the command has " + bytes.length + " bytes; the limit is " + Envelope.MAX_COMMAND_BYTES)));
             return future;
         }
-        // An operation is named before it is sent, so the frame can ask for the name.
-        Operation[] self = new Operation[1];
-        self[0] = new Operation(
-                bytes.length,
-                correlation -> new ClientFrame.Submit(correlation, envelope(machine, self[0], bytes)),
-                deadlineNanos(),
-                future);
-        admit(new Incoming(self[0], true));
+        admit(new Incoming(new CommandFrames(machine, bytes, future).operation, true));
         return future;
+    }
+
+    /** Makes the frame for each attempt of a command, which has its number by then. */
+    private final class CommandFrames implements LongFunction<ClientFrame> {
+        private final Machine machine;
+        private final byte[] bytes;
+        private final Operation operation;
+
+        CommandFrames(Machine machine, byte[] bytes, CompletableFuture<Answer> future) {
+            this.machine = machine;
+            this.bytes = bytes;
+            this.operation = new Operation(bytes.length, this, deadlineNanos(), future);
+        }
+
+        @Override
+        public ClientFrame apply(long correlation) {
+            return new ClientFrame.Submit(correlation, envelope(machine, operation, bytes));
+        }
     }
 
     private Envelope envelope(Machine machine, Operation operation, byte[] bytes) {
@@ -198,7 +214,7 @@ final class Dispatcher {
     private void admit(Incoming operation) {
         incoming.add(operation);
         if (admitting.compareAndSet(false, true)) {
-            thread.execute(this::admitAll);
+            thread.execute(admitAll);
         }
     }
 
@@ -234,7 +250,7 @@ final class Dispatcher {
             sendUnlessInFlight(next);
         }
         Optional<Operation> first;
-        while ((first = session.takeUnsent(route::tooLarge)).isPresent()) {
+        while ((first = session.takeUnsent(tooLarge)).isPresent()) {
             sendUnlessInFlight(first.get());
         }
         route.flush();

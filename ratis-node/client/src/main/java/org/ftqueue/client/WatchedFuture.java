@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedFuture<T> extends CompletableFuture<T> {
     private final UnreadFailures unread;
-    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private volatile @Nullable CompletableFuture<Boolean> ended;
     private volatile boolean read;
     private volatile boolean watchesStages;
     private volatile boolean timed;
@@ -62,13 +62,18 @@ final class WatchedFuture<T> extends CompletableFuture<T> {
     }
 
     private boolean end(boolean first) {
-        ended.complete(true);
+        CompletableFuture<Boolean> wanted = ended;
+        if (wanted != null) {
+            wanted.complete(true);
+        }
         return first;
     }
 
-    /** Returns a future that completes after this one. Its stages do not count as listeners. */
+    /** Returns a future that completes after this one. Its stages do not count as listeners. Call it once, on a new future. */
     CompletableFuture<?> ended() {
-        return ended;
+        CompletableFuture<Boolean> wanted = new CompletableFuture<>();
+        ended = wanted;
+        return wanted;
     }
 
     /** Completes exceptionally, as a dependent stage does. A caller that has cancelled the future cannot read this failure. */

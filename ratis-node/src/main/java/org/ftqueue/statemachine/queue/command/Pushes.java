@@ -56,7 +56,7 @@ public final class Pushes {
         Handler.Rule<Push> rule = (access, push) -> access.needs(Right.PUSH, push.queue());
         Handler.Effect<Push> effect = (call, push) -> push(call, push, NO_LARGE_ATTRIBUTES, false);
         return List.of(
-                new Handler<>(QueueOps.PUSH, rule, effect),
+                new Handler<>(QueueOps.PUSH, rule, this::pushPlain),
                 new Handler<>(QueueOps.PUSH_WITH, rule, effect),
                 new Handler<>(QueueOps.PUSH_TAGGED, rule, effect),
                 new Handler<>(
@@ -82,6 +82,20 @@ public final class Pushes {
         return queue == null
                 ? Result.noSuchQueue(push.queue())
                 : store(queue, call.stampNanos(), push, NO_LARGE_ATTRIBUTES, true, parentId);
+    }
+
+    /** The most frequent command has no options, and does not pay for looking at them. */
+    private Result pushPlain(Handler.Call call, Push push) {
+        Queue queue = queues.write(push.queue());
+        if (queue == null) {
+            return Result.noSuchQueue(push.queue());
+        }
+        Result refusal = Capacity.refusal(queues, queue, push.items().size(), bytes(push.items()));
+        if (refusal != null) {
+            return refusal;
+        }
+        queue.push(push.items(), ItemExtras.NONE, call.stampNanos());
+        return Result.number(queue.readyCount());
     }
 
     private Result push(Handler.Call call, Push push, byte[] large, boolean answersIds) {
