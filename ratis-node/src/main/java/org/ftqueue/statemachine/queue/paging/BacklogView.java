@@ -1,6 +1,7 @@
 package org.ftqueue.statemachine.queue.paging;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.ftqueue.ordering.Chunks;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
 import org.ftqueue.statemachine.queue.items.ItemPack;
+import org.ftqueue.statemachine.queue.items.Lookahead;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.ColdIds;
@@ -135,6 +137,12 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         Iterator<StoredItem> items = queue.tracked().onDisk().from(Standing.DELIVERABLE, from);
         ColdPart part = parts.hasNext() ? parts.next() : null;
         StoredItem item = items.hasNext() ? items.next() : null;
+        // Retries that become due push loaded items back. If those did not count, a waiting take would load a further
+        // batch each time.
+        Lookahead<StoredItem> loaded = Lookahead.of(
+                item == null || !queue.groups().isEmpty()
+                        ? Collections.<StoredItem>emptyIterator()
+                        : queue.tracked().inHeap().from(Standing.DELIVERABLE, item.number()));
         long leftItems = count;
         for (int reads = 0; reads < MOST_READS; ) {
             if (loads.bytes() >= bytes && (leftItems <= 0 || loads.bytes() >= QueueCommand.MAX_BATCH_BYTES)) {
@@ -142,8 +150,11 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
             }
             if (item != null && leftItems > 0 && (part == null || item.number() < part.first())) {
                 loads.addBody(item);
-                leftItems--;
                 item = items.hasNext() ? items.next() : null;
+                long next = Math.min(
+                        item == null ? StoredItem.NO_NUMBER : item.number(),
+                        part == null ? StoredItem.NO_NUMBER : part.first());
+                leftItems -= 1 + passBefore(loaded, next, leftItems - 1);
             } else if (part != null) {
                 long left = Math.max(
                         (bytes - loads.bytes()) * part.packedBytes() / part.loadedBytes(),
@@ -161,6 +172,18 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
                 break;
             }
         }
+    }
+
+    /** Passes at most so many items below a number, and returns how many. */
+    private static long passBefore(Lookahead<StoredItem> items, long end, long most) {
+        long passed = 0;
+        for (StoredItem item = items.peek();
+                item != null && item.number() < end && passed < most;
+                item = items.peek()) {
+            items.next();
+            passed++;
+        }
+        return passed;
     }
 
     @Override
