@@ -1,5 +1,6 @@
 package org.ftqueue.it.bench;
 
+import org.ftqueue.it.process.ClassArchive;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class StartUp {
     public static void main(String[] args) throws Exception {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 15;
         Distribution distribution = Distribution.ofSystemProperty();
+ClassArchive.of(distribution).orElseThrow();
         try (TestCluster cluster = TestCluster.start(distribution, ClusterSpec.ofThree());
                 ForeignServers servers = new ForeignServers("startup")) {
             cluster.awaitLeader();
@@ -43,7 +45,8 @@ public final class StartUp {
             run(List.of(ftq, "queue", "create", "bench"), startUp.variables);
             startUp.commands.put("ftq version", List.of(ftq, "version"));
             startUp.commands.put(BASE, List.of(ftq, "queue", "size", "bench"));
-            startUp.commands.put("ftq queue push", List.of(ftq, "queue", "push", "bench", "x"));
+            startUp.commands.put("FTQ_CDS=off " + BASE, List.of("env", "FTQ_CDS=off", ftq, "queue", "size", "bench"));
+startUp.commands.put("ftq queue push", List.of(ftq, "queue", "push", "bench", "x"));
             startUp.commands.putAll(PeerServers.redis(servers));
             startUp.commands.putAll(PeerServers.etcd(servers));
             startUp.measure(repetitions);
