@@ -369,6 +369,8 @@ class ConsoleIT {
         page.enter("#filter", "nt-11");
         page.await("#queues th", "tenant-119");
         assertThat(page.texts("#queues th a")).hasSize(11);
+        // The node ranks its queues once a second.
+        page.await("#space tbody tr:nth-child(5)", "");
         assertThat(page.texts("#space tbody th")).hasSize(10);
         page.click("tenant-119");
         page.await("#figures", "Id" + queues.get(119));

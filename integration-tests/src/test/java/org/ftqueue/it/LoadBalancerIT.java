@@ -56,6 +56,11 @@ class LoadBalancerIT {
             schedule add yearly --every 366d jobs x
             schedule list
             schedule remove yearly
+            batch open empty
+            batch close empty
+            batch show empty --wait 1m
+            batch list
+            batch remove empty --yes
             queue id jobs
             queue top jobs
             queue size jobs
@@ -68,6 +73,7 @@ class LoadBalancerIT {
             queue ack leased 2-0-1
             queue release leased 2-1-1
             queue reject leased 2-2-1
+            queue status leased 2-1
             queue delete leased 2-2
             queue show leased
             queue create moved

@@ -16,6 +16,7 @@ class FoundFaultsTest {
         "831121813399, failures are not written again if that takes more heap",
         "948608824207, a search stops while its items still fit the disk",
         "909815692875, a take that waits while retries become due loads only what it lacks",
+        "599496257106, dead letters stay in the index where that takes less heap",
         "182495410541, the model knows that the leader has stopped a search"
     })
     void theSeedPasses(long seed, String claim) {

@@ -224,8 +224,10 @@ final class Run {
         ChunkList chunks = cluster.foremost().replica.freeze().chunks();
         // A full chunk is a sixteenth of the memory for items. They must be half full on average.
         long references = Math.min(chunks.names().size(), 2 * 16 * chunks.bytes() / conditions.itemMemoryBytes());
+        // Failures are not written while the index takes less heap than the references to their full chunks would.
+        long referencesForFailures = 16 * model.failureBytes() / conditions.itemMemoryBytes();
         long allowed = OTHER_HEAP_BYTES
-                + references * BYTES_PER_CHUNK
+                + Math.max(references, referencesForFailures) * BYTES_PER_CHUNK
                 + usage.sessionBytes()
                 + usage.tokenBytes()
                 + conditions.itemMemoryBytes()

@@ -248,7 +248,7 @@ public enum Mutant {
             List.of(FaultKind.KILL_FOLLOWER),
             new Patch("statemachine/queue/command/Deliveries.java", "        boolean stranded = dead &&", """
                     if (!dead && delayMillis == 0 && item.extras().group() != null) {
-                        queue.remove(item, Departure.MOVED);
+                        queue.remove(item, org.ftqueue.statemachine.queue.state.Departure.MOVED);
                         queue.arrive(after.with(after.extras().moved(queue.idOf(item), false)), stampNanos);
                         return new GivenBack(Optional.empty(), 0);
                     }

@@ -367,6 +367,14 @@ public final class FollowingModel {
                 .count();
     }
 
+    /** Returns about the length of the last failures of all items. */
+    public long failureBytes() {
+        return allItems()
+                .flatMap(item -> item.failure.stream())
+                .mapToLong(failure -> failure.reason().length())
+                .sum();
+    }
+
     private Stream<ModelItem> allItems() {
         return state.queues.values().stream().flatMap(queue -> queue.items.stream());
     }
