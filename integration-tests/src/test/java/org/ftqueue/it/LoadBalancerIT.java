@@ -56,11 +56,6 @@ class LoadBalancerIT {
             schedule add yearly --every 366d jobs x
             schedule list
             schedule remove yearly
-            batch open empty
-            batch close empty
-            batch show empty --wait 1m
-            batch list
-            batch remove empty --yes
             queue id jobs
             queue top jobs
             queue size jobs
@@ -78,6 +73,11 @@ class LoadBalancerIT {
             queue show leased
             queue create moved
             queue move leased moved
+            batch open empty --then moved last
+            batch close empty
+            batch show empty --wait 1m
+            batch list
+            batch remove empty --yes
             queue purge moved --yes
             queue destroy moved
             qCreate 7
