@@ -27,7 +27,7 @@ public record TlsFiles(PemSource certificate, Optional<PemSource> key, Optional<
         return of(PemSource.file(certificate));
     }
 
-    /** Returns the files for one source that has everything. */
+    /** Reads the certificate, its private key and the CA's certificate from one PEM source. */
     public static TlsFiles of(PemSource certificate) {
         return new TlsFiles(certificate, Optional.empty(), Optional.empty());
     }
