@@ -9,7 +9,7 @@ import java.util.List;
  * @param bytes         of these bodies
  * @param stalledQueues how many queues wait for a chunk that no node has
  * @param someStalled   one line for each of the first of them
- * @param stoppedSearches how many queues have stopped the search among their groups for want of heap
+ * @param stoppedSearches how many queues have stopped the search among their groups for lack of heap or disk space
  */
 public record BacklogFigures(long items, long bytes, int stalledQueues, List<String> someStalled, int stoppedSearches) {
 

@@ -130,7 +130,7 @@ final class StateMetrics {
                 at -> at.backlog().stalledQueues());
         gauge(
                 "ftqueue_stopped_searches",
-                "Queues that cannot pass their blocked groups for want of heap",
+                "Queues that cannot pass their blocked groups for lack of heap or disk space",
                 at -> at.backlog().stoppedSearches());
         gauge("ftqueue_chunks", "Chunks that this node keeps", at -> at.chunks().chunks());
         gauge(

@@ -107,6 +107,7 @@ final class Pager {
     private int tidying;
     private long tidyAtNanos;
     private long tidyAgainAtNanos;
+    private long reviewSearchesAtNanos;
     private long windowEndNanos;
     private long windowBytes;
 
@@ -148,6 +149,7 @@ final class Pager {
         this.clock = clock;
         this.fault = fault;
         this.tidyAtNanos = clock.monotonicNanos();
+        this.reviewSearchesAtNanos = tidyAtNanos + TIDY_NANOS;
         this.windowEndNanos = tidyAtNanos;
     }
 
@@ -226,6 +228,10 @@ final class Pager {
         load(movable, limit, nowNanos);
         if (memory.anyChunk()) {
             tidy(movable, limit, nowNanos);
+        } else if (nowNanos - reviewSearchesAtNanos >= 0) {
+            // A disk that was full before the first spill can have left a limit, also under an earlier leader.
+            reviewSearchesAtNanos = nowNanos + TIDY_NANOS;
+            limitSearches(movable, limit);
         }
     }
 

@@ -179,6 +179,25 @@ class PagerTest {
     }
 
     @Test
+    void aSearchLimitEndsAlsoInAClusterThatNeverHadAChunk() {
+        PushOptions blocked = PushOptions.NONE.inGroup(Label.of("blocked"));
+        spareDiskBytes = 0;
+        session.reply(new QueueCommand.Push(JOBS, items(0, 1, 4), blocked.delayedBy(HOUR_MILLIS)));
+        session.reply(new QueueCommand.Push(JOBS, items(1, 10, MEMORY_BYTES / 8), blocked));
+        session.reply(new QueueCommand.Purge(JOBS));
+        spareDiskBytes = Long.MAX_VALUE;
+        pass(10);
+
+        session.reply(new QueueCommand.Push(JOBS, items(0, 1, 4), blocked.delayedBy(HOUR_MILLIS)));
+        session.reply(new QueueCommand.Push(JOBS, items(1, 20, 4), blocked));
+        session.reply(new QueueCommand.Push(JOBS, items(21, 1, 4)));
+        pass(60);
+
+        assertThat(pop(JOBS, 1)).containsExactly(21);
+        assertThat(chunks.stored).isEmpty();
+    }
+
+    @Test
     void queuesThatStayShortMakeNoChunk() {
         for (int round = 0; round < 100; round++) {
             fill(JOBS, 100, PushOptions.NONE);

@@ -403,7 +403,8 @@ class BadDayTest {
         queue.push("free", -1, 1);
         queue.restart();
 
-        assertThat(queue.hint()).startsWith("the heap has no space for more than 11997 items behind blocked groups");
+        assertThat(queue.hint())
+                .startsWith("the heap or the disk has no space for more than 11997 items behind blocked groups");
         assertThat(queue.machine.backlog().view().figures().stoppedSearches()).isEqualTo(1);
         assertThat(queue.machine.nextDueNanos()).isPositive();
 

@@ -137,7 +137,7 @@ public final class NextItem {
             return null;
         }
         if (isStopped(queue)) {
-            return "the heap has no space for more than " + queue.mostHeldBack()
+            return "the heap or the disk has no space for more than " + queue.mostHeldBack()
                     + " items behind blocked groups; until these go on, " + searching(queue);
         }
         return isFresh(queue) ? searching(queue) : RejectionHints.of(Obstacle.GROUPS, queue.label(), "");
@@ -147,7 +147,7 @@ public final class NextItem {
         return RejectionHints.of(Obstacle.SEARCHING, queue.label(), "");
     }
 
-    /** Returns whether the search is not finished, and has reached the limit that a leader has set for want of heap. */
+    /** Returns whether the search is not finished, and has reached the limit that a leader has set for lack of heap or disk space. */
     public static boolean isStopped(QueueView queue) {
         return queue.mostHeldBack() > 0 && queue.heldBackCount() >= queue.mostHeldBack() && isSearched(queue);
     }
