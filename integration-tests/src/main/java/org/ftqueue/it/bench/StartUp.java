@@ -1,6 +1,5 @@
 package org.ftqueue.it.bench;
 
-import org.ftqueue.it.process.ClassArchive;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.ftqueue.client.NodeAddress;
 import org.ftqueue.it.bench.peer.ForeignServers;
+import org.ftqueue.it.process.ClassArchive;
 import org.ftqueue.it.process.ClusterSpec;
 import org.ftqueue.it.process.Distribution;
 import org.ftqueue.it.process.TestCluster;
@@ -34,7 +34,7 @@ public final class StartUp {
     public static void main(String[] args) throws Exception {
         int repetitions = args.length > 0 ? Integer.parseInt(args[0]) : 15;
         Distribution distribution = Distribution.ofSystemProperty();
-ClassArchive.of(distribution).orElseThrow();
+        ClassArchive.of(distribution).orElseThrow();
         try (TestCluster cluster = TestCluster.start(distribution, ClusterSpec.ofThree());
                 ForeignServers servers = new ForeignServers("startup")) {
             cluster.awaitLeader();
@@ -46,7 +46,7 @@ ClassArchive.of(distribution).orElseThrow();
             startUp.commands.put("ftq version", List.of(ftq, "version"));
             startUp.commands.put(BASE, List.of(ftq, "queue", "size", "bench"));
             startUp.commands.put("FTQ_CDS=off " + BASE, List.of("env", "FTQ_CDS=off", ftq, "queue", "size", "bench"));
-startUp.commands.put("ftq queue push", List.of(ftq, "queue", "push", "bench", "x"));
+            startUp.commands.put("ftq queue push", List.of(ftq, "queue", "push", "bench", "x"));
             startUp.commands.putAll(PeerServers.redis(servers));
             startUp.commands.putAll(PeerServers.etcd(servers));
             startUp.measure(repetitions);

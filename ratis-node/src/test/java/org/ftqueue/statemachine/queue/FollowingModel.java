@@ -367,9 +367,10 @@ public final class FollowingModel {
                 .count();
     }
 
-    /** Returns about the length of the last failures of all items. */
+    /** Returns about the length of the failures of all dead letters. */
     public long failureBytes() {
         return allItems()
+                .filter(item -> item.origin.isPresent())
                 .flatMap(item -> item.failure.stream())
                 .mapToLong(failure -> failure.reason().length())
                 .sum();
