@@ -104,6 +104,10 @@ class FullDiskIT {
             assertThat(push(client)).isInstanceOf(Outcome.Applied.class);
         }
         NodeId full = cluster.followers().get(0);
+        cluster.smallDisk(full).leaveFree(HARDLY_ANY_KIBIBYTES);
+        Awaitility.await(full + " to delete its older snapshot and log")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> cluster.smallDisk(full).freeBytes() > KEPT_FREE_BYTES);
         int before = cluster.log(full).length();
         cluster.smallDisk(full).leaveFree(HARDLY_ANY_KIBIBYTES);
         writeLittle(client, SNAPSHOT_EVERY);
