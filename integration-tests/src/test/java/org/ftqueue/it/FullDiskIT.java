@@ -38,6 +38,10 @@ class FullDiskIT {
     private static final int SNAPSHOT_EVERY = 200;
     private static final long KEPT_FREE_BYTES = 6 << 20;
     private static final int HARDLY_ANY_KIBIBYTES = 2048;
+
+    /** Below half of what is kept free, a follower accepts no entries while the others commit without it. */
+    private static final int FOR_ENTRIES_KIBIBYTES = 4096;
+
     private static final int SMALLER_KIBIBYTES = 12 << 10;
     private static final int FILL_BYTES = 2 << 20;
     private static final int HALTED = 74;
@@ -109,11 +113,11 @@ class FullDiskIT {
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> cluster.smallDisk(full).freeBytes() > KEPT_FREE_BYTES);
         int before = cluster.log(full).length();
-        cluster.smallDisk(full).leaveFree(HARDLY_ANY_KIBIBYTES);
+        cluster.smallDisk(full).leaveFree(FOR_ENTRIES_KIBIBYTES);
         writeLittle(client, SNAPSHOT_EVERY);
         Awaitility.await("a snapshot without room")
                 .until(() -> cluster.log(full).substring(before).contains("does not fit"));
-        cluster.smallDisk(full).leaveFree(HARDLY_ANY_KIBIBYTES);
+        cluster.smallDisk(full).leaveFree(FOR_ENTRIES_KIBIBYTES);
 
         for (int i = 0; i < 40; i++) {
             pop(client);
