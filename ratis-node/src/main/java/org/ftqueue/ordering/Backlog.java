@@ -63,8 +63,9 @@ public interface Backlog {
      *
      * @param bytes by which the heap grows, about
      * @param read  starts to read chunks; the future fails only for a fault in the program
+     * @param searches whether a request among groups waits only for the queue's list, and for no item that was held back
      */
-    record Load(long bytes, Supplier<CompletableFuture<Loaded>> read) {}
+    record Load(long bytes, Supplier<CompletableFuture<Loaded>> read, boolean searches) {}
 
     /**
      * The end of a {@link Load}.
@@ -133,8 +134,10 @@ public interface Backlog {
          * @param mostBytes  how much the commands move at most, about
          * @param chunkBytes the length of a full chunk
          * @param keptBytes  by queue id, how much of the first ready items stays in the heap
+         * @param keepsList  by queue id, whether all that was loaded of its list stays, also beyond {@code keptBytes}
          */
-        List<byte[]> spills(long freedBytes, long mostBytes, int chunkBytes, IntToLongFunction keptBytes);
+        List<byte[]> spills(
+                long freedBytes, long mostBytes, int chunkBytes, IntToLongFunction keptBytes, IntPredicate keepsList);
 
         /**
          * Returns what a request waits for, and what lets the queue have about so many bytes of ready items in the heap. The list is

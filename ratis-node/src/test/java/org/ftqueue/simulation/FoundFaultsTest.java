@@ -17,6 +17,7 @@ class FoundFaultsTest {
         "948608824207, a search stops while its items still fit the disk",
         "909815692875, a take that waits while retries become due loads only what it lacks",
         "599496257106, dead letters stay in the index where that takes less heap",
+        "350750533945, what a search has passed goes to disk while requests wait",
         "182495410541, the model knows that the leader has stopped a search"
     })
     void theSeedPasses(long seed, String claim) {

@@ -330,7 +330,7 @@ class HeldBytesTest {
         rig.host
                 .backlog()
                 .view()
-                .spills(1 << 30, 1 << 30, 1_000, id -> 0)
+                .spills(1 << 30, 1 << 30, 1_000, id -> 0, id -> false)
                 .forEach(spill -> rig.one(Envelope.backlog(spill)));
 
         assertThat(rig.host.backlog().memory().movableBytes()).isZero();

@@ -84,7 +84,7 @@ final class ReplicaLogs {
 
     private List<byte[]> paging(long index) {
         if (index % SPILL_EVERY_ENTRIES == 0) {
-            return queues.backlog().view().spills(ALL_BYTES, ALL_BYTES, CHUNK_BYTES, id -> 0);
+            return queues.backlog().view().spills(ALL_BYTES, ALL_BYTES, CHUNK_BYTES, id -> 0, id -> false);
         }
         List<byte[]> commands = new ArrayList<>();
         for (Backlog.Want want : queues.backlog().takeWants()) {

@@ -59,12 +59,22 @@ final class Pager {
     private static final class Use {
         private long usedNanos;
         private long neededUntilNanos;
+
+        /** The same without searches. What they pass is of no use to their requests, and would add up over all queues. */
+        private long allNeededUntilNanos;
+
         private long retryAtNanos;
         private int loads;
 
         Use(long nowNanos) {
             neededUntilNanos = nowNanos;
+            allNeededUntilNanos = nowNanos;
             retryAtNanos = nowNanos;
+        }
+
+        void need(Backlog.Load load, long nowNanos) {
+            neededUntilNanos = nowNanos + NEEDED_NANOS;
+            allNeededUntilNanos = load.searches() ? allNeededUntilNanos : neededUntilNanos;
         }
     }
 
@@ -275,7 +285,8 @@ final class Pager {
                             tight ? movable - limit * 3 / 4 : 0,
                             ItemMemory.ROUND_BYTES,
                             budget.chunkBytes(),
-                            queueId -> keptBytes(uses.get(queueId), ahead, nowNanos));
+                            queueId -> keptBytes(uses.get(queueId), ahead, nowNanos),
+                            queueId -> keepsList(uses.get(queueId), nowNanos));
             lookAtBytes = movable + step;
         } else {
             lookAtBytes = memory.anyChunk() ? Math.min(lookAtBytes, movable + step) : limit;
@@ -319,7 +330,11 @@ final class Pager {
         if (use == null) {
             return 0;
         }
-        return nowNanos - use.neededUntilNanos < 0 ? Backlog.KEEP_ALL : 2 * aheadBytes;
+        return nowNanos - use.allNeededUntilNanos < 0 ? Backlog.KEEP_ALL : 2 * aheadBytes;
+    }
+
+    private static boolean keepsList(@Nullable Use use, long nowNanos) {
+        return use != null && nowNanos - use.neededUntilNanos < 0;
     }
 
     // ---- back into the heap
@@ -376,11 +391,15 @@ final class Pager {
         read(load, loaded -> {
             long readNanos = clock.monotonicNanos();
             use.retryAtNanos = loaded.whole() ? readNanos : readNanos + RETRY_NANOS;
-            use.neededUntilNanos = urgent ? readNanos + NEEDED_NANOS : use.neededUntilNanos;
+            if (urgent) {
+                use.need(load, readNanos);
+            }
             order(loaded.commands(), applied -> {
                 flights.remove(flight);
                 use.loads--;
-                use.neededUntilNanos = urgent ? clock.monotonicNanos() + NEEDED_NANOS : use.neededUntilNanos;
+                if (urgent) {
+                    use.need(load, clock.monotonicNanos());
+                }
                 parked.release(submission);
                 look();
             });

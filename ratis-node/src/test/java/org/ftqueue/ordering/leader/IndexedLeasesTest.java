@@ -31,7 +31,7 @@ class IndexedLeasesTest extends HeapAdmissionRig {
         client.send(Rig.create("jobs"));
         client.send(
                 new QueueCommand.Push(JOBS, Collections.nCopies(ITEMS, new byte[8]), PushOptions.NONE.delayedBy(1)));
-        order(replica.backlog().view().spills(1 << 20, 1 << 20, 1 << 20, id -> 0));
+        order(replica.backlog().view().spills(1 << 20, 1 << 20, 1 << 20, id -> 0, id -> false));
         while (replica.heldBytes() < HEAP.secondLimitBytes() + (1 << 20)) {
             bypass(client.next(new QueueCommand.Push(JOBS, List.of(new byte[1 << 20])), true));
         }

@@ -89,7 +89,10 @@ class PagerShortageTest {
             apply(new QueueCommand.Push(JOBS, Collections.nCopies(10_000, new byte[0])));
         }
 
-        for (byte[] spill : leader.replica.backlog().view().spills(1 << 30, ItemMemory.ROUND_BYTES, 1 << 20, id -> 0)) {
+        for (byte[] spill : leader.replica
+                .backlog()
+                .view()
+                .spills(1 << 30, ItemMemory.ROUND_BYTES, 1 << 20, id -> 0, id -> false)) {
             leader.order(Envelope.backlog(spill));
         }
 

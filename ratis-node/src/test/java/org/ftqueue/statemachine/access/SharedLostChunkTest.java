@@ -59,7 +59,7 @@ class SharedLostChunkTest {
         apply(Rig.create("jobs"), Permissions.ALL);
         push(2, PushOptions.NONE.delayedBy(1_000).expiringAfter(1_000));
         push(3, PushOptions.NONE.delayedBy(HOUR_MILLIS));
-        order(queues.backlog().view().spills(1, 1 << 20, 1 << 20, queueId -> 0));
+        order(queues.backlog().view().spills(1, 1 << 20, 1 << 20, queueId -> 0, id -> false));
         push(1, PushOptions.NONE.delayedBy(HOUR_MILLIS));
         passMillis(1_000);
         passMillis(1_000);

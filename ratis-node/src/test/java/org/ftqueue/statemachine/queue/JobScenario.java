@@ -107,7 +107,7 @@ abstract class JobScenario {
     }
 
     private void spillAll() {
-        queue.order(queue.machine.backlog().view().spills(Long.MAX_VALUE, 64 << 20, 64, id -> 0));
+        queue.order(queue.machine.backlog().view().spills(Long.MAX_VALUE, 64 << 20, 64, id -> 0, id -> false));
     }
 
     Outcome read(Query query) {

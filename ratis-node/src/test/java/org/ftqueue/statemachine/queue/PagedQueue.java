@@ -158,7 +158,7 @@ final class PagedQueue implements QueueChanges {
     }
 
     void spill(long freedBytes, long keptBytes) {
-        order(machine.backlog().view().spills(freedBytes, 8 << 20, 256 << 10, id -> keptBytes));
+        order(machine.backlog().view().spills(freedBytes, 8 << 20, 256 << 10, id -> keptBytes, id -> false));
     }
 
     void load(Backlog.Load load) {

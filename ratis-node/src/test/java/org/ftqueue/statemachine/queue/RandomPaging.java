@@ -38,7 +38,10 @@ final class RandomPaging {
         int chunkBytes = 1 << random.nextInt(random.nextInt(8) == 0 ? 21 : 10);
         if (dice < 4) {
             long kept = random.nextBoolean() ? 0 : random.nextInt(2_000);
-            order(machine, view.spills(1L << random.nextInt(24), 1L << random.nextInt(24), chunkBytes, id -> kept));
+            order(
+                    machine,
+                    view.spills(
+                            1L << random.nextInt(24), 1L << random.nextInt(24), chunkBytes, id -> kept, id -> false));
         } else if (dice == 4) {
             view.tidy(1 << 20, 4 * chunkBytes, 0, id -> false, true).forEach(load -> load(machine, load));
         } else if (dice == 5) {

@@ -176,7 +176,7 @@ class TransactionWantsTest {
 
     /** Each item gets a chunk of its own. */
     private void spillEach() {
-        List<byte[]> commands = queue.machine.backlog().view().spills(1 << 30, 1 << 30, 1, id -> 0);
+        List<byte[]> commands = queue.machine.backlog().view().spills(1 << 30, 1 << 30, 1, id -> 0, id -> false);
         commands.forEach(command -> queue.machine.applyToBacklog(Position.NONE, command));
     }
 

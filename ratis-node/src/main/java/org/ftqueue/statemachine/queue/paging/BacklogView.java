@@ -41,8 +41,9 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     private static final int LEAST_RECORD_BYTES = 2;
 
     @Override
-    public List<byte[]> spills(long freedBytes, long mostBytes, int chunkBytes, IntToLongFunction keptBytes) {
-        return new SpillPlan(now, mostBytes, chunkBytes, keptBytes)
+    public List<byte[]> spills(
+            long freedBytes, long mostBytes, int chunkBytes, IntToLongFunction keptBytes, IntPredicate keepsList) {
+        return new SpillPlan(now, mostBytes, chunkBytes, keptBytes, keepsList)
                 .commands(queues.values(), freedBytes).stream()
                         .map(command -> command.encode(store))
                         .toList();
@@ -75,6 +76,9 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         Upcoming.ofGroups(queue, want.place(), 1).forEach(loads::addBody);
         GroupLoads ofGroups = new GroupLoads(queue, loads, aheadBytes);
         if (!ofGroups.addNeeded(want.place(), want.count())) {
+            if (loads.bytes() == 0 && !queue.groups().isEmpty()) {
+                loads.markAsSearch();
+            }
             // Reads end at a missing chunk, which a transaction may have passed.
             long from = queue.missingChunk() == null ? 0 : want.place();
             addFirst(loads, queue, from, aheadOfList(queue, aheadBytes), lacking > 0 ? lacking : want.count());

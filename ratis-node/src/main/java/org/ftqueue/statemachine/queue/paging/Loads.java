@@ -53,6 +53,7 @@ final class Loads {
     private final List<BacklogCommand> last = new ArrayList<>();
     private final Map<ChunkName, BodyReads> bodyReads = new TreeMap<>();
     private long bytes;
+    private boolean searches;
 
     // Filled by the steps, one after the other.
     private final List<byte[]> commands = new ArrayList<>();
@@ -195,6 +196,11 @@ final class Loads {
         }
     }
 
+    /** Sets {@link Backlog.Load#searches}. */
+    void markAsSearch() {
+        searches = true;
+    }
+
     /** Adds a command that follows the loads. */
     void addLast(BacklogCommand command) {
         last.add(command);
@@ -210,7 +216,7 @@ final class Loads {
      * @param fromHead whether the reads follow the ready items, so that they end at the first that fails, and the queue is stalled there
      */
     List<Backlog.Load> finish(boolean fromHead) {
-        return steps.isEmpty() ? List.of() : List.of(new Backlog.Load(bytes, () -> read(fromHead)));
+        return steps.isEmpty() ? List.of() : List.of(new Backlog.Load(bytes, () -> read(fromHead), searches));
     }
 
     private CompletableFuture<Backlog.Loaded> read(boolean fromHead) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
@@ -37,17 +38,19 @@ final class SpillPlan {
     private final long mostBytes;
     private final int chunkBytes;
     private final IntToLongFunction keptBytes;
+    private final IntPredicate keepsList;
     private final List<BacklogCommand> commands = new ArrayList<>();
     private final Map<Integer, TrackedSpills> tracked = new TreeMap<>();
     private long plannedBytes;
     private long plannedItems;
     private int queuesWithWaiting;
 
-    SpillPlan(Moment now, long mostBytes, int chunkBytes, IntToLongFunction keptBytes) {
+    SpillPlan(Moment now, long mostBytes, int chunkBytes, IntToLongFunction keptBytes, IntPredicate keepsList) {
         this.now = now;
         this.mostBytes = mostBytes;
         this.chunkBytes = chunkBytes;
         this.keptBytes = keptBytes;
+        this.keepsList = keepsList;
     }
 
     List<BacklogCommand> commands(Collection<QueueView> queues, long freedBytes) {
@@ -111,7 +114,7 @@ final class SpillPlan {
     /** Returns the loaded parts after those that the queue keeps, and its tail. */
     private Candidate parts(QueueView queue, long goneBytes) {
         FreshListView list = queue.fresh();
-        long keep = keptBytes.applyAsLong(queue.id());
+        long keep = keepsList.test(queue.id()) ? Backlog.KEEP_ALL : keptBytes.applyAsLong(queue.id());
         long kept = 0;
         for (Map.Entry<Long, ? extends FreshItemsView> part : list.loaded().entrySet()) {
             long withIt = kept + FreshList.heapBytesOf(part.getValue());
