@@ -3,18 +3,13 @@ package org.ftqueue.ordering.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.ItemState;
@@ -27,176 +22,17 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
-import org.ftqueue.api.RequestId;
-import org.ftqueue.api.SessionId;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.ChunkName;
-import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.space.HeapBudget;
-import org.ftqueue.statemachine.Replica;
 import org.ftqueue.statemachine.Rig;
-import org.ftqueue.statemachine.queue.HeapChunks;
 import org.ftqueue.wire.queue.ItemCodec;
 import org.ftqueue.wire.queue.QueueOps;
 import org.ftqueue.wire.queue.QueueReplies;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A pager with a real replica, on one thread and with a clock of its own. */
-class PagerTest {
-
-    private static final int MEMORY_BYTES = 256 << 10;
-    private static final long HOUR_MILLIS = 3_600_000;
-    private static final QueueRef JOBS = QueueRef.of(1);
-    private static final QueueRef OTHER = QueueRef.of(2);
-
-    private record Submitted(Envelope envelope, Consumer<Outcome> answer) {}
-
-    private long nanos;
-    private long index;
-    private long mostMovableBytes;
-    private long spareDiskBytes = Long.MAX_VALUE;
-    private boolean reported = true;
-    private final HeapChunks chunks = new HeapChunks();
-    private final Replica replica = new Replica(Runnable::run, () -> nanos, chunks);
-    private final ParkedRequests parked = new ParkedRequests(() -> nanos);
-    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    private final ArrayDeque<Submitted> submitted = new ArrayDeque<>();
-    private Pager pager = pager(MEMORY_BYTES, 1L << 30);
-    private Session session;
-
-    private final class Session {
-        private final SessionId id =
-                new SessionId(((Outcome.Applied) order(Envelope.open()).join()).position());
-        private long number;
-
-        /** Acknowledges no answer that may still be missing. */
-        CompletableFuture<Outcome> send(QueueCommand command) {
-            number++;
-            return order(Envelope.command(
-                    Machine.QUEUE, new RequestId(id, number), Math.max(0, number - 3), QueueOps.encode(command)));
-        }
-
-        byte[] reply(QueueCommand command) {
-            CompletableFuture<Outcome> outcome = send(command);
-            assertThat(outcome.getNow(null)).isInstanceOf(Outcome.Applied.class);
-            return ((Outcome.Applied) outcome.join()).reply();
-        }
-    }
-
-    private Pager pager(long memoryBytes, long heapBytes) {
-        return new Pager(
-                replica,
-                new ItemMemory(memoryBytes, new HeapBudget(heapBytes)),
-                () -> reported ? OptionalLong.of(spareDiskBytes) : OptionalLong.empty(),
-                () -> true,
-                parked,
-                () -> true,
-                (envelope, answer) -> submitted.add(new Submitted(envelope, answer)),
-                tasks::add,
-                () -> nanos,
-                fault -> {
-                    throw new AssertionError(fault);
-                });
-    }
-
-    @BeforeEach
-    void found() {
-        order(Rig.founding()).join();
-        order(Rig.raiseLevel()).join();
-        session = new Session();
-        session.reply(Rig.create("jobs"));
-        session.reply(Rig.create("other"));
-    }
-
-    private CompletableFuture<Outcome> order(Envelope envelope) {
-        CompletableFuture<Outcome> answer = new CompletableFuture<>();
-        submitted.add(new Submitted(envelope, answer::complete));
-        settle();
-        return answer;
-    }
-
-    private void settle() {
-        for (int steps = 0; !tasks.isEmpty() || !submitted.isEmpty(); steps++) {
-            assertThat(steps).as("steps without time going on").isLessThan(100_000);
-            if (!tasks.isEmpty()) {
-                tasks.remove().run();
-                continue;
-            }
-            Submitted next = submitted.remove();
-            Outcome outcome = Rig.deliver(replica, new OrderedEntry(++index, nanos, 0, List.of(next.envelope()), 0))
-                    .get(0);
-            if (!parked.keeps(next.envelope(), outcome, next.answer())) {
-                next.answer().accept(outcome);
-            }
-            mostMovableBytes = Math.max(mostMovableBytes, movableBytes());
-            pager.applied();
-        }
-    }
-
-    private void pass(int seconds) {
-        for (long ticks = 1_000L * seconds / Pager.TICK_MILLIS; ticks > 0; ticks--) {
-            nanos += TimeUnit.MILLISECONDS.toNanos(Pager.TICK_MILLIS);
-            pager.tick();
-            settle();
-        }
-    }
-
-    private static List<byte[]> items(int first, int count, int bytes) {
-        return IntStream.range(first, first + count)
-                .mapToObj(i -> ByteBuffer.allocate(bytes).putInt(i).array())
-                .toList();
-    }
-
-    private void fill(QueueRef queue, int count, PushOptions options) {
-        for (int first = 0; first < count; first += 50) {
-            session.reply(new QueueCommand.Push(queue, items(first, 50, 1_000), options));
-        }
-    }
-
-    private List<Integer> pop(QueueRef queue, int count) {
-        return numbers(QueueReplies.decodeItems(session.reply(new QueueCommand.Pop(queue, count, false))));
-    }
-
-    private static List<Integer> numbers(List<byte[]> items) {
-        return items.stream().map(item -> ByteBuffer.wrap(item).getInt()).toList();
-    }
-
-    private static List<Integer> range(int first, int count) {
-        return IntStream.range(first, first + count).boxed().toList();
-    }
-
-    private long movableBytes() {
-        return replica.backlog().memory().movableBytes();
-    }
-
-    private long chunkBytes() {
-        return replica.freeze().chunks().bytes();
-    }
-
-    private ChunkName firstChunk() {
-        return replica.freeze().chunks().names().get(0);
-    }
-
-    @Test
-    void aSearchLimitEndsAlsoInAClusterThatNeverHadAChunk() {
-        PushOptions blocked = PushOptions.NONE.inGroup(Label.of("blocked"));
-        spareDiskBytes = 0;
-        session.reply(new QueueCommand.Push(JOBS, items(0, 1, 4), blocked.delayedBy(HOUR_MILLIS)));
-        session.reply(new QueueCommand.Push(JOBS, items(1, 10, MEMORY_BYTES / 8), blocked));
-        session.reply(new QueueCommand.Purge(JOBS));
-        spareDiskBytes = Long.MAX_VALUE;
-        pass(10);
-
-        session.reply(new QueueCommand.Push(JOBS, items(0, 1, 4), blocked.delayedBy(HOUR_MILLIS)));
-        session.reply(new QueueCommand.Push(JOBS, items(1, 20, 4), blocked));
-        session.reply(new QueueCommand.Push(JOBS, items(21, 1, 4)));
-        pass(60);
-
-        assertThat(pop(JOBS, 1)).containsExactly(21);
-        assertThat(chunks.stored).isEmpty();
-    }
-
+/** Spills, loads and lost chunks. */
+class PagerTest extends PagerRig {
     @Test
     void queuesThatStayShortMakeNoChunk() {
         for (int round = 0; round < 100; round++) {
