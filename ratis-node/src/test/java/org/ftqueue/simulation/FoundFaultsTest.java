@@ -18,6 +18,7 @@ class FoundFaultsTest {
         "909815692875, a take that waits while retries become due loads only what it lacks",
         "599496257106, dead letters stay in the index where that takes less heap",
         "350750533945, what a search has passed goes to disk while requests wait",
+        "297844793838, failures go to disk while workers keep the memory for items full",
         "182495410541, the model knows that the leader has stopped a search"
     })
     void theSeedPasses(long seed, String claim) {

@@ -412,8 +412,8 @@ final class Pager {
 
     private void tidy(long movable, long limit, long nowNanos) {
         if (chores.isEmpty() && tidying == 0 && nowNanos - tidyAtNanos >= 0) {
-            // A spill is about to make the space that this round lacks.
-            tidyAtNanos = nowNanos + (spilling && movable > limit ? NEEDED_NANOS : TIDY_NANOS);
+            // A spill will soon make the space that this round lacks, also if requests need the items just now.
+            tidyAtNanos = nowNanos + (!exhausted && movable > limit ? NEEDED_NANOS : TIDY_NANOS);
             long mostBytes = movable <= limit ? Math.min(MOST_LOADING_BYTES, limit / 4) : 0;
             long spare = spareDiskBytes.get().orElse(0);
             // Tidying frees chunks only with the next snapshot, and writes its items twice before.
