@@ -159,9 +159,10 @@ public interface Backlog {
         /**
          * Returns the commands that stop long searches among groups where they are, or that let them go on.
          *
+         * @param leastHeldBack a search stops if it holds so many items back; {@link Long#MAX_VALUE} unless the heap is short
          * @param mostHeapBytes a search also stops if the tracked items of its queue take more, which a full disk cannot take over
          */
-        List<byte[]> searchLimits(boolean heapIsShort, long mostHeapBytes);
+        List<byte[]> searchLimits(long leastHeldBack, long mostHeapBytes);
 
         /** Returns what is on disk. */
         Figures figures();

@@ -20,6 +20,11 @@ record ItemMemory(long configuredBytes, HeapBudget heap) {
     private static final int CHUNKS_AHEAD = 4;
     private static final int BYTES_OF_A_REFERENCE = 160;
 
+    /** One search that holds fewer items back does not fill the heap. Many can. */
+    private static final int LONG_SEARCH_ITEMS = 10_000;
+
+    private static final int SHORT_SEARCH_ITEMS = 100;
+
     /** Returns whether items are moved at all. Once some are on disk, whatever is loaded must be able to go back. */
     boolean isUsed(Backlog.Memory memory) {
         return configuredBytes > 0 || memory.anyChunk();
@@ -39,6 +44,19 @@ record ItemMemory(long configuredBytes, HeapBudget heap) {
     /** Returns whether the parts of the state that cannot go to disk leave little of the heap. */
     boolean isShort(long unmovableBytes) {
         return unmovableBytes > heap.firstLimitBytes() * 3 / 4;
+    }
+
+    /** Returns whether these parts have taken a quarter of the reserve. */
+    boolean isInReserve(long unmovableBytes) {
+        return unmovableBytes > heap.firstLimitBytes() + heap.reserveBytes() / 4;
+    }
+
+    /** Returns the number of held-back items from which a search stops; {@link Long#MAX_VALUE} if none does. */
+    long searchLimit(long unmovableBytes) {
+        if (isInReserve(unmovableBytes)) {
+            return SHORT_SEARCH_ITEMS;
+        }
+        return isShort(unmovableBytes) ? LONG_SEARCH_ITEMS : Long.MAX_VALUE;
     }
 
     /** Returns the length of a full chunk. */

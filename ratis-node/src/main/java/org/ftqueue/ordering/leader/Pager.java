@@ -296,7 +296,7 @@ final class Pager {
                 && commands.isEmpty()
                 && (diskFull || uses.values().stream().noneMatch(use -> isNeeded(use, nowNanos)));
         exhaustedWaiting = memory.manyWait() && commands.isEmpty();
-        if (memory.manyWait() || (diskNearlyFull && tight)) {
+        if (memory.manyWait() || (tight && (diskNearlyFull || budget.isInReserve(state.heldBytes() - movable)))) {
             limitSearches(movable, limit);
         }
         if (!commands.isEmpty()) {
@@ -318,7 +318,8 @@ final class Pager {
                 state.backlog()
                         .view()
                         .searchLimits(
-                                budget.isShort(state.heldBytes() - movable), diskNearlyFull ? limit : Long.MAX_VALUE),
+                                budget.searchLimit(state.heldBytes() - movable),
+                                diskNearlyFull ? limit : Long.MAX_VALUE),
                 applied -> {});
     }
 

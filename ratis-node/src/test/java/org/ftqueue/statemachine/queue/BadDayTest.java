@@ -398,7 +398,7 @@ class BadDayTest {
         push(12_000, 1, i -> PushOptions.NONE.inGroup(Label.of(i % 3)));
         assertThat(queue.take(3)).hasSize(3);
         queue.runUntilQuiet();
-        queue.order(queue.machine.backlog().view().searchLimits(true, Long.MAX_VALUE));
+        queue.order(queue.machine.backlog().view().searchLimits(10_000, Long.MAX_VALUE));
         queue.push("0", 0, 1);
         queue.push("free", -1, 1);
         queue.restart();
@@ -408,7 +408,7 @@ class BadDayTest {
         assertThat(queue.machine.backlog().view().figures().stoppedSearches()).isEqualTo(1);
         assertThat(queue.machine.nextDueNanos()).isPositive();
 
-        queue.order(queue.machine.backlog().view().searchLimits(false, Long.MAX_VALUE));
+        queue.order(queue.machine.backlog().view().searchLimits(Long.MAX_VALUE, Long.MAX_VALUE));
         assertThat(queue.take(1)).extracting(PagedQueue::number).containsExactly(-1);
     }
 

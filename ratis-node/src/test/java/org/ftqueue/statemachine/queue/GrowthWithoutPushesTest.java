@@ -48,11 +48,11 @@ class GrowthWithoutPushesTest {
     void aSearchWaitsWhileItsItemsCannotGoToDisk() {
         queue.push("blocked", 0, ITEMS);
         queue.take(1);
-        queue.order(queue.machine.backlog().view().searchLimits(false, 10_000));
+        queue.order(queue.machine.backlog().view().searchLimits(Long.MAX_VALUE, 10_000));
         queue.push("blocked", ITEMS, ITEMS);
         queue.push("other", -1, 1);
         assertThat(queue.hint()).contains("no space for more than 999 items");
-        queue.order(queue.machine.backlog().view().searchLimits(false, Long.MAX_VALUE));
+        queue.order(queue.machine.backlog().view().searchLimits(Long.MAX_VALUE, Long.MAX_VALUE));
         assertThat(queue.take(1)).map(PagedQueue::number).containsExactly(-1);
     }
 }

@@ -34,9 +34,6 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
 
     private static final int MOST_STALLED_LINES = 10;
 
-    /** A search that holds fewer items back is not what fills the heap. */
-    private static final int LEAST_SEARCH_LIMIT = 10_000;
-
     /** Of each item, a chunk has a record beside its body. */
     private static final int LEAST_RECORD_BYTES = 2;
 
@@ -200,11 +197,12 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
     }
 
     @Override
-    public List<byte[]> searchLimits(boolean heapIsShort, long mostHeapBytes) {
+    public List<byte[]> searchLimits(long leastHeldBack, long mostHeapBytes) {
+        boolean heapIsShort = leastHeldBack < Long.MAX_VALUE;
         List<byte[]> commands = new ArrayList<>();
         for (QueueView queue : queues.values()) {
             boolean limited = queue.mostHeldBack() > 0;
-            boolean stops = (heapIsShort && (limited || queue.heldBackCount() >= LEAST_SEARCH_LIMIT))
+            boolean stops = (heapIsShort && (limited || queue.heldBackCount() >= leastHeldBack))
                     || (queue.tracked().waitingCount() > 0 && queue.tracked().movableBytes(true) > mostHeapBytes);
             if (now.indexes() && stops != limited) {
                 commands.add(
