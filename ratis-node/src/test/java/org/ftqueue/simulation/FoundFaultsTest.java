@@ -20,6 +20,7 @@ class FoundFaultsTest {
         "350750533945, what a search has passed goes to disk while requests wait",
         "297844793838, failures go to disk while workers keep the memory for items full",
         "351121153603, short searches leave the reserve of the heap to small queues",
+        "678186605057, items behind leases are not loaded long before their turn",
         "182495410541, the model knows that the leader has stopped a search"
     })
     void theSeedPasses(long seed, String claim) {

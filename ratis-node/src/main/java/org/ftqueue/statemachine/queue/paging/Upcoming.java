@@ -97,7 +97,7 @@ final class Upcoming {
         add(delayed(Due.TIME_OF_DAY, now.dayNanos() + soonNanos, end), bytes, items);
         if ((reach == Reach.KEPT ? tracked.inHeap() : tracked.onDisk()).count(Standing.HELD_BACK) > 0) {
             int heldBack = MOST_HELD_BACK / 4 * reach.quarters;
-            addBehindLeases(bytes, heldBack, reach == Reach.NEAR ? SAMPLED_LEASES : MOST_LEASES);
+            addBehindLeases(bytes, heldBack, reach == Reach.NEAR ? SAMPLED_LEASES : MOST_LEASES, end);
             add(withFollowers(tracked.from(Standing.DELIVERABLE, 0)), bytes, heldBack);
         }
     }
@@ -132,8 +132,12 @@ final class Upcoming {
         });
     }
 
-    /** Each group gets its share, or one that stays blocked would use up all. */
-    private void addBehindLeases(long bytes, int count, int mostGroups) {
+    /**
+     * Each group gets its share, or one that stays blocked would use up all.
+     *
+     * @param below the first deliverable item that is out of reach; later items would go back to disk before their turn
+     */
+    private void addBehindLeases(long bytes, int count, int mostGroups, long below) {
         List<StoredItem> seconds = new ArrayList<>();
         Iterator<StoredItem> unready = tracked.inHeap().from(Standing.UNREADY, 0);
         long sum = 0;
@@ -149,7 +153,13 @@ final class Upcoming {
         }
         int groups = seconds.size() < mostGroups ? seconds.size() : tracked.leasedCount();
         for (StoredItem second : seconds) {
-            add(withFollowers(List.of(second).iterator()), bytes / groups + 1, count / groups + 1);
+            Lookahead<StoredItem> group =
+                    Lookahead.of(withFollowers(List.of(second).iterator()));
+            Iterator<StoredItem> near = new Lookahead<>(() -> {
+                StoredItem item = group.poll();
+                return item != null && item.number() < below ? item : null;
+            });
+            add(near, bytes / groups + 1, count / groups + 1);
         }
     }
 
