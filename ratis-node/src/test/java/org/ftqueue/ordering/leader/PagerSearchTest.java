@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.ftqueue.Slow;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.LeasedItem;
 import org.ftqueue.api.PushOptions;
@@ -14,6 +15,7 @@ import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
 
 /** Searches behind blocked groups. */
+@Slow
 class PagerSearchTest extends PagerRig {
     @Test
     void aSearchLimitEndsAlsoInAClusterThatNeverHadAChunk() {
