@@ -102,7 +102,12 @@ final class ReadCosts {
         for (int worker = 0; worker <= GROUPS; worker++) {
             held.addAll(jobs.take(1, Duration.ofSeconds(2)));
         }
-        double before = run.meter().chunkReadBytes();
+        // That reads each item once, and must not count as the listing.
+        double before = -1;
+        while (before < run.meter().chunkReadBytes()) {
+            before = run.meter().chunkReadBytes();
+            held.addAll(jobs.take(1, Duration.ofSeconds(2)));
+        }
         int pages = list(jobs, items);
         double listed = run.meter().chunkReadBytes();
         run.client().transaction(held.stream().map(jobs::finish).toList()).join();
