@@ -28,6 +28,9 @@ public final class FtqTarget
         implements Target.OfItems, Target.Queues, Target.Workers, Target.Readable, Target.Purgeable {
     private static final int QUEUES = 7;
 
+    /** A worker holds its item while other systems have their turns, and fill their queues. */
+    private static final long LEASE_MILLIS = 1_800_000;
+
     private final List<FtqClient> clients;
     private final List<QueueRef> queues;
 
@@ -87,7 +90,7 @@ public final class FtqTarget
 
     @Override
     public CompletableFuture<?> work(int slot) {
-        Take take = new Take(List.of(queues.get(slot % QUEUES)), 1, Lease.DEFAULT_MILLIS);
+        Take take = new Take(List.of(queues.get(slot % QUEUES)), 1, LEASE_MILLIS);
         Lease last = held.get(slot);
         List<QueueCommand> operations = last == null ? List.of(take) : List.of(new Acknowledge(last), take);
         return client(slot).transaction(operations).thenAccept(replies -> {
