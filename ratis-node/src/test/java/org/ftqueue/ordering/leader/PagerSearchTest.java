@@ -18,6 +18,22 @@ import org.junit.jupiter.api.Test;
 @Slow
 class PagerSearchTest extends PagerRig {
     @Test
+    void aTransactionGetsLargeItemsWithoutAGroupFromTwoQueuesWithGroups() {
+        PushOptions blocked = PushOptions.NONE.inGroup(Label.of("blocked")).delayedBy(HOUR_MILLIS);
+        List<QueueCommand> steps = new ArrayList<>();
+        for (var queue : List.of(JOBS, OTHER)) {
+            session.reply(new QueueCommand.Push(queue, items(0, 1, 4), blocked));
+            session.reply(new QueueCommand.Push(queue, items(1, 1, 300_000), PushOptions.NONE.delayedBy(1_000)));
+            steps.add(new QueueCommand.Pop(queue, 1, false));
+        }
+        pass(10);
+
+        byte[] reply = session.reply(new QueueCommand.Transaction(steps));
+
+        assertThat(QueueReplies.decodeReplies(reply)).hasSize(2);
+    }
+
+    @Test
     void aSearchLimitEndsAlsoInAClusterThatNeverHadAChunk() {
         PushOptions blocked = PushOptions.NONE.inGroup(Label.of("blocked"));
         spareDiskBytes = 0;

@@ -73,7 +73,8 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
         Upcoming.ofGroups(queue, want.place(), 1).forEach(loads::addBody);
         GroupLoads ofGroups = new GroupLoads(queue, loads, aheadBytes);
         if (!ofGroups.addNeeded(want.place(), want.count())) {
-            if (loads.bytes() == 0 && !queue.groups().isEmpty()) {
+            StoredItem awaited = queue.tracked().get(want.place());
+            if (!queue.groups().isEmpty() && (awaited == null || !awaited.isOnDisk())) {
                 loads.markAsSearch();
             }
             // Reads end at a missing chunk, which a transaction may have passed.
