@@ -31,6 +31,9 @@ final class TidyPlan {
     /** Bounds the ranges that one pass over an index compares. */
     private static final int MOST_EMPTIED = 256;
 
+    /** So many index entries take less heap than the reference to a group's part. */
+    private static final int MOST_ITEMS_OF_TINY_PART = 6;
+
     private final IntPredicate busy;
     private final boolean mayGrow;
     private final ItemStore store;
@@ -154,14 +157,9 @@ final class TidyPlan {
     /** The same for the parts of a group. */
     private void merge(QueueView queue, Group group, int chunkBytes) {
         List<ColdPart> parts = group.parts().stream().map(queue.groups()::part).toList();
-        forEachRun(parts, chunkBytes, BacklogCommand.MOST_LOADED_OF_GROUP, run -> {
-            if (run.size() > 1 && leftBytes > 0) {
-                Loads loads = new Loads(queue, store, chunks);
-                run.forEach(part -> loads.addOfGroup(part, part.size(), part.packedBytes()));
-                long last = run.stream().mapToLong(ColdPart::last).max().orElseThrow();
-                loads.addLast(new BacklogCommand.SpillGroup(
-                        queue.id(), group.name(), run.get(0).first(), last, chunkBytes));
-                add(loads);
+        forEachRun(parts, chunkBytes, BacklogCommand.MOST_LOADED_OF_GROUP, small -> {
+            for (List<ColdPart> run : queue.indexes() ? Neighbours.runsOf(small) : List.of(small)) {
+                mergeRun(queue, group, run, chunkBytes);
             }
         });
     }
@@ -197,6 +195,21 @@ final class TidyPlan {
         run.forEach(part -> loads.addFront(part, part.packedBytes()));
         long lastKey = run.get(run.size() - 1).last();
         loads.addLast(new BacklogCommand.Spill(queue.id(), run.get(0).last(), lastKey, 2 * chunkBytes, chunkBytes));
+        add(loads);
+    }
+
+    /** A single part is only loaded, if its items take less heap in the index. */
+    private void mergeRun(QueueView queue, Group group, List<ColdPart> run, int chunkBytes) {
+        boolean tiny = queue.indexes() && run.size() == 1 && run.get(0).size() <= MOST_ITEMS_OF_TINY_PART;
+        if ((run.size() < 2 && !tiny) || leftBytes <= 0) {
+            return;
+        }
+        Loads loads = new Loads(queue, store, chunks);
+        run.forEach(part -> loads.addOfGroup(part, part.size(), part.packedBytes()));
+        if (!tiny) {
+            long last = run.stream().mapToLong(ColdPart::last).max().orElseThrow();
+            loads.addLast(new BacklogCommand.SpillGroup(queue.id(), group.name(), run.get(0).first(), last, chunkBytes));
+        }
         add(loads);
     }
 

@@ -24,9 +24,6 @@ final class TrackedSpills {
     /** More than the bodies that any one request needs. */
     private static final long MOST_KEPT_BYTES = 4 << 20;
 
-    /** With fewer items, a part's reference takes about as much heap as their index entries. */
-    private static final int LEAST_ITEMS_OF_A_PART = 64;
-
     private final QueueView queue;
     private final TrackedItemsView tracked;
     private final SpillPlan plan;
@@ -96,7 +93,7 @@ final class TrackedSpills {
             }
         });
         byGroup.entrySet().stream()
-                .filter(group -> !indexes || isLongRun(group.getValue()))
+                .filter(group -> !indexes || Neighbours.fillAPack(group.getValue()))
                 .sorted(Comparator.comparingInt(group -> -group.getValue().size()))
                 .forEachOrdered(group -> addPart(group.getKey(), group.getValue()));
         add(Standing.HELD_BACK, item -> true);
@@ -105,12 +102,6 @@ final class TrackedSpills {
     private boolean wasLoadedFromPart(StoredItem item) {
         long part = firstPartOfGroup(item);
         return part != StoredItem.NO_NUMBER && item.number() < part;
-    }
-
-    /** Parts of interleaved groups would overlap, and a page of a listing would need a chunk of each. */
-    private static boolean isLongRun(List<StoredItem> items) {
-        return items.size() >= LEAST_ITEMS_OF_A_PART
-                && items.get(items.size() - 1).number() - items.get(0).number() < 2L * items.size();
     }
 
     private void addPart(Label group, List<StoredItem> items) {
