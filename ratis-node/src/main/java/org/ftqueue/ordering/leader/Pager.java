@@ -76,6 +76,11 @@ final class Pager {
             neededUntilNanos = nowNanos + NEEDED_NANOS;
             allNeededUntilNanos = load.searches() ? allNeededUntilNanos : neededUntilNanos;
         }
+
+        void prolong(long nowNanos) {
+            neededUntilNanos = nowNanos - neededUntilNanos < 0 ? nowNanos + NEEDED_NANOS : neededUntilNanos;
+            allNeededUntilNanos = nowNanos - allNeededUntilNanos < 0 ? neededUntilNanos : allNeededUntilNanos;
+        }
     }
 
     /** A load in flight. One that hangs counts no longer, so that it holds up its own queue only. */
@@ -99,6 +104,9 @@ final class Pager {
     private final Map<Integer, Backlog.Want> wants = new LinkedHashMap<>();
 
     private final List<Flight> flights = new ArrayList<>();
+
+    /** Those of {@link #flights} that are still being read for a request. */
+    private final List<Flight> awaitedReads = new ArrayList<>();
 
     /** Loads that nobody waits for, and that have not begun. */
     private final Queue<Backlog.Load> chores = new ArrayDeque<>();
@@ -179,8 +187,9 @@ final class Pager {
     void tick() {
         run(() -> {
             parked.release(submission);
-            look();
             long nowNanos = clock.monotonicNanos();
+            keepDuringSlowReads(nowNanos);
+            look();
             uses.values().removeIf(use -> use.loads == 0 && nowNanos - use.usedNanos > USED_NANOS);
         });
     }
@@ -223,12 +232,15 @@ final class Pager {
         Backlog backlog = state.backlog();
         List<Backlog.Want> wanted = backlog.takeWants();
         Backlog.Memory memory = backlog.memory();
+        long nowNanos = clock.monotonicNanos();
         if (!leading.getAsBoolean() || !budget.isUsed(memory)) {
             wants.clear();
             chores.clear();
+            if (leading.getAsBoolean() && reviewsSearches(nowNanos)) {
+                order(backlog.view().searchLimits(Long.MAX_VALUE, Long.MAX_VALUE), applied -> {});
+            }
             return;
         }
-        long nowNanos = clock.monotonicNanos();
         wanted.forEach(want -> note(want, nowNanos));
         long movable = memory.movableBytes();
         long limit = budget.limitBytes(state.heldBytes(), movable);
@@ -238,11 +250,16 @@ final class Pager {
         load(movable, limit, nowNanos);
         if (memory.anyChunk()) {
             tidy(movable, limit, nowNanos);
-        } else if (nowNanos - reviewSearchesAtNanos >= 0) {
-            // A disk that was full before the first spill can have left a limit, also under an earlier leader.
-            reviewSearchesAtNanos = nowNanos + TIDY_NANOS;
+        } else if (reviewsSearches(nowNanos)) {
             limitSearches(movable, limit);
         }
+    }
+
+    /** Returns true every few seconds. A disk that was full before the first spill can have left a limit, also under an earlier leader. */
+    private boolean reviewsSearches(long nowNanos) {
+        boolean due = nowNanos - reviewSearchesAtNanos >= 0;
+        reviewSearchesAtNanos = due ? nowNanos + TIDY_NANOS : reviewSearchesAtNanos;
+        return due;
     }
 
     private void note(Backlog.Want want, long nowNanos) {
@@ -323,6 +340,19 @@ final class Pager {
                 applied -> {});
     }
 
+    /** A request can need several loads. If the first went back to disk while the next is read, they would take turns for ever. */
+    private void keepDuringSlowReads(long nowNanos) {
+        boolean slow = awaitedReads.stream()
+                .mapToLong(read -> nowNanos - read.sinceNanos())
+                .anyMatch(nanos -> nanos >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS) && nanos < USED_NANOS);
+        if (slow) {
+            long movable = state.backlog().memory().movableBytes();
+            if (!isCrowded(movable, budget.limitBytes(state.heldBytes(), movable))) {
+                uses.values().forEach(use -> use.prolong(nowNanos));
+            }
+        }
+    }
+
     private static boolean isNeeded(Use use, long nowNanos) {
         return use.loads > 0 || nowNanos - use.neededUntilNanos < 0;
     }
@@ -389,10 +419,14 @@ final class Pager {
         flights.add(flight);
         windowBytes += load.bytes();
         use.loads++;
+        if (urgent) {
+            awaitedReads.add(flight);
+        }
         read(load, loaded -> {
             long readNanos = clock.monotonicNanos();
             use.retryAtNanos = loaded.whole() ? readNanos : readNanos + RETRY_NANOS;
             if (urgent) {
+                awaitedReads.remove(flight);
                 use.need(load, readNanos);
             }
             order(loaded.commands(), applied -> {

@@ -13,6 +13,8 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.wire.queue.QueueReplies;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches behind blocked groups. */
 @Slow
@@ -33,14 +35,16 @@ class PagerSearchTest extends PagerRig {
         assertThat(QueueReplies.decodeReplies(reply)).hasSize(2);
     }
 
-    @Test
-    void aSearchLimitEndsAlsoInAClusterThatNeverHadAChunk() {
+    @ParameterizedTest
+    @ValueSource(ints = {MEMORY_BYTES, 0})
+    void aSearchLimitEndsAlsoInAClusterThatNeverHadAChunk(int memoryOfNextLeader) {
         PushOptions blocked = PushOptions.NONE.inGroup(Label.of("blocked"));
         spareDiskBytes = 0;
         session.reply(new QueueCommand.Push(JOBS, items(0, 1, 4), blocked.delayedBy(HOUR_MILLIS)));
         session.reply(new QueueCommand.Push(JOBS, items(1, 10, MEMORY_BYTES / 8), blocked));
         session.reply(new QueueCommand.Purge(JOBS));
         spareDiskBytes = Long.MAX_VALUE;
+        pager = pager(memoryOfNextLeader, 1L << 30);
         pass(10);
 
         session.reply(new QueueCommand.Push(JOBS, items(0, 1, 4), blocked.delayedBy(HOUR_MILLIS)));

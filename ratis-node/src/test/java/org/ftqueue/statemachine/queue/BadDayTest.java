@@ -413,6 +413,20 @@ class BadDayTest {
     }
 
     @Test
+    void aShortSearchGoesOnAsSoonAsOnlyLongOnesMustStop() {
+        push(200, 1, i -> PushOptions.NONE.inGroup(Label.of(0)));
+        assertThat(queue.take(1)).hasSize(1);
+        queue.order(queue.machine.backlog().view().searchLimits(100, Long.MAX_VALUE));
+        queue.push("0", 0, 1);
+        queue.push("free", -1, 1);
+        assertThat(queue.take(1)).isEmpty();
+
+        queue.order(queue.machine.backlog().view().searchLimits(10_000, Long.MAX_VALUE));
+
+        assertThat(queue.take(1)).extracting(PagedQueue::number).containsExactly(-1);
+    }
+
+    @Test
     void duringAMassExpiryTheQueueIsThrottledAndWakesNobody() {
         push(10_001, 1, i -> PushOptions.NONE.expiringAfter(1));
         queue.push("", -1, 1);

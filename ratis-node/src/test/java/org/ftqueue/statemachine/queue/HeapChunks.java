@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.ftqueue.ordering.ChunkList;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
@@ -24,6 +25,9 @@ public final class HeapChunks implements Chunks {
 
     /** Reads of hanging chunks end when this does. */
     public final CompletableFuture<Void> hang = new CompletableFuture<>();
+
+    /** Any other read ends when the future does that this gives to it. */
+    public Supplier<CompletableFuture<Void>> turn = () -> CompletableFuture.completedFuture(null);
 
     @Override
     public void add(ChunkName name, byte[] bytes) {
@@ -42,7 +46,7 @@ public final class HeapChunks implements Chunks {
         if (bytes == null || damaged.contains(name)) {
             return CompletableFuture.failedFuture(new IOException("no chunk " + name));
         }
-        return hanging.contains(name) ? hang.thenApply(over -> bytes) : CompletableFuture.completedFuture(bytes);
+        return (hanging.contains(name) ? hang : turn.get()).thenApply(over -> bytes);
     }
 
     @Override

@@ -199,11 +199,10 @@ record BacklogView(Map<Integer, QueueView> queues, Moment now, ItemStore store, 
 
     @Override
     public List<byte[]> searchLimits(long leastHeldBack, long mostHeapBytes) {
-        boolean heapIsShort = leastHeldBack < Long.MAX_VALUE;
         List<byte[]> commands = new ArrayList<>();
         for (QueueView queue : queues.values()) {
             boolean limited = queue.mostHeldBack() > 0;
-            boolean stops = (heapIsShort && (limited || queue.heldBackCount() >= leastHeldBack))
+            boolean stops = Math.max(queue.mostHeldBack(), queue.heldBackCount()) >= leastHeldBack
                     || (queue.tracked().waitingCount() > 0 && queue.tracked().movableBytes(true) > mostHeapBytes);
             if (now.indexes() && stops != limited) {
                 commands.add(
