@@ -37,6 +37,9 @@ final class Pager {
     /** What was loaded for a request stays at least so long, so that the request finds it. */
     private static final long NEEDED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** While further reads are slow, it stays at most so long. */
+    private static final long LONGEST_NEEDED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     /** A queue that nobody has read for so long is no longer loaded ahead. */
     private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -63,6 +66,9 @@ final class Pager {
         /** The same without searches. What they pass is of no use to their requests, and would add up over all queues. */
         private long allNeededUntilNanos;
 
+        /** When its last load for a request began. */
+        private long askedNanos;
+
         private long retryAtNanos;
         private int loads;
 
@@ -77,7 +83,11 @@ final class Pager {
             allNeededUntilNanos = load.searches() ? allNeededUntilNanos : neededUntilNanos;
         }
 
-        void prolong(long nowNanos) {
+        /** Keeps what is needed now, if a read that began with its load or later may be for the same request. */
+        void prolong(Flight read, long nowNanos) {
+            if (read.sinceNanos() - askedNanos < 0 || nowNanos - askedNanos > LONGEST_NEEDED_NANOS) {
+                return;
+            }
             neededUntilNanos = nowNanos - neededUntilNanos < 0 ? nowNanos + NEEDED_NANOS : neededUntilNanos;
             allNeededUntilNanos = nowNanos - allNeededUntilNanos < 0 ? neededUntilNanos : allNeededUntilNanos;
         }
@@ -105,7 +115,7 @@ final class Pager {
 
     private final List<Flight> flights = new ArrayList<>();
 
-    /** Those of {@link #flights} that are still being read for a request. */
+    /** Those of {@link #flights} that are still being read for a request, oldest first. */
     private final List<Flight> awaitedReads = new ArrayList<>();
 
     /** Loads that nobody waits for, and that have not begun. */
@@ -190,7 +200,7 @@ final class Pager {
             long nowNanos = clock.monotonicNanos();
             keepDuringSlowReads(nowNanos);
             look();
-            uses.values().removeIf(use -> use.loads == 0 && nowNanos - use.usedNanos > USED_NANOS);
+            uses.values().removeIf(use -> !isNeeded(use, nowNanos) && nowNanos - use.usedNanos > USED_NANOS);
         });
     }
 
@@ -342,13 +352,14 @@ final class Pager {
 
     /** A request can need several loads. If the first went back to disk while the next is read, they would take turns for ever. */
     private void keepDuringSlowReads(long nowNanos) {
-        boolean slow = awaitedReads.stream()
-                .mapToLong(read -> nowNanos - read.sinceNanos())
-                .anyMatch(nanos -> nanos >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS) && nanos < USED_NANOS);
-        if (slow) {
+        Flight newestSlow = awaitedReads.stream()
+                .filter(read -> nowNanos - read.sinceNanos() >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS))
+                .reduce((older, newer) -> newer)
+                .orElse(null);
+        if (newestSlow != null) {
             long movable = state.backlog().memory().movableBytes();
             if (!isCrowded(movable, budget.limitBytes(state.heldBytes(), movable))) {
-                uses.values().forEach(use -> use.prolong(nowNanos));
+                uses.values().forEach(use -> use.prolong(newestSlow, nowNanos));
             }
         }
     }
@@ -421,6 +432,7 @@ final class Pager {
         use.loads++;
         if (urgent) {
             awaitedReads.add(flight);
+            use.askedNanos = nowNanos;
         }
         read(load, loaded -> {
             long readNanos = clock.monotonicNanos();

@@ -21,7 +21,7 @@ class PagerSlowDiskTest extends PagerRig {
     private static final int LARGE_BYTES = 200_000;
 
     @ParameterizedTest
-    @CsvSource({"2,400", "2,1500", "5,400"})
+    @CsvSource({"2,400", "2,6000", "5,400", "5,1500"})
     void aTransactionOverSeveralQueuesReadsEachItemOnce(int queues, int readMillis) {
         QueueCommand transaction = new QueueCommand.Transaction(popsOfLargeItems(queues));
         ArrayDeque<CompletableFuture<Void>> reads = new ArrayDeque<>();
@@ -49,12 +49,12 @@ class PagerSlowDiskTest extends PagerRig {
     }
 
     @Test
-    void aReadThatHangsDoesNotKeepTheOtherItemsInTheHeap() {
+    void aReadThatHangsKeepsTheOtherItemsInTheHeapForHalfAMinuteAtMost() {
         QueueCommand transaction = new QueueCommand.Transaction(popsOfLargeItems(4));
         chunks.hanging.add(firstChunk());
 
         assertThat(session.send(transaction)).isNotDone();
-        pass(6);
+        pass(31);
 
         assertThat(movableBytes()).isLessThan(MEMORY_BYTES);
     }

@@ -16,6 +16,7 @@ import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.ordering.Backlog;
+import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Standing;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -74,6 +75,24 @@ class ItemFormsTest {
             queue.apply(new QueueCommand.Acknowledge(next.get(0).lease()));
         }
         assertThat(drained).isEqualTo(IntStream.range(0, 20 * each).boxed().toList());
+    }
+
+    @Test
+    void tinyPartsOfOneChunkShareItsRead() {
+        queue = new PagedQueue(Level.THIRD);
+        for (int i = 0; i < 400; i++) {
+            queue.push(i % 2 == 0 ? "a" : "b", i, 1);
+        }
+        assertThat(queue.take(2)).hasSize(2);
+        spillAll();
+        long chunkBytes = queue.chunks.stored.keySet().stream().mapToLong(ChunkName::length).sum();
+        queue.apply(new QueueCommand.DeleteItems(JOBS, IntStream.range(1, 80).mapToObj(n -> view().ids().of(1, 5L * n)).toList()));
+        assertThat(view().groups().parts()).hasSizeGreaterThan(70);
+        queue.raiseLevel();
+        queue.countAnew();
+
+        assertThat(formsAtRest()).containsExactly(Form.INDEX_ENTRY);
+        assertThat(queue.chunks.readBytes.get()).isLessThanOrEqualTo(2 * chunkBytes);
     }
 
     private Set<Form> formsOfAMixedQueue() {

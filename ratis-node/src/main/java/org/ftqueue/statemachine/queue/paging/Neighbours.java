@@ -41,7 +41,7 @@ final class Neighbours {
         return runs;
     }
 
-    /** Two groups cannot both have more than two thirds of the same numbers. */
+    /** With more than two thirds of its numbers, a run can share only a part of its range with another run. */
     private static boolean areDense(long items, long first, long last) {
         return 3 * items > 2 * (last - first + 1);
     }

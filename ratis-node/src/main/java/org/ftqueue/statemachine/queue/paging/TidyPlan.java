@@ -158,9 +158,15 @@ final class TidyPlan {
     private void merge(QueueView queue, Group group, int chunkBytes) {
         List<ColdPart> parts = group.parts().stream().map(queue.groups()::part).toList();
         forEachRun(parts, chunkBytes, BacklogCommand.MOST_LOADED_OF_GROUP, small -> {
+            // One load, since many of these parts can be in one chunk.
+            Loads loads = new Loads(queue, store, chunks);
             for (List<ColdPart> run : queue.indexes() ? Neighbours.runsOf(small) : List.of(small)) {
-                mergeRun(queue, group, run, chunkBytes);
+                boolean tiny = queue.indexes() && mayGrow && run.get(0).size() <= MOST_ITEMS_OF_TINY_PART;
+                if ((run.size() > 1 || tiny) && loads.bytes() < leftBytes) {
+                    addRun(queue, group, run, chunkBytes, loads);
+                }
             }
+            add(loads);
         });
     }
 
@@ -198,19 +204,13 @@ final class TidyPlan {
         add(loads);
     }
 
-    /** A single part is only loaded, if its items take less heap in the index. */
-    private void mergeRun(QueueView queue, Group group, List<ColdPart> run, int chunkBytes) {
-        boolean tiny = queue.indexes() && run.size() == 1 && run.get(0).size() <= MOST_ITEMS_OF_TINY_PART;
-        if ((run.size() < 2 && !tiny) || leftBytes <= 0) {
-            return;
-        }
-        Loads loads = new Loads(queue, store, chunks);
+    /** Several parts become one. A single part is only loaded, and a later spill moves its items to the index. */
+    private static void addRun(QueueView queue, Group group, List<ColdPart> run, int chunkBytes, Loads loads) {
         run.forEach(part -> loads.addOfGroup(part, part.size(), part.packedBytes()));
-        if (!tiny) {
+        if (run.size() > 1) {
             long last = run.stream().mapToLong(ColdPart::last).max().orElseThrow();
             loads.addLast(new BacklogCommand.SpillGroup(queue.id(), group.name(), run.get(0).first(), last, chunkBytes));
         }
-        add(loads);
     }
 
     private void add(Loads loads) {
