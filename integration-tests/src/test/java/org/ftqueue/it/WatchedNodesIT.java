@@ -31,7 +31,7 @@ class WatchedNodesIT {
             "process_cpu_time_ns_total");
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onThreeNodes();
+    static final Scenario SCENARIO = Scenario.onSharedNodes();
 
     @Test
     void aNodeWithoutAMajorityIsAliveAndNotReadyUntilOneIsBack() {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.ftqueue.Tier;
@@ -18,6 +21,8 @@ import org.ftqueue.client.WorkListener;
 import org.ftqueue.client.WorkOptions;
 import org.ftqueue.client.Worker;
 import org.ftqueue.it.process.TestCluster;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,7 +34,23 @@ class WorkerIT {
             IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
 
     @RegisterExtension
-    static final Scenario SCENARIO = Scenario.onThreeNodes();
+    static final Scenario SCENARIO = Scenario.onSharedNodes();
+
+    private static final List<Logger> LOGS =
+            List.of(Logger.getLogger(Worker.class.getName()), Logger.getLogger(FtqClient.class.getName()));
+
+    /** Workers and clients log the failures that this test causes. Their log is part of the evidence if it fails. */
+    @BeforeEach
+    void captureTheLog() {
+        List<String> lines = new CopyOnWriteArrayList<>();
+        LOGS.forEach(log -> log.setFilter(line -> !lines.add(new SimpleFormatter().format(line))));
+        SCENARIO.alsoKeep("workers.log", () -> String.join("", lines));
+    }
+
+    @AfterAll
+    static void releaseTheLog() {
+        LOGS.forEach(log -> log.setFilter(null));
+    }
 
     /** Two stages, of which the second has a worker that dies with items; the leader is killed meanwhile. */
     @Test
