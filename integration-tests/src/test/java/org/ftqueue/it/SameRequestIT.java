@@ -27,53 +27,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One request sent a hundred times, to different nodes, gets one execution and one answer. */
+/** A request whose outcome is in doubt, sent again to different nodes, gets one execution and one answer. */
 class SameRequestIT {
-    private static final int TIMES = 100;
     private static final int AT_ONCE = 10;
 
     @RegisterExtension
     static final Scenario SCENARIO = Scenario.onSharedNodes();
-
-    @Test
-    void isExecutedOnce() {
-        TestCluster cluster = SCENARIO.cluster();
-        FtqClient reader = SCENARIO.client();
-        QueueRef queue = newQueue(reader);
-        Request request = request(queue);
-
-        List<Outcome.Applied> answers = request.send(senders(cluster), TIMES);
-
-        assertAllAlike(answers);
-        assertThat(reader.size(queue).join()).isEqualTo(1);
-        SCENARIO.conclude();
-    }
-
-    @Test
-    void isExecutedOnceAcrossALeaderChangeAndARestartOfAll() {
-        TestCluster cluster = SCENARIO.cluster();
-        FtqClient reader = SCENARIO.client();
-        QueueRef queue = newQueue(reader);
-        Request request = request(queue);
-        List<FtqClient> senders = senders(cluster);
-        Fault leaderKilled = new Fault.KillNode(cluster, cluster.awaitLeader());
-
-        List<Outcome.Applied> answers = new ArrayList<>(request.send(senders, TIMES / 4));
-        List<CompletableFuture<Answer>> onTheWay = request.begin(senders, AT_ONCE);
-        SCENARIO.faults().inject(leaderKilled);
-        answers.addAll(request.send(senders, TIMES / 4));
-        SCENARIO.faults().heal(leaderKilled);
-        answers.addAll(request.send(senders, TIMES / 4));
-        Fault allKilled = new Fault.KillNodes(cluster, cluster.nodes());
-        SCENARIO.faults().inject(allKilled);
-        SCENARIO.faults().heal(allKilled);
-        answers.addAll(request.send(senders, TIMES / 4));
-        answers.addAll(applied(onTheWay));
-
-        assertAllAlike(answers);
-        assertThat(reader.size(queue).join()).isEqualTo(1);
-        SCENARIO.conclude();
-    }
 
     /** The very first sending may be lost with the leader that accepted it. */
     @Test

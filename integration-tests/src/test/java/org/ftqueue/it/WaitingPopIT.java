@@ -39,41 +39,6 @@ class WaitingPopIT {
     }
 
     @Test
-    void aWaiterOnAnyNodeGetsWhatAnotherNodeTook() {
-        List<NodeId> nodes = cluster.nodes();
-        for (int i = 0; i < nodes.size(); i++) {
-            RecordingClient waiter = SCENARIO.recordingClient(cluster.address(nodes.get(i)));
-            RecordingClient giver = SCENARIO.recordingClient(cluster.address(nodes.get((i + 1) % nodes.size())));
-
-            CompletableFuture<Ending> popped = waiter.performWaiting(new Operation.Pop(QUEUE, 1), LONG);
-            int value = giver.nextValue();
-            whenWaiting(() -> giver.perform(new Operation.Push(QUEUE, List.of(value))))
-                    .join();
-
-            assertThat(result(popped)).isEqualTo(new Result.Items(List.of(value)));
-        }
-        SCENARIO.conclude();
-    }
-
-    @Test
-    void severalWaitersGetOneItemEach() {
-        List<CompletableFuture<Ending>> popped = new ArrayList<>();
-        List<Integer> values = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            NodeId node = cluster.nodes().get(i % cluster.nodes().size());
-            popped.add(
-                    SCENARIO.recordingClient(cluster.address(node)).performWaiting(new Operation.Pop(QUEUE, 1), LONG));
-            values.add(pusher.nextValue());
-        }
-
-        whenWaiting(() -> pusher.perform(new Operation.Push(QUEUE, values))).join();
-
-        assertThat(popped.stream().flatMap(waiter -> ((Result.Items) result(waiter)).values().stream()))
-                .containsExactlyInAnyOrderElementsOf(values);
-        SCENARIO.conclude();
-    }
-
-    @Test
     void theItemOfAWaiterThatDiedGoesToAnother() {
         for (NodeId node : cluster.nodes()) {
             RecordingClient dying = SCENARIO.recordingClient(cluster.address(node));

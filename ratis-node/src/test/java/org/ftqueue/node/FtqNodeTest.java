@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.ftqueue.Slow;
-import org.ftqueue.api.Digest;
 import org.ftqueue.api.FTQueue;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
@@ -21,12 +17,9 @@ import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.RejectedException;
-import org.ftqueue.api.UserName;
-import org.ftqueue.client.ChatClient;
 import org.ftqueue.client.ClientOptions;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.client.NodeAddress;
-import org.ftqueue.client.NodeProbe;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,43 +66,6 @@ class FtqNodeTest {
     }
 
     @Test
-    void keepsOrderAndStateThroughSnapshotsAndRestart() throws Exception {
-        FtqClient client = cluster.client();
-        ChatClient chat = new ChatClient(client);
-        UserName anna = UserName.parse("Anna");
-        chat.create(anna, Optional.empty()).get(20, TimeUnit.SECONDS);
-        chat.logIn(anna, Optional.empty())
-                .get(20, TimeUnit.SECONDS)
-                .send(anna, "a note")
-                .get(20, TimeUnit.SECONDS);
-        QueueRef queue = QueueRef.of(client.create(Label.of("jobs")).get(20, TimeUnit.SECONDS));
-        List<CompletableFuture<Long>> pushes = new ArrayList<>();
-        for (int i = 0; i < 2000; i++) {
-            pushes.add(client.push(queue, List.of(Item.of(i))));
-            if (i % 20 == 0) {
-                pushes.get(i).get(20, TimeUnit.SECONDS);
-            }
-        }
-        CompletableFuture.allOf(pushes.toArray(new CompletableFuture<?>[0])).get(20, TimeUnit.SECONDS);
-        assertDigestsEqual(client);
-
-        cluster.stopAll();
-        cluster.startAll();
-
-        assertThat(client.size(queue).get(20, TimeUnit.SECONDS)).isEqualTo(2000);
-        assertThat(chat.logIn(anna, Optional.empty()).get(20, TimeUnit.SECONDS).waiting())
-                .isEqualTo(1);
-        List<Integer> popped = new ArrayList<>();
-        for (int i = 0; i < 20; i++) {
-            client.pop(queue, 100)
-                    .get(20, TimeUnit.SECONDS)
-                    .forEach(item -> popped.add(Item.asInt(item).getAsInt()));
-        }
-        assertThat(popped).hasSize(2000).isSorted();
-        assertDigestsEqual(client);
-    }
-
-    @Test
     void aFollowerForwardsAndAWaiterThereIsWoken() throws Exception {
         FtqClient anywhere = cluster.client();
         QueueRef queue = QueueRef.of(anywhere.create(Label.of("waited for")).get(20, TimeUnit.SECONDS));
@@ -126,25 +82,5 @@ class FtqNodeTest {
                 .isInstanceOfSatisfying(
                         Outcome.Rejected.class,
                         rejected -> assertThat(rejected.reason()).isEqualTo(Reason.QUEUE_EMPTY));
-    }
-
-    private static void assertDigestsEqual(FtqClient client) throws Exception {
-        Outcome.Applied taken =
-                (Outcome.Applied) client.digest().get(20, TimeUnit.SECONDS).outcome();
-        List<Digest> digests = new ArrayList<>();
-        for (NodeAddress node : cluster.addresses()) {
-            Awaitility.await()
-                    .atMost(20, TimeUnit.SECONDS)
-                    .ignoreExceptions()
-                    .untilAsserted(() ->
-                            digests.add(NodeProbe.digest(node, taken.position().index(), Duration.ofSeconds(5))
-                                    .get(10, TimeUnit.SECONDS)));
-        }
-        assertThat(digests)
-                .extracting(Digest::contentHex)
-                .containsOnly(digests.get(0).contentHex());
-        assertThat(digests)
-                .extracting(Digest::chainHex)
-                .containsOnly(digests.get(0).chainHex());
     }
 }

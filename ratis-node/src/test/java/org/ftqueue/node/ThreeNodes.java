@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.ftqueue.FreePorts;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.NodeStatus;
@@ -20,7 +19,6 @@ import org.ftqueue.client.NodeProbe;
 import org.ftqueue.config.ClusterConfig;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
-import org.ftqueue.env.Clock;
 
 /** A cluster of three nodes in this JVM, on free ports. */
 public final class ThreeNodes implements AutoCloseable {
@@ -30,7 +28,6 @@ public final class ThreeNodes implements AutoCloseable {
 
     private final ClusterConfig config;
     private final Map<NodeId, FtqNode> running = new ConcurrentSkipListMap<>();
-    private final Map<NodeId, Clock> clocks = new ConcurrentSkipListMap<>();
     private final List<FtqClient> clients = new ArrayList<>();
 
     public ThreeNodes(Path data, int snapshotEveryEntries) {
@@ -50,21 +47,6 @@ public final class ThreeNodes implements AutoCloseable {
 
     public ThreeNodes(ClusterConfig config) {
         this.config = config;
-    }
-
-    /** Gives a node this time of day, in milliseconds since 1970, from its next start on. */
-    void setTimeOfDay(NodeId id, LongSupplier millis) {
-        clocks.put(id, new Clock() {
-            @Override
-            public long monotonicNanos() {
-                return System.nanoTime();
-            }
-
-            @Override
-            public long timeOfDayMillis() {
-                return millis.getAsLong();
-            }
-        });
     }
 
     /** Those that do not run; at the same time, since a node does not begin a cluster alone. */
@@ -94,7 +76,7 @@ public final class ThreeNodes implements AutoCloseable {
 
     /** @param waiting told what the node waits for */
     FtqNode start(NodeId id, StartMode startMode, Consumer<String> waiting) {
-        FtqNode node = FtqNode.start(config, id, startMode, waiting, clocks.getOrDefault(id, Clock.system()));
+        FtqNode node = FtqNode.start(config, id, startMode, waiting);
         running.put(id, node);
         return node;
     }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * entries, and commits a random prefix of those that were in flight.
  */
 final class Cluster {
-    private static final List<NodeId> IDS = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
+    static final List<NodeId> IDS = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
 
     private final World world;
     private final Referee referee;
@@ -107,12 +107,22 @@ final class Cluster {
 
     private void crash(Node node) {
         if (node.isRunning()) {
-            if (isLeader(node)) {
-                depose();
-            }
-            node.crash();
-            world.afterMillis(world.dice.below(1_500), () -> start(node.id, node.disk));
+            kill(node);
+            world.afterMillis(world.dice.below(1_500), () -> restart(node));
         }
+    }
+
+    /** Crashes a running node, which stays down until {@link #restart}. */
+    void kill(Node node) {
+        if (isLeader(node)) {
+            depose();
+        }
+        node.crash();
+    }
+
+    /** Starts a new process on the disk of a crashed one. */
+    void restart(Node crashed) {
+        start(crashed.id, crashed.disk);
     }
 
     private void depose() {
@@ -286,6 +296,10 @@ final class Cluster {
         }
     }
 
+    boolean hasEntryInFlight() {
+        return !inFlight.isEmpty();
+    }
+
     boolean isLeader(Node node) {
         return node == leader;
     }
@@ -300,6 +314,10 @@ final class Cluster {
 
     List<Node> nodes() {
         return List.copyOf(nodes.values());
+    }
+
+    Node node(NodeId id) {
+        return nodes.get(id);
     }
 
     Node anyNode() {

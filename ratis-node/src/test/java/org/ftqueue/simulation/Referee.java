@@ -41,6 +41,7 @@ final class Referee {
     private ReplicatedStateMachine.@Nullable Frozen kept;
 
     private boolean modelled = true;
+    private boolean judging = true;
 
     private record Executed(long number, Outcome outcome) {}
 
@@ -106,6 +107,9 @@ final class Referee {
     }
 
     private void judge(Envelope request, Outcome outcome) {
+        if (!judging) {
+            return;
+        }
         if (outcome.equals(Backlog.NOT_LOADED)) {
             world.reached.add("request waits for a load");
         } else if (request.kind() == Envelope.Kind.SCHEDULE) {
@@ -132,6 +136,11 @@ final class Referee {
     /** Leaves the model out, for a run with commands that it does not know. Such a run has no reads and runs no schedule. */
     void dropModel() {
         modelled = false;
+    }
+
+    /** Checks only replicas and bounds, for a {@link Script}, which may break the rules of sessions. No {@link Client} works then. */
+    void leaveAnswersToTheTest() {
+        judging = false;
     }
 
     boolean wasExecuted(Envelope command) {
