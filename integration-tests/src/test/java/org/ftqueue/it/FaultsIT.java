@@ -1,6 +1,7 @@
 package org.ftqueue.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.ftqueue.Tier.seed;
 import static org.ftqueue.Tier.sized;
 
 import org.ftqueue.NeedsRoot;
@@ -83,7 +84,7 @@ class FaultsIT {
     @Tag("full")
     void everyGuaranteeHoldsThroughEachDiskFaultOf(Victim victim) throws Exception {
         FaultsLauncher.Ended ended =
-                new FaultsLauncher(victim + "-" + System.nanoTime()).with(20, "run", "--victims", victim.toString());
+                new FaultsLauncher(victim + "-" + System.nanoTime()).with(20, "run", "--users", "6", "--brief", "--victims", victim.toString(), "--seed", Long.toString(seed()));
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }

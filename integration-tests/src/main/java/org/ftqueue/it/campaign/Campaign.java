@@ -101,7 +101,7 @@ public final class Campaign implements AutoCloseable {
         if (disks) {
             own.add(Own.DISK);
         }
-        if (plan.kinds().stream().map(FaultChoice::kind).anyMatch(FaultKind::needsDebugger)) {
+        if (plan.kinds().stream().anyMatch(FaultChoice::needsDebugger)) {
             own.add(Own.DEBUG_PORT);
         }
         if (plan.tls()) {

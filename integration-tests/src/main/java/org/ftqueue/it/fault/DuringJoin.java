@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.ftqueue.api.NodeId;
+import org.ftqueue.api.NodeStatus;
 import org.ftqueue.it.link.Condition;
 import org.ftqueue.it.link.Link;
 import org.ftqueue.it.process.Operator;
@@ -20,7 +21,8 @@ import org.ftqueue.ordering.raft.disk.RaftDirectory;
 /**
  * Injects a fault into a node that joins. A follower loses its disk and starts with {@code --join}. An operator asks for the
  * replacement, and repeats that until it succeeds. The fault comes when the node has stored its first data; narrow links keep it
- * from finishing before. Healed when the node is a member and has caught up.
+ * from finishing before. A fault {@link AtFirstWrite} comes while it stores them. Healed when the node is a member
+ * and has caught up.
  */
 final class DuringJoin implements Fault {
     private static final Condition NARROW = Condition.narrow(32 << 10);
@@ -41,17 +43,43 @@ final class DuringJoin implements Fault {
     @Override
     public void inject() {
         cluster.startAnew(node);
+        Awaitility.await(node + " to wait to be added").atMost(PATIENCE).until(this::isWaiting);
+        if (fault instanceof AtFirstWrite atWrite) {
+            atWrite.arm();
+            startOperator();
+            atWrite.inject();
+        } else {
+            injectAfterFirstData();
+        }
+    }
+
+    private boolean isWaiting() {
+        cluster.assertNoneDied();
+        return cluster.status(node)
+                .filter(status -> status.state().equals(NodeStatus.WAITING))
+                .isPresent();
+    }
+
+    private void startOperator() {
+        Thread operator = new Thread(readmission, "operator");
+        operator.setDaemon(true);
+        operator.start();
+    }
+
+    private void injectAfterFirstData() {
         Set<Link> links = FaultKind.between(List.of(node), cluster);
         cluster.links().set(links, NARROW);
         try {
-            Thread operator = new Thread(readmission, "operator");
-            operator.setDaemon(true);
-            operator.start();
+            startOperator();
             Awaitility.await(node + " to get its first data")
                     .atMost(PATIENCE)
                     .pollInterval(POLL)
                     .until(this::hasData);
             fault.inject();
+            if (readmission.isDone()) {
+                fault.heal();
+                throw new IllegalStateException("the replacement of " + node + " was over before the fault came");
+            }
         } finally {
             cluster.links().set(links, Condition.GOOD);
         }

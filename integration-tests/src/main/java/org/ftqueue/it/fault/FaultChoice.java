@@ -28,15 +28,20 @@ public record FaultChoice(FaultKind kind, Optional<Victim> victim) {
                 .toList();
     }
 
-    /** Returns the victims that can be chosen for a kind; none unless it is a fault of a whole disk. */
+    /** Returns the victims that can be chosen for a kind; none unless it is a fault of a disk or of its files. */
     public static List<Victim> victimsOf(FaultKind kind) {
         return switch (kind) {
             case HANG_DISK, FULL_DISK, KILL_ON_FULL_DISK, CUT_POWER -> List.of(Victim.values());
             // No cluster outlives the loss of a majority's disks, and a candidate that writes nothing never notices a
             // failed disk.
             case FAIL_DISK, LOSE_DISK -> List.of(Victim.FOLLOWER, Victim.LEADER, Victim.CANDIDATE, Victim.JOINING);
-            // These need a node that appends to its log.
-            case TORN_WRITE, STOP_ON_STALLED_DISK -> List.of(Victim.FOLLOWER, Victim.LEADER);
+            // Only one of several candidates comes to its write.
+            case TORN_WRITE, STOP_ON_STALLED_DISK ->
+                List.of(Victim.FOLLOWER, Victim.LEADER, Victim.CANDIDATE, Victim.JOINING);
+            // A joining node has no closed chunk file until its copy is complete.
+            case CUT_CHUNKS, DELETE_CHUNKS -> List.of(Victim.FOLLOWER, Victim.LEADER, Victim.CANDIDATE);
+            // Only a leader reads the items.
+            case FLIP_CHUNKS -> List.of(Victim.LEADER);
             default -> List.of();
         };
     }
@@ -65,10 +70,41 @@ public record FaultChoice(FaultKind kind, Optional<Victim> victim) {
             case CUT_POWER -> new Fault.CutPower(cluster, nodes);
             case FAIL_DISK -> new Fault.FailDisk(cluster, nodes.get(0));
             case LOSE_DISK -> new Fault.LoseDisk(cluster, nodes.get(0));
-            case TORN_WRITE -> new TornWrite(cluster, nodes, random.split());
-            case STOP_ON_STALLED_DISK -> new StopOnStalledDisk(cluster, nodes);
+            case TORN_WRITE -> hitsFirstWrite()
+                    ? AtFirstWrite.torn(cluster, nodes.get(0), firstWrite(cluster), random.split())
+                    : new TornWrite(cluster, nodes, random.split());
+            case STOP_ON_STALLED_DISK -> hitsFirstWrite()
+                    ? AtFirstWrite.stopped(cluster, nodes.get(0), firstWrite(cluster))
+                    : new StopOnStalledDisk(cluster, nodes);
+            case CUT_CHUNKS -> ofChunks(LoseChunks.cut(cluster, nodes.get(0), random.split()));
+            case DELETE_CHUNKS -> ofChunks(LoseChunks.deleted(cluster, nodes.get(0), random.split()));
+            case FLIP_CHUNKS -> new FlipChunks(cluster, nodes.get(0));
             default -> throw new IllegalStateException(kind + " has no victims");
         };
+    }
+
+    private Fault ofChunks(LoseChunks fault) {
+        return hits(Victim.CANDIDATE) ? fault.ofAllFiles() : fault;
+    }
+
+    private boolean hits(Victim wanted) {
+        return victim.equals(Optional.of(wanted));
+    }
+
+    private boolean hitsFirstWrite() {
+        return (kind == FaultKind.TORN_WRITE || kind == FaultKind.STOP_ON_STALLED_DISK)
+                && (hits(Victim.CANDIDATE) || hits(Victim.JOINING));
+    }
+
+    private AtFirstWrite.Write firstWrite(TestCluster cluster) {
+        return hits(Victim.JOINING) && cluster.spec().raft().itemMemoryKibibytes() > 0
+                ? AtFirstWrite.Write.CHUNKS
+                : AtFirstWrite.Write.TERM_AND_VOTE;
+    }
+
+    /** Returns whether the nodes must be started with a debug port. */
+    public boolean needsDebugger() {
+        return kind.needsDebugger() || hitsFirstWrite();
     }
 
     /** Returns whether no node runs while the fault is there. */

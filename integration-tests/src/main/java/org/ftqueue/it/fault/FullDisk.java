@@ -19,9 +19,14 @@ record FullDisk(TestCluster cluster, List<NodeId> nodes, boolean crash) implemen
 
     @Override
     public void heal() {
-        List<NodeId> killed =
-                crash ? nodes.stream().filter(node -> !cluster.hasExited(node)).toList() : List.of();
-        killed.forEach(cluster::kill);
+        List<NodeId> killed = new ArrayList<>();
+        for (NodeId node : nodes) {
+            // A node may exit while the one before it is being killed.
+            if (crash && !cluster.hasExited(node)) {
+                cluster.kill(node);
+                killed.add(node);
+            }
+        }
         nodes.forEach(cluster::releaseDisk);
         killed.forEach(cluster::restart);
         List<NodeId> mayExit = new ArrayList<>(nodes);

@@ -27,29 +27,42 @@ final class LoseChunks implements Fault {
     private final SplittableRandom random;
     private final String how;
     private final Predicate<Path> damage;
+    private final boolean allFiles;
 
-    private LoseChunks(TestCluster cluster, NodeId node, SplittableRandom random, String how, Predicate<Path> damage) {
+    private LoseChunks(TestCluster cluster, NodeId node, SplittableRandom random, String how, Predicate<Path> damage, boolean allFiles) {
         this.cluster = cluster;
         this.node = node;
         this.random = random;
         this.how = how;
         this.damage = damage;
+        this.allFiles = allFiles;
     }
 
     /** Returns the fault that cuts files at random places. */
-    static Fault cut(TestCluster cluster, NodeId node, SplittableRandom random) {
-        return new LoseChunks(cluster, node, random, "cut short", file -> StoredChunks.cut(file, random.nextDouble()));
+    static LoseChunks cut(TestCluster cluster, NodeId node, SplittableRandom random) {
+        return new LoseChunks(cluster, node, random, "cut short", file -> StoredChunks.cut(file, random.nextDouble()), false);
     }
 
     /** Returns the fault that deletes files. */
-    static Fault deleted(TestCluster cluster, NodeId node, SplittableRandom random) {
-        return new LoseChunks(cluster, node, random, "deleted", StoredChunks::delete);
+    static LoseChunks deleted(TestCluster cluster, NodeId node, SplittableRandom random) {
+        return new LoseChunks(cluster, node, random, "deleted", StoredChunks::delete, false);
+    }
+
+    /** Returns this fault for all closed files. It needs no leader to say which items are next. */
+    Fault ofAllFiles() {
+        return new LoseChunks(cluster, node, random, how, damage, true);
     }
 
     @Override
     public void inject() {
         cluster.nodes().forEach(each -> new StoredChunks(cluster, each).awaitComplete());
         StoredChunks chunks = new StoredChunks(cluster, node);
+        if (allFiles) {
+            if (closedFiles(chunks).stream().filter(damage).toList().isEmpty()) {
+                throw new IllegalStateException(node + " has no closed chunk file");
+            }
+            return;
+        }
         try (BacklogHead head = new BacklogHead(cluster)) {
             Awaitility.await("a closed chunk file of " + node + " with the next items")
                     .atMost(PATIENCE)
@@ -59,9 +72,13 @@ final class LoseChunks implements Fault {
         }
     }
 
-    private boolean damage(StoredChunks chunks, long item) {
+    private static List<Path> closedFiles(StoredChunks chunks) {
         List<Path> files = chunks.files();
-        List<Path> closed = files.subList(0, Math.max(0, files.size() - 1));
+        return files.subList(0, Math.max(0, files.size() - 1));
+    }
+
+    private boolean damage(StoredChunks chunks, long item) {
+        List<Path> closed = closedFiles(chunks);
         Optional<Path> next = chunks.fileWith(NumberedItems.mark(StandingBacklog.LABEL, item));
         if (next.filter(closed::contains).filter(damage).isEmpty()) {
             return false;

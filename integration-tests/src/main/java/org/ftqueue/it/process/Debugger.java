@@ -1,9 +1,12 @@
 package org.ftqueue.it.process;
 
 import com.sun.jdi.Bootstrap;
+import com.sun.jdi.IncompatibleThreadStateException;
 import com.sun.jdi.Location;
 import com.sun.jdi.ObjectCollectedException;
+import com.sun.jdi.ObjectReference;
 import com.sun.jdi.ReferenceType;
+import com.sun.jdi.StringReference;
 import com.sun.jdi.ThreadReference;
 import com.sun.jdi.VMDisconnectedException;
 import com.sun.jdi.VirtualMachine;
@@ -109,6 +112,34 @@ public final class Debugger implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the node has no thread named " + threadName)));
         enable(request);
+    }
+
+    /** Sets the one breakpoint for all threads. {@link #awaitHeld} and {@link #resume} take them one at a time. Returns at once. */
+    public void holdEachAt(Location location) {
+        BreakpointRequest request = vm.eventRequestManager().createBreakpointRequest(location);
+        request.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
+        enable(request);
+    }
+
+    /** Returns the name of the thread that is held. */
+    public String heldThreadName() {
+        return heldThread().name();
+    }
+
+    /** Returns a string field of the object in whose method the thread is held; empty if it is null. */
+    public Optional<String> heldField(String name) {
+        try {
+            ObjectReference object = heldThread().frame(0).thisObject();
+            return object.getValue(object.referenceType().fieldByName(name)) instanceof StringReference text
+                    ? Optional.of(text.value())
+                    : Optional.empty();
+        } catch (IncompatibleThreadStateException e) {
+            throw new IllegalStateException("the thread is not held", e);
+        }
+    }
+
+    private ThreadReference heldThread() {
+        return ((BreakpointEvent) held.orElseThrow().eventIterator().nextEvent()).thread();
     }
 
     private static String nameOf(ThreadReference thread) {

@@ -1,5 +1,7 @@
 package org.ftqueue.it.process;
 
+import static org.ftqueue.it.process.NewFile.SECTOR_BYTES;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,8 +14,6 @@ import org.ftqueue.api.NodeId;
 
 /** The content that the open segment of a log had at one moment. Immutable. */
 public final class OpenSegment {
-    private static final int SECTOR_BYTES = 512;
-
     private final Path file;
     private final byte[] content;
 

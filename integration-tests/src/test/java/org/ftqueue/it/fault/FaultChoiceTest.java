@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultChoiceTest {
     @ParameterizedTest
-    @ValueSource(strings = {"hang-disk", "full-disk", "kill-on-full-disk", "fail-disk", "cut-power", "lose-disk"})
+    @ValueSource(strings = {"hang-disk", "full-disk", "kill-on-full-disk", "fail-disk", "cut-power", "lose-disk", "torn-write", "stop-on-stalled-disk"})
     void aDiskFaultCanHitTheLeaderACandidateAndAJoiningNode(String kind) {
         assertThat(FaultChoice.parse(kind).against(List.of(Victim.LEADER, Victim.CANDIDATE, Victim.JOINING)))
                 .allMatch(choice -> FaultChoice.parse(choice.toString()).equals(choice))
@@ -30,6 +30,18 @@ class FaultChoiceTest {
         assertThatThrownBy(() -> FaultChoice.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stop-on-stalled-disk:candidate,true",
+        "stop-on-stalled-disk:joining,true",
+        "stop-on-stalled-disk:leader,false",
+        "hang-disk:candidate,false",
+        "torn-write,true"
+    })
+    void nodesGetADebugPortOnlyIfAThreadIsHeld(String text, boolean needed) {
+        assertThat(FaultChoice.parse(text).needsDebugger()).isEqualTo(needed);
     }
 
     @Test
