@@ -67,13 +67,14 @@ class FaultsIT {
         assertThat(ended.code()).as(ended.output()).isZero();
     }
 
+    /** Without chunks, neither a candidate nor a joining node has a write of items whose failure would halt it. */
     @Test
     @NeedsRoot
     @Tag("full")
-    void everyGuaranteeHoldsThroughGrpcWhenTheDiskOfAJoiningNodeFails() throws Exception {
-        String kinds = "kill-leader,one-way,reset-connections,fail-disk:joining";
+    void everyGuaranteeHoldsThroughGrpcWhenTheDiskOfACandidateOrAJoiningNodeFails() throws Exception {
+        String kinds = "hang-disk:candidate,fail-disk:candidate,fail-disk:joining";
         FaultsLauncher.Ended ended = new FaultsLauncher("grpc-joining-" + System.nanoTime())
-                .with(20, "run", "--users", "6", "--brief", "--transport", "grpc", "--tls", "--kinds", kinds);
+                .with(20, "run", "--users", "6", "--brief", "--transport", "grpc", "--tls", "--items-in-heap", "--kinds", kinds);
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }

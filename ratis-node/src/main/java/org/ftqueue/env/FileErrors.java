@@ -14,6 +14,11 @@ public final class FileErrors {
         return line(failure).contains("No space left on device");
     }
 
+    /** As {@link #isDiskFull}, for a file system that accepts no writes. */
+    public static boolean isReadOnly(Throwable failure) {
+        return line(failure).contains("Read-only file system");
+    }
+
     public static String line(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof AccessDeniedException denied) {

@@ -119,11 +119,7 @@ public final class FtqNode implements AutoCloseable {
      * @throws NodeStartException with one line for the operator
      */
     public static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting) {
-        return start(config, id, startMode, waiting, Clock.system());
-    }
-
-    /** As above, with this clock for all but Ratis and TLS. */
-    static FtqNode start(ClusterConfig config, NodeId id, StartMode startMode, Consumer<String> waiting, Clock clock) {
+        Clock clock = Clock.system();
         NodeConfig self = config.node(id)
                 .orElseThrow(() -> new NodeStartException("the configuration has no node " + id + "; it has "
                         + config.nodes().stream()

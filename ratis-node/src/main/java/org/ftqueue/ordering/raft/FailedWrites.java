@@ -1,7 +1,6 @@
 package org.ftqueue.ordering.raft;
 
 import java.io.IOException;
-import java.util.function.BiConsumer;
 import org.apache.ratis.server.RaftServer;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.env.FileErrors;
@@ -13,21 +12,18 @@ import org.ftqueue.ordering.raft.rpc.RaftMetadata;
 
 /**
  * Repairs what a failed write of one of Ratis' small files leaves in a running node: a candidate without an election, a term that is
- * only in memory, and members that are only in the log. Halts the node if its file system has become read-only.
- * Confined to one thread.
+ * only in memory, and members that are only in the log. Confined to one thread.
  */
 final class FailedWrites {
     private final RaftServer.Division division;
     private final MembersFile members;
     private final EventLog events;
-    private final BiConsumer<String, Throwable> halt;
     private boolean failing;
 
-    FailedWrites(RaftServer.Division division, MembersFile members, EventLog events, BiConsumer<String, Throwable> halt) {
+    FailedWrites(RaftServer.Division division, MembersFile members, EventLog events) {
         this.division = division;
         this.members = members;
         this.events = events;
-        this.halt = halt;
     }
 
     /** Repairs what the disk allows. Call it several times a second. Blocks on the disk and on the division's monitor. */
@@ -44,20 +40,12 @@ final class FailedWrites {
             }
             failing = false;
         } catch (IOException e) {
-            if (isReadOnly(e)) {
-                // Without its term the node appends nothing, so no failure of the log would halt it.
-                halt.accept("its term or members cannot be written", e);
-            } else if (!failing && division.getInfo().isAlive()) {
+            if (!failing && division.getInfo().isAlive()) {
                 events.warning("node " + self + " cannot store its term or members: " + FileErrors.line(e)
                         + "; free space on its disk, and it continues by itself");
             }
             failing = true;
         }
-    }
-
-    /** After an error, ext4 of newer kernels refuses each write, but still reports its directories as writable. */
-    private static boolean isReadOnly(IOException failure) {
-        return FileErrors.line(failure).contains("Read-only file system");
     }
 
     private boolean hasLostElectionThread() {

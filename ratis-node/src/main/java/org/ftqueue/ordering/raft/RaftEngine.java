@@ -257,7 +257,7 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
     }
 
     private void watchDisk(RaftServer.Division division) {
-        FailedWrites writes = new FailedWrites(division, disk.snapshots().members(), events, this::halt);
+        FailedWrites writes = new FailedWrites(division, disk.snapshots().members(), events);
         new PeriodicTask("repair its small files", writes::repair, events::warning)
                 .start(repairing, 0, ProgressWatch.LOOK_MILLIS);
         new PeriodicTask(

@@ -192,7 +192,7 @@ final class StorageMaintenance implements AutoCloseable {
 
     /** Open files can be written on where their names are gone, and the next start would find nothing of it. */
     void requireDirectory() {
-        if (!Files.isWritable(directory)) {
+        if (!Files.isWritable(directory) || (mark != null && mark.foundReadOnly())) {
             halt.accept(directory + (Files.exists(directory) ? " cannot be written any more" : " is gone"), null);
         }
     }

@@ -6,9 +6,7 @@ import static org.ftqueue.ordering.raft.ThreeEngines.await;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +16,6 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -26,8 +23,6 @@ import org.ftqueue.Slow;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.config.NodeConfig;
 import org.ftqueue.config.RaftConfig;
-import org.ftqueue.observe.EventLog;
-import org.ftqueue.ordering.raft.disk.MembersFile;
 import org.ftqueue.ordering.raft.disk.MetadataChecksumWriter;
 import org.ftqueue.ordering.raft.disk.RaftDirectory;
 import org.ftqueue.ordering.raft.disk.StorageVerifier;
@@ -39,7 +34,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Running nodes whose small files cannot be written for a while. A directory in place of a temporary file makes the write fail. */
@@ -203,31 +197,6 @@ class FailedWritesTest {
 
             assertThat(peers.vote("n2", 1_000_001, last)).isTrue();
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"Read-only file system,1", "No space left on device,0"})
-    void aNodeHaltsOnlyIfFreeSpaceWouldNotLetItStoreItsTerm(String reason, int halts) throws Exception {
-        try (TestServer follower = follower()) {
-            RaftServer.Division real = follower.division();
-            RaftLog failing = proxy(RaftLog.class, (log, method, arguments) -> {
-                throw new FileSystemException("raft-meta.tmp", null, reason);
-            });
-            RaftServer.Division division = proxy(
-                    RaftServer.Division.class,
-                    (self, method, arguments) ->
-                            method.getName().equals("getRaftLog") ? failing : method.invoke(real, arguments));
-            MembersFile members = new MembersFile(new RaftDirectory(root(follower)));
-            List<String> halted = new ArrayList<>();
-
-            new FailedWrites(division, members, new EventLog(new NodeId("n1")), (why, cause) -> halted.add(why)).repair();
-
-            assertThat(halted).hasSize(halts);
-        }
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     /** Stops the leader, and returns when both others have been candidates in a term that they could not store. */

@@ -7,11 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.ftqueue.env.DaemonThreads;
+import org.ftqueue.env.FileErrors;
 
 /**
  * Advances the {@link AppliedMark} of a running node, on a thread of its own, so that no entry waits for it. The mark is
  * written every 100 ms if it has changed. Every second it is written and fsynced in any case, so that an idle node also notices
- * a disk that hangs.
+ * a disk that hangs or has failed.
  */
 public final class AppliedMarkWriter implements AutoCloseable {
     private static final long WRITE_MILLIS = 100;
@@ -24,6 +25,7 @@ public final class AppliedMarkWriter implements AutoCloseable {
 
     private long written;
     private final AtomicLong ticks = new AtomicLong();
+    private volatile boolean readOnly;
 
     private AppliedMarkWriter(RaftDirectory directory, LongSupplier appliedIndex) throws IOException {
         this.directory = directory;
@@ -48,6 +50,11 @@ public final class AppliedMarkWriter implements AutoCloseable {
         return ticks.get();
     }
 
+    /** Returns whether a write found the file system read-only. After an error, ext4 can be so and still report writable directories. */
+    public boolean foundReadOnly() {
+        return readOnly;
+    }
+
     private synchronized void tick() {
         advance(ticks.incrementAndGet() % WRITES_PER_FSYNC == 0);
     }
@@ -61,7 +68,10 @@ public final class AppliedMarkWriter implements AutoCloseable {
             AppliedMark.write(directory, index, fsync);
             written = index;
         } catch (IOException e) {
-            // The disk is full, or the directory is being removed. The older mark stays true.
+            // Usually the disk is full, or the directory is being removed. The older mark stays true.
+            if (FileErrors.isReadOnly(e)) {
+                readOnly = true;
+            }
         }
     }
 
