@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each change of members is interrupted at each of its steps, in each way. The operator's command must succeed, a remaining majority must
@@ -105,6 +106,13 @@ class InterruptedChangesTest {
             Collections.shuffle(cases, random);
             return cases.stream().limit(Tier.sized(1, cases.size()));
         });
+    }
+
+    /** Ratis alone would lead on, and after 30 s blame the new node. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderThatIsCutOffWhileANodeCatchesUpLeavesTheChangeToItsSuccessor(boolean grpc) throws Exception {
+        theChangeEndsAndLosesNothing(new Case(Change.ADD_FOURTH, 0, Interruption.PARTITION, Reach.NONE, grpc, 0));
     }
 
     @ParameterizedTest

@@ -176,6 +176,17 @@ public final class GroupChanges {
         return changing.get() > 0;
     }
 
+    /** Returns whether this leader hears no majority while a new node catches up. At all other times, Ratis checks that itself. */
+    boolean lostMajority() {
+        if (changing.get() == 0) {
+            return false;
+        }
+        Membership now = context.membership();
+        RaftStatus raft = context.status();
+        long heard = now.members().stream().filter(member -> raft.hears(member.id(), patienceMillis)).count();
+        return raft.role().equals("leader") && !now.changing() && 2 * heard <= now.members().size();
+    }
+
     private Outcome notChanged(Throwable failure) {
         if (failure instanceof ReconfigurationInProgressException) {
             return Outcome.rejected(

@@ -353,6 +353,9 @@ public final class RaftEngine implements OrderingEngine, AutoCloseable {
         division().map(RaftServer.Division::getInfo).ifPresent(this::requireOpen);
         watch.refresh();
         stepDown.look();
+        if (changes.lostMajority()) {
+            stepDown.because("it hears no majority of the members");
+        }
         // With a slow disk StalledLeader decides, which knows whether an election would help.
         boolean begins = watch.begins() && !progress.isDiskSlow();
         if (!services.keepLogMoving(changes.needEntries(), watch.leads(), begins)) {
