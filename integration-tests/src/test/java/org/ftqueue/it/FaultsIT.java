@@ -74,7 +74,18 @@ class FaultsIT {
     void everyGuaranteeHoldsThroughGrpcWhenTheDiskOfACandidateOrAJoiningNodeFails() throws Exception {
         String kinds = "hang-disk:candidate,fail-disk:candidate,fail-disk:joining";
         FaultsLauncher.Ended ended = new FaultsLauncher("grpc-joining-" + System.nanoTime())
-                .with(20, "run", "--users", "6", "--brief", "--transport", "grpc", "--tls", "--items-in-heap", "--kinds", kinds);
+                .with(
+                        20,
+                        "run",
+                        "--users",
+                        "6",
+                        "--brief",
+                        "--transport",
+                        "grpc",
+                        "--tls",
+                        "--items-in-heap",
+                        "--kinds",
+                        kinds);
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }
@@ -84,8 +95,17 @@ class FaultsIT {
     @NeedsRoot
     @Tag("full")
     void everyGuaranteeHoldsThroughEachDiskFaultOf(Victim victim) throws Exception {
-        FaultsLauncher.Ended ended =
-                new FaultsLauncher(victim + "-" + System.nanoTime()).with(20, "run", "--users", "6", "--brief", "--victims", victim.toString(), "--seed", Long.toString(seed()));
+        FaultsLauncher.Ended ended = new FaultsLauncher(victim + "-" + System.nanoTime())
+                .with(
+                        20,
+                        "run",
+                        "--users",
+                        "6",
+                        "--brief",
+                        "--victims",
+                        victim.toString(),
+                        "--seed",
+                        Long.toString(seed()));
         System.out.println(ended.output());
         assertThat(ended.code()).as(ended.output()).isZero();
     }

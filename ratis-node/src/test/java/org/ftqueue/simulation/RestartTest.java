@@ -28,7 +28,8 @@ class RestartTest {
         ChatCommand.LogIn logIn = new ChatCommand.LogIn(account, 7, Optional.empty());
         LoginId login = new LoginId(account, script.call(logIn).position(), logIn.secret());
         script.call(new ChatCommand.Send(login, anna.key(), "a note"));
-        List<String> items = IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
+        List<String> items =
+                IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
         for (int first = 0; first < items.size(); first += 20) {
             List<CompletableFuture<Outcome>> inFlight = items.subList(first, first + 20).stream()
                     .map(item -> script.send(push(item)))

@@ -148,7 +148,8 @@ final class Script {
 
     /** Lets time pass until the leader has sent an entry that is not committed yet. */
     void awaitEntryInFlight() {
-        assertThat(world.await(Client.TIMEOUT_MILLIS, cluster::hasEntryInFlight)).isTrue();
+        assertThat(world.await(Client.TIMEOUT_MILLIS, cluster::hasEntryInFlight))
+                .isTrue();
     }
 
     /** Makes a node the leader, in a new term. It must have caught up. */

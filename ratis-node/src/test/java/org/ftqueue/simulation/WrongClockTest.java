@@ -10,7 +10,6 @@ import static org.ftqueue.simulation.Script.NODES;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.NodeId;
 import org.ftqueue.api.QueueCommand;

@@ -74,7 +74,10 @@ record DuringElection(TestCluster cluster, NodeId leader, List<NodeId> followers
         return Awaitility.await(node + " to be a candidate")
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
-                .until(() -> cluster.status(node).filter(status -> status.role().equals("candidate")), Optional::isPresent)
+                .until(
+                        () -> cluster.status(node)
+                                .filter(status -> status.role().equals("candidate")),
+                        Optional::isPresent)
                 .orElseThrow()
                 .term();
     }
@@ -85,7 +88,9 @@ record DuringElection(TestCluster cluster, NodeId leader, List<NodeId> followers
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .until(() -> cluster.hasExited(node)
-                        || cluster.status(node).filter(status -> status.term() > term).isPresent());
+                        || cluster.status(node)
+                                .filter(status -> status.term() > term)
+                                .isPresent());
     }
 
     private void connectOnly(List<NodeId> nodes) {

@@ -70,12 +70,14 @@ public record FaultChoice(FaultKind kind, Optional<Victim> victim) {
             case CUT_POWER -> new Fault.CutPower(cluster, nodes);
             case FAIL_DISK -> new Fault.FailDisk(cluster, nodes.get(0));
             case LOSE_DISK -> new Fault.LoseDisk(cluster, nodes.get(0));
-            case TORN_WRITE -> hitsFirstWrite()
-                    ? AtFirstWrite.torn(cluster, nodes.get(0), firstWrite(cluster), random.split())
-                    : new TornWrite(cluster, nodes, random.split());
-            case STOP_ON_STALLED_DISK -> hitsFirstWrite()
-                    ? AtFirstWrite.stopped(cluster, nodes.get(0), firstWrite(cluster))
-                    : new StopOnStalledDisk(cluster, nodes);
+            case TORN_WRITE ->
+                hitsFirstWrite()
+                        ? AtFirstWrite.torn(cluster, nodes.get(0), firstWrite(cluster), random.split())
+                        : new TornWrite(cluster, nodes, random.split());
+            case STOP_ON_STALLED_DISK ->
+                hitsFirstWrite()
+                        ? AtFirstWrite.stopped(cluster, nodes.get(0), firstWrite(cluster))
+                        : new StopOnStalledDisk(cluster, nodes);
             case CUT_CHUNKS -> ofChunks(LoseChunks.cut(cluster, nodes.get(0), random.split()));
             case DELETE_CHUNKS -> ofChunks(LoseChunks.deleted(cluster, nodes.get(0), random.split()));
             case FLIP_CHUNKS -> new FlipChunks(cluster, nodes.get(0));

@@ -29,7 +29,13 @@ final class LoseChunks implements Fault {
     private final Predicate<Path> damage;
     private final boolean allFiles;
 
-    private LoseChunks(TestCluster cluster, NodeId node, SplittableRandom random, String how, Predicate<Path> damage, boolean allFiles) {
+    private LoseChunks(
+            TestCluster cluster,
+            NodeId node,
+            SplittableRandom random,
+            String how,
+            Predicate<Path> damage,
+            boolean allFiles) {
         this.cluster = cluster;
         this.node = node;
         this.random = random;
@@ -40,7 +46,8 @@ final class LoseChunks implements Fault {
 
     /** Returns the fault that cuts files at random places. */
     static LoseChunks cut(TestCluster cluster, NodeId node, SplittableRandom random) {
-        return new LoseChunks(cluster, node, random, "cut short", file -> StoredChunks.cut(file, random.nextDouble()), false);
+        return new LoseChunks(
+                cluster, node, random, "cut short", file -> StoredChunks.cut(file, random.nextDouble()), false);
     }
 
     /** Returns the fault that deletes files. */

@@ -11,7 +11,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultChoiceTest {
     @ParameterizedTest
-    @ValueSource(strings = {"hang-disk", "full-disk", "kill-on-full-disk", "fail-disk", "cut-power", "lose-disk", "torn-write", "stop-on-stalled-disk"})
+    @ValueSource(
+            strings = {
+                "hang-disk",
+                "full-disk",
+                "kill-on-full-disk",
+                "fail-disk",
+                "cut-power",
+                "lose-disk",
+                "torn-write",
+                "stop-on-stalled-disk"
+            })
     void aDiskFaultCanHitTheLeaderACandidateAndAJoiningNode(String kind) {
         assertThat(FaultChoice.parse(kind).against(List.of(Victim.LEADER, Victim.CANDIDATE, Victim.JOINING)))
                 .allMatch(choice -> FaultChoice.parse(choice.toString()).equals(choice))

@@ -183,8 +183,12 @@ public final class GroupChanges {
         }
         Membership now = context.membership();
         RaftStatus raft = context.status();
-        long heard = now.members().stream().filter(member -> raft.hears(member.id(), patienceMillis)).count();
-        return raft.role().equals("leader") && !now.changing() && 2 * heard <= now.members().size();
+        long heard = now.members().stream()
+                .filter(member -> raft.hears(member.id(), patienceMillis))
+                .count();
+        return raft.role().equals("leader")
+                && !now.changing()
+                && 2 * heard <= now.members().size();
     }
 
     private Outcome notChanged(Throwable failure) {

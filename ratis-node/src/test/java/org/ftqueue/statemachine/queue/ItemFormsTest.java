@@ -85,8 +85,12 @@ class ItemFormsTest {
         }
         assertThat(queue.take(2)).hasSize(2);
         spillAll();
-        long chunkBytes = queue.chunks.stored.keySet().stream().mapToLong(ChunkName::length).sum();
-        queue.apply(new QueueCommand.DeleteItems(JOBS, IntStream.range(1, 80).mapToObj(n -> view().ids().of(1, 5L * n)).toList()));
+        long chunkBytes = queue.chunks.stored.keySet().stream()
+                .mapToLong(ChunkName::length)
+                .sum();
+        queue.apply(new QueueCommand.DeleteItems(
+                JOBS,
+                IntStream.range(1, 80).mapToObj(n -> view().ids().of(1, 5L * n)).toList()));
         assertThat(view().groups().parts()).hasSizeGreaterThan(70);
         queue.raiseLevel();
         queue.countAnew();
@@ -139,17 +143,25 @@ class ItemFormsTest {
 
     private static Set<Form> formsIn(QueueView queue) {
         Set<Form> forms = EnumSet.noneOf(Form.class);
-        if (queue.tracked().inHeap().size() > 0 || queue.fresh().size() > queue.fresh().coldItems()) {
+        if (queue.tracked().inHeap().size() > 0
+                || queue.fresh().size() > queue.fresh().coldItems()) {
             forms.add(Form.STAYS_IN_THE_HEAP);
         }
         for (Standing standing : Standing.values()) {
-            queue.tracked().onDisk().from(standing, 0).forEachRemaining(item ->
-                    forms.add(((ColdBody) item.body()).noteBytes() > 0 ? Form.INDEX_ENTRY : Form.BODY_WITHOUT_ITS_FAILURE));
+            queue.tracked()
+                    .onDisk()
+                    .from(standing, 0)
+                    .forEachRemaining(item -> forms.add(
+                            ((ColdBody) item.body()).noteBytes() > 0
+                                    ? Form.INDEX_ENTRY
+                                    : Form.BODY_WITHOUT_ITS_FAILURE));
         }
         List<ColdPart> parts = new ArrayList<>(queue.fresh().cold().values());
         parts.addAll(queue.groups().parts().values());
         for (ColdPart part : parts) {
-            long inItsRange = parts.stream().filter(other -> other.first() <= part.last() && part.first() <= other.last()).count();
+            long inItsRange = parts.stream()
+                    .filter(other -> other.first() <= part.last() && part.first() <= other.last())
+                    .count();
             forms.add(inItsRange > 1 ? Form.OVERLAPPING_PACK : Form.PACK_OF_NEIGHBOURS);
         }
         return forms;

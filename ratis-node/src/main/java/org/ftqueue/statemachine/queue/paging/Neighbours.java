@@ -18,7 +18,10 @@ final class Neighbours {
     /** Returns whether these items, in ascending order, are to be packed. */
     static boolean fillAPack(List<StoredItem> items) {
         return items.size() >= LEAST_ITEMS
-                && areDense(items.size(), items.get(0).number(), items.get(items.size() - 1).number());
+                && areDense(
+                        items.size(),
+                        items.get(0).number(),
+                        items.get(items.size() - 1).number());
     }
 
     /** Divides parts, in the order of their first numbers, into runs that may each become one pack. */

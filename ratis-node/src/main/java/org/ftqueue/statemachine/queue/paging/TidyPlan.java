@@ -209,7 +209,8 @@ final class TidyPlan {
         run.forEach(part -> loads.addOfGroup(part, part.size(), part.packedBytes()));
         if (run.size() > 1) {
             long last = run.stream().mapToLong(ColdPart::last).max().orElseThrow();
-            loads.addLast(new BacklogCommand.SpillGroup(queue.id(), group.name(), run.get(0).first(), last, chunkBytes));
+            loads.addLast(new BacklogCommand.SpillGroup(
+                    queue.id(), group.name(), run.get(0).first(), last, chunkBytes));
         }
     }
 
