@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -66,8 +68,9 @@ final class Pager {
         /** The same without searches. What they pass is of no use to their requests, and would add up over all queues. */
         private long allNeededUntilNanos;
 
-        /** When its last load for a request began. */
+        // When its last load for a request began, and when one last ended.
         private long askedNanos;
+        private long loadedNanos;
 
         private long retryAtNanos;
         private int loads;
@@ -79,13 +82,15 @@ final class Pager {
         }
 
         void need(Backlog.Load load, long nowNanos) {
+            loadedNanos = nowNanos;
             neededUntilNanos = nowNanos + NEEDED_NANOS;
             allNeededUntilNanos = load.searches() ? allNeededUntilNanos : neededUntilNanos;
         }
 
-        /** Keeps what is needed now, if a read that began with its load or later may be for the same request. */
-        void prolong(Flight read, long nowNanos) {
-            if (read.sinceNanos() - askedNanos < 0 || nowNanos - askedNanos > LONGEST_NEEDED_NANOS) {
+        /** Keeps what is needed now, if a read of one of these ages began during its load or just after: it may be for the same request. */
+        void prolong(NavigableSet<Long> readAges, long nowNanos) {
+            Long age = readAges.floor(nowNanos - askedNanos);
+            if (age == null || age > LONGEST_NEEDED_NANOS || age < nowNanos - loadedNanos - NEEDED_NANOS) {
                 return;
             }
             neededUntilNanos = nowNanos - neededUntilNanos < 0 ? nowNanos + NEEDED_NANOS : neededUntilNanos;
@@ -115,7 +120,7 @@ final class Pager {
 
     private final List<Flight> flights = new ArrayList<>();
 
-    /** Those of {@link #flights} that are still being read for a request, oldest first. */
+    /** Those of {@link #flights} that are still being read for a request. */
     private final List<Flight> awaitedReads = new ArrayList<>();
 
     /** Loads that nobody waits for, and that have not begun. */
@@ -352,14 +357,13 @@ final class Pager {
 
     /** A request can need several loads. If the first went back to disk while the next is read, they would take turns for ever. */
     private void keepDuringSlowReads(long nowNanos) {
-        Flight newestSlow = awaitedReads.stream()
-                .filter(read -> nowNanos - read.sinceNanos() >= TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS))
-                .reduce((older, newer) -> newer)
-                .orElse(null);
-        if (newestSlow != null) {
+        NavigableSet<Long> ages = new TreeSet<>();
+        awaitedReads.forEach(read -> ages.add(nowNanos - read.sinceNanos()));
+        ages.headSet(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS)).clear();
+        if (!ages.isEmpty()) {
             long movable = state.backlog().memory().movableBytes();
             if (!isCrowded(movable, budget.limitBytes(state.heldBytes(), movable))) {
-                uses.values().forEach(use -> use.prolong(newestSlow, nowNanos));
+                uses.values().forEach(use -> use.prolong(ages, nowNanos));
             }
         }
     }

@@ -41,6 +41,7 @@ public final class GroupChanges {
     private final long patienceMillis;
     private final AtomicBoolean handingOver = new AtomicBoolean();
     private final AtomicInteger changing = new AtomicInteger();
+    private boolean lackedMajority;
 
     /** Asks a node whether it is there, and not only was a moment ago. */
     public interface Presence {
@@ -176,8 +177,17 @@ public final class GroupChanges {
         return changing.get() > 0;
     }
 
-    /** Returns whether this leader hears no majority while a new node catches up. At all other times, Ratis checks that itself. */
+    /**
+     * Returns whether this leader hears no majority while a new node catches up. At all other times, Ratis checks that itself. It takes two
+     * calls in a row, since Ratis may be replacing a sender. Timer's thread.
+     */
     boolean lostMajority() {
+        boolean before = lackedMajority;
+        lackedMajority = lacksMajority();
+        return before && lackedMajority;
+    }
+
+    private boolean lacksMajority() {
         if (changing.get() == 0) {
             return false;
         }

@@ -59,6 +59,23 @@ class PagerSlowDiskTest extends PagerRig {
         assertThat(movableBytes()).isLessThan(MEMORY_BYTES);
     }
 
+    @Test
+    void theSlowReadsOfLaterRequestsKeepNothing() {
+        List<QueueCommand> pops = popsOfLargeItems(4);
+        chunks.hanging.add(firstChunk());
+        assertThat(session.send(new QueueCommand.Transaction(pops.subList(0, 3))))
+                .isNotDone();
+        pass(2);
+        chunks.turn = CompletableFuture::new;
+        assertThat(new Session().send(pops.get(3))).isNotDone();
+        pass(1);
+
+        chunks.hang.complete(null);
+        pass(1);
+
+        assertThat(movableBytes()).as("only the item that has just come").isLessThan(2L * LARGE_BYTES);
+    }
+
     private List<QueueCommand> popsOfLargeItems(int queues) {
         pager = pager(MEMORY_BYTES / 2, 1L << 30);
         List<QueueCommand> pops = new ArrayList<>();
