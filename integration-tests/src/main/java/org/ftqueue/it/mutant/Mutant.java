@@ -354,9 +354,9 @@ public enum Mutant {
         return kinds;
     }
 
-    /** Returns whether the bug is in state that a spill replaces, so that a run which spills at once would hardly meet it. */
+    /** Returns whether spills would hide the bug: they replace its state, or fail on a full disk, so that its node is restarted. */
     public boolean needsItemsInHeap() {
-        return this == FORGETS_DELETIONS || this == FORGETS_LEASES;
+        return this == FORGETS_DELETIONS || this == FORGETS_LEASES || this == STAYS_CANDIDATE;
     }
 
     List<Patch> patches() {
