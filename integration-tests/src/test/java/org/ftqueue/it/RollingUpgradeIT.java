@@ -28,6 +28,8 @@ import org.ftqueue.it.upgrade.Upgrade;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster of the release before this version, upgraded node by node while it works. */
 @Alone
@@ -40,10 +42,11 @@ class RollingUpgradeIT {
         assertUpgradesFrom(Release.PREVIOUS);
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"V0_2_0", "V0_3_0"})
     @Tag("full")
-    void anUpgradeCanSkipARelease() throws Exception {
-        assertUpgradesFrom(Release.V0_2_0);
+    void anUpgradeCanSkipReleases(Release release) throws Exception {
+        assertUpgradesFrom(release);
     }
 
     private static void assertUpgradesFrom(Release release) throws Exception {

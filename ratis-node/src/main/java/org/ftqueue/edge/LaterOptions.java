@@ -28,15 +28,20 @@ final class LaterOptions {
         Op<?, ?> op = Level.NEWEST.isAbove(level) && request.machine() == Machine.QUEUE
                 ? QueueOps.find(request.command())
                 : null;
-        if (op == null
-                || !WITH_OPTIONS.contains(op)
-                || decodes(op, request, level)
-                || !decodes(op, request, Level.NEWEST)) {
+        if (op == null || !WITH_OPTIONS.contains(op) || decodes(op, request, level)) {
             return null;
         }
+        return Level.KNOWN.stream()
+                .filter(needed -> needed.isAbove(level) && decodes(op, request, needed))
+                .findFirst()
+                .map(needed -> notYet(op, needed, level))
+                .orElse(null);
+    }
+
+    private static Outcome notYet(Op<?, ?> op, Level needed, Level level) {
         return Outcome.rejected(
                 Reason.NOT_YET,
-                "an option of this '" + op.name() + "' needs level " + Level.NEWEST.number()
+                "an option of this '" + op.name() + "' needs level " + needed.number()
                         + ", and this cluster is at level " + level.number() + "; once all its nodes run FTQueue "
                         + Level.NEWEST.since() + ", 'ftq cluster upgrade' raises it");
     }

@@ -88,7 +88,7 @@ class ProtocolDocumentTest {
 
     @Test
     void everyLevelIsInTheTable() {
-        for (Level level : List.of(Level.FIRST, Level.SECOND, Level.THIRD, Level.NEWEST)) {
+        for (Level level : Level.KNOWN) {
             assertRow("| " + level.number() + " | " + level.since() + " |");
         }
     }

@@ -1,5 +1,6 @@
 package org.ftqueue.api;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -25,8 +26,14 @@ public record Level(int number, String since) {
     /** The level of FTQueue 0.4.0; {@code upgrading.md} lists what it changes. */
     public static final Level FOURTH = new Level(4, "0.4.0");
 
+    /** The level of FTQueue 0.5.0; {@code upgrading.md} lists what it changes. */
+    public static final Level FIFTH = new Level(5, "0.5.0");
+
     /** What this version can do. */
-    public static final Level NEWEST = FOURTH;
+    public static final Level NEWEST = FIFTH;
+
+    /** All levels that this version knows, in ascending order. */
+    public static final List<Level> KNOWN = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH);
 
     private static final int HIGHEST = 0xFFFF;
 
