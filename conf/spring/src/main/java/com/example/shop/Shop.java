@@ -5,7 +5,6 @@ import org.ftqueue.spring.FtqTemplate;
 import org.ftqueue.spring.FtqWorker;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
@@ -47,11 +46,11 @@ public class Shop {
 
     @FtqWorker(value = "receipts", parallel = 8, lease = "5s")
     void send(Receipt receipt, WorkItem job) {
-        try {
-            database.update("INSERT INTO receipts VALUES (?, ?)", job.id().toString(), receipt.orderId());
-        } catch (DuplicateKeyException redelivered) {
-            // The application died between this insert and the acknowledgement.
-        }
+        // A job runs again if the application dies between this insert and the acknowledgement.
+        database.update(
+                "INSERT INTO receipts VALUES (?, ?) ON CONFLICT DO NOTHING",
+                job.id().toString(),
+                receipt.orderId());
     }
 
     @GetMapping("/report")

@@ -71,6 +71,7 @@ final class HandlerCall implements Runnable {
 
     synchronized void interrupt() {
         interrupted = true;
+        item.interrupted();
         if (thread != null) {
             thread.interrupt();
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
@@ -33,6 +34,9 @@ public final class WorkItem {
 
     /** Guarded by {@link #results}. */
     private Optional<byte[]> result = Optional.empty();
+
+    private volatile Executor resultGate = Runnable::run;
+    private volatile boolean interrupted;
 
     WorkItem(LeasedItem leased, QueueRef queue) {
         this.leased = leased;
@@ -144,7 +148,30 @@ public final class WorkItem {
         result(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /**
+     * For frameworks that tie results to a database transaction. Each later call that adds to the acknowledgement, such as a push, gives
+     * its effect to this executor, on the caller's thread. The executor runs it before the handler ends, or drops it.
+     */
+    public void passResultsThrough(Executor gate) {
+        resultGate = gate;
+    }
+
+    /** Returns whether the worker has interrupted the handler: at a shutdown, at its timeout, or because the lease is lost. Any thread. */
+    public boolean wasInterrupted() {
+        return interrupted;
+    }
+
+    void interrupted() {
+        interrupted = true;
+    }
+
     private void whileHandling(String verb, Runnable change) {
+        // A caller that is too late hears of it, also if the gate would postpone the change.
+        changeNow(verb, () -> {});
+        resultGate.execute(() -> changeNow(verb, change));
+    }
+
+    private void changeNow(String verb, Runnable change) {
         synchronized (results) {
             if (!handled) {
                 change.run();

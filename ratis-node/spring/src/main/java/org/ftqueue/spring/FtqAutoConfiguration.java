@@ -56,6 +56,11 @@ public final class FtqAutoConfiguration {
     }
 
     @Bean
+    static JobRollbackRules ftqRollbackRules() {
+        return new JobRollbackRules();
+    }
+
+    @Bean
     Declarations ftqDeclarations(ConfigurableListableBeanFactory beans, FtqClient client, FtqJson json) {
         return new Declarations(beans, client, new Bodies(json));
     }

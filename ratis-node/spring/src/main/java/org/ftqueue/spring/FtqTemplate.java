@@ -1,5 +1,7 @@
 package org.ftqueue.spring;
 
+import static org.ftqueue.spring.AfterCommit.inTransaction;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,6 @@ import org.ftqueue.client.WorkItem;
 import org.ftqueue.outbox.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Pushes jobs, runs batches, and reads results. Thread-safe. For all other operations, inject the {@link FtqClient}. */
 public class FtqTemplate {
@@ -71,8 +72,7 @@ public class FtqTemplate {
                 outbox.write(transaction ->
                         Outbox.push(transaction, label, push.items().get(0), traced));
             } else {
-                TransactionSynchronizationManager.registerSynchronization(
-                        new PushAfterCommit(label, () -> send(label, push)));
+                PushAfterCommit.register(label, () -> send(label, push));
             }
         });
     }
@@ -126,19 +126,29 @@ public class FtqTemplate {
         return status.result().map(bytes -> (T) bodies.readResult(bytes, type.getType()));
     }
 
-    /** Sets the result of a running job, written as a body is. It is kept only with {@link FtqQueue#keepDone}. Does not block. */
+    /**
+     * Sets the result of a running job, written as a body is. It is kept only with {@link FtqQueue#keepDone}, and is dropped if this
+     * thread's transaction rolls back. Does not block.
+     */
     public void setResult(WorkItem item, Object result) {
-        item.result(bodies.write(Objects.requireNonNull(result, "a result must not be null")));
+        RunningJob.followingTransactions(item)
+                .result(bodies.write(Objects.requireNonNull(result, "a result must not be null")));
     }
 
-    /** Pushes a job in the step that acknowledges this item: once, and only if its worker method returns. Does not block. */
+    /**
+     * Pushes a job in the step that acknowledges this item: once, and only if its worker method returns. It is dropped if this thread's
+     * transaction rolls back. Does not block.
+     */
     public void pushResult(WorkItem item, String queue, Object job) {
         pushResult(item, queue, job, PushOptions.NONE);
     }
 
     /** As {@link #pushResult(WorkItem, String, Object)}, with options. */
     public void pushResult(WorkItem item, String queue, Object job, PushOptions options) {
-        observations.push(queue, options, traced -> item.push(command(Label.of(queue), job, traced)));
+        observations.push(
+                queue,
+                options,
+                traced -> RunningJob.followingTransactions(item).push(command(Label.of(queue), job, traced)));
     }
 
     /**
@@ -200,11 +210,6 @@ public class FtqTemplate {
         Label batch = Label.of(name);
         return onceOpened(
                 Optional.of(batch), () -> Blocking.getOrCancel(client.batches().show(batch, wait)));
-    }
-
-    private static boolean inTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
     private JobOutbox outboxForBatches() {

@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.FtqClient;
 import org.ftqueue.outbox.Outbox;
@@ -18,7 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Writes to the outbox in Spring's transactions, and owns the relay. Thread-safe. */
 final class SpringOutbox implements JobOutbox, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(FtqTemplate.class.getName());
+    private static final Log LOG = LogFactory.getLog(FtqTemplate.class);
     private static final String OFF = "set ftqueue.outbox.enabled=false";
 
     private final DataSource database;
@@ -123,8 +125,7 @@ final class SpringOutbox implements JobOutbox, AutoCloseable {
                     if (ended) {
                         connection.commit();
                     } else {
-                        LOG.log(
-                                System.Logger.Level.WARNING,
+                        LOG.warn(
                                 "a job that is pushed in afterCommit can be lost while two databases have a transaction; push it before the commit");
                     }
                 }

@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.ftqueue.api.Label;
 import org.ftqueue.client.WorkHandler;
 import org.ftqueue.client.WorkItem;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** From a start of the application until its stop: declares queues and schedules, starts workers, and retries what fails. Thread-safe. */
 final class Supervisor {
-    private static final System.Logger LOG = System.getLogger(Supervisor.class.getName());
+    private static final Log LOG = LogFactory.getLog(Supervisor.class);
     private static final long RETRY_SECONDS = 5;
 
     private final Declarations declarations;
@@ -49,7 +51,8 @@ final class Supervisor {
             pending.add(workerTask(
                     method,
                     observations.process(
-                            method.queue().toString(), method.handler(declarations.beans(), declarations.bodies()))));
+                            method.queue().toString(),
+                            RunningJob.around(method.handler(declarations.beans(), declarations.bodies())))));
         }
     }
 
@@ -69,7 +72,7 @@ final class Supervisor {
         workers.add(declarations.client().work(method.options(), handler, new WorkListener() {
             @Override
             public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
-                LOG.log(System.Logger.Level.ERROR, method + ": item " + item.id() + " is now a dead letter", why);
+                LOG.error(method + ": item " + item.id() + " is now a dead letter", why);
             }
 
             @Override
@@ -102,9 +105,7 @@ final class Supervisor {
     private synchronized void failed(Task task, Throwable why) {
         String reason = String.valueOf(why.getMessage());
         if (!reason.equals(problems.put(task.subject(), reason)) && stopped.getCount() > 0) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    task.subject() + " is not ready, and is tried again every " + RETRY_SECONDS + " s: " + reason);
+            LOG.warn(task.subject() + " is not ready, and is tried again every " + RETRY_SECONDS + " s: " + reason);
         }
         pending.add(task);
     }

@@ -1,0 +1,59 @@
+package org.ftqueue.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** An effect that waits in memory for its transaction. A rollback drops it, also one to an earlier savepoint. Confined to that thread. */
+final class AfterCommit implements TransactionSynchronization {
+    private static final Log LOG = LogFactory.getLog(FtqTemplate.class);
+
+    private final String subject;
+    private final Runnable effect;
+    private final List<Object> laterSavepoints = new ArrayList<>();
+    private boolean undone;
+
+    private AfterCommit(String subject, Runnable effect) {
+        this.subject = subject;
+        this.effect = effect;
+    }
+
+    /** Returns whether this thread has a transaction that still accepts callbacks. */
+    static boolean inTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    /** Adds an effect to this thread's transaction. {@code subject} names the effect in the log. */
+    static void register(String subject, Runnable effect) {
+        TransactionSynchronizationManager.registerSynchronization(new AfterCommit(subject, effect));
+    }
+
+    /** Runs before the application's listeners, which may close a job's batch. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public void savepoint(Object savepoint) {
+        laterSavepoints.add(savepoint);
+    }
+
+    @Override
+    public void savepointRollback(Object savepoint) {
+        undone |= !laterSavepoints.contains(savepoint);
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+        if (!undone && status == STATUS_COMMITTED) {
+            effect.run();
+        } else if (!undone && status == STATUS_UNKNOWN) {
+            LOG.error(subject + " is dropped: it is unknown whether its transaction has committed");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package org.ftqueue.spring;
+
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.ftqueue.client.WorkHandler;
+import org.ftqueue.client.WorkItem;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The call of a worker method on this thread, as its transactions see it. Confined to that thread. */
+final class RunningJob {
+    private static final Log LOG = LogFactory.getLog(FtqWorker.class);
+    private static final ThreadLocal<RunningJob> CURRENT = new ThreadLocal<>();
+
+    private final WorkItem item;
+
+    /** Marks a transaction that began before the job and outlasts it: that of a test which runs jobs on its own thread. */
+    private @Nullable TransactionSynchronization surrounding;
+
+    private @Nullable CancellationException refusedCommit;
+
+    /** Describes the last rollback where Spring's own rules would have committed. */
+    private @Nullable String addedRollback;
+
+    private RunningJob(WorkItem item) {
+        this.item = item;
+        if (AfterCommit.inTransaction()) {
+            surrounding = new TransactionSynchronization() {};
+            TransactionSynchronizationManager.registerSynchronization(surrounding);
+        }
+    }
+
+    static Optional<RunningJob> onThisThread() {
+        return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Returns the handler, with {@link JobRollbackRules} for its transactions, and with results that follow them. */
+    static WorkHandler around(WorkHandler handler) {
+        AtomicBoolean warned = new AtomicBoolean();
+        return item -> {
+            RunningJob job = new RunningJob(followingTransactions(item));
+            CURRENT.set(job);
+            try {
+                handler.handle(item);
+            } finally {
+                CURRENT.remove();
+            }
+            if (job.refusedCommit != null) {
+                // The method has caught it, but its work is gone.
+                throw job.refusedCommit;
+            }
+            if (job.addedRollback != null && !warned.getAndSet(true)) {
+                LOG.warn("job " + item.id() + " is done, but " + job.addedRollback
+                        + "; in a job, every exception rolls back unless noRollbackFor names it");
+            }
+        };
+    }
+
+    /** Returns the item, whose results now count only if the transaction in which they are added commits. Any thread. */
+    static WorkItem followingTransactions(WorkItem item) {
+        item.passResultsThrough(result -> {
+            if (AfterCommit.inTransaction()
+                    && onThisThread().filter(RunningJob::isInSurrounding).isEmpty()) {
+                AfterCommit.register("a result of job " + item.id(), result);
+            } else {
+                result.run();
+            }
+        });
+        return item;
+    }
+
+    private boolean isInSurrounding() {
+        return surrounding != null
+                && TransactionSynchronizationManager.getSynchronizations().contains(surrounding);
+    }
+
+    /** Throws if the worker's interrupt is pending: the job will not be acknowledged, and may have skipped some of its steps. */
+    void checkCommit() {
+        if (item.wasInterrupted() && Thread.currentThread().isInterrupted()) {
+            refusedCommit = new CancellationException("the job was interrupted, so its transaction is rolled back");
+            throw refusedCommit;
+        }
+    }
+
+    /** Notes that a transaction rolls back at a checked exception. */
+    void rollsBack(String method, Throwable why) {
+        addedRollback = "the transaction of " + method + " has rolled back at "
+                + why.getClass().getName();
+    }
+}
