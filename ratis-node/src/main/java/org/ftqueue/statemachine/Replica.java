@@ -39,6 +39,7 @@ import org.ftqueue.ordering.OrderedEntry;
 import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.statemachine.queue.state.QueueChanges;
@@ -161,7 +162,7 @@ public final class Replica implements ReplicatedStateMachine, LocalView {
 
     @Override
     public boolean takesTimeOfDay() {
-        return level.isPresent() && level.get().isAtLeast(Level.THIRD);
+        return level.isPresent() && LevelRule.TIME_OF_DAY.appliesAt(level.get());
     }
 
     @Override

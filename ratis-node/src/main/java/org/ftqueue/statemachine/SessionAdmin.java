@@ -7,6 +7,7 @@ import org.ftqueue.api.Outcome;
 import org.ftqueue.api.Position;
 import org.ftqueue.api.Reason;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.wire.AccessCodec;
 import org.ftqueue.wire.WireException;
 import org.ftqueue.wire.level.CommandLevels;
@@ -26,7 +27,7 @@ record SessionAdmin(SessionTable sessions, Level level, Position at, long stampN
         if (refusal != null) {
             return refusal;
         }
-        if (!level.isAtLeast(Level.THIRD)) {
+        if (!LevelRule.SESSION_COMMANDS.appliesAt(level)) {
             return malformed(CommandLevels.unknown(request));
         }
         try {
@@ -46,7 +47,7 @@ record SessionAdmin(SessionTable sessions, Level level, Position at, long stampN
 
     /** Answers a {@link AccessCommand.Query.Sessions}. */
     Outcome list(Envelope request) {
-        if (!level.isAtLeast(Level.THIRD)) {
+        if (!LevelRule.SESSION_COMMANDS.appliesAt(level)) {
             return malformed(CommandLevels.unknown(request));
         }
         Outcome refusal = caller.adminRefusal(at);

@@ -29,6 +29,7 @@ import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.StateMemory;
 import org.ftqueue.statemachine.SessionIndex.Use;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 
@@ -313,7 +314,7 @@ final class SessionTable {
 
     /** Sessions have owners from level 2 on. */
     StateMachine.Frozen freeze(Level level) {
-        boolean owners = level.isAtLeast(Level.SECOND);
+        boolean owners = LevelRule.ACCESS_CONTROL.appliesAt(level);
         Collection<Session> frozen = sessions.freeze().values();
         return out -> {
             out.writeInt(frozen.size());
@@ -339,7 +340,7 @@ final class SessionTable {
     }
 
     void restore(DataInputStream in, Level level) throws IOException {
-        boolean owners = level.isAtLeast(Level.SECOND);
+        boolean owners = LevelRule.ACCESS_CONTROL.appliesAt(level);
         sessions.clear();
         index.clear();
         // Each admin may have its reserve beyond the limit.

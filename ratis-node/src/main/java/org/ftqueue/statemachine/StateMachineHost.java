@@ -33,6 +33,7 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.statemachine.access.AccessStateMachine;
 import org.ftqueue.statemachine.access.Permissions;
 import org.ftqueue.statemachine.chat.ChatStateMachine;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.QueueStateMachine;
 import org.ftqueue.wire.AccessCodec;
@@ -162,7 +163,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     }
 
     private boolean evictsSessions() {
-        return level.isAbove(Level.SECOND);
+        return LevelRule.SESSION_EVICTION.appliesAt(level);
     }
 
     private boolean isAdmin(Envelope request) {
@@ -238,7 +239,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     private boolean isUnknownAtThisLevel(Envelope request) {
         return (AccessCodec.isAboutCertificates(request) || AccessCodec.isAboutChat(request))
-                && !level.isAtLeast(Level.THIRD);
+                && !LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level);
     }
 
     /**
@@ -247,11 +248,11 @@ public final class StateMachineHost implements ReplicatedStateMachine {
      */
     private Outcome refusal(Position at, Envelope request) {
         Outcome denied = denial(at, request);
-        if (denied == null && level.isAtLeast(Level.THIRD)) {
+        if (denied == null && LevelRule.EARLIER_ANSWERS_PROTECTED.appliesAt(level)) {
             // Whichever machine is named: the fingerprint of a request does not cover that.
             denied = queues.refusalOfPast(at, request.command(), access.permissions(request.caller()));
         }
-        return denied == null || !level.isAbove(Level.SECOND)
+        return denied == null || !LevelRule.EARLIER_ANSWERS_PROTECTED.appliesAt(level)
                 ? denied
                 : Outcome.rejected(
                         at,
@@ -279,7 +280,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         if (begins <= level.number()) {
             return null;
         }
-        if (level.isAbove(Level.FIRST)) {
+        if (LevelRule.LEADER_ORDERS_KNOWN_COMMANDS.appliesAt(level)) {
             if (request.machine() == Machine.ACCESS) {
                 // A leader of the second release orders every request for access control; the answer is its replicas'.
                 return null;
@@ -320,7 +321,8 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         if (next.isAbove(Level.NEWEST)) {
             throw NewerVersionException.of("the cluster", next);
         }
-        if (!level.isAtLeast(Level.THIRD) && next.isAtLeast(Level.THIRD)) {
+        if (!LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level)
+                && LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(next)) {
             access.chat().begin(access.isEnabled() && chat.accountCount() > 0);
         }
         level = next.isAbove(level) ? next : level;
@@ -383,7 +385,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
 
     @Override
     public boolean takesTimeOfDay() {
-        return level.isAtLeast(Level.THIRD);
+        return LevelRule.TIME_OF_DAY.appliesAt(level);
     }
 
     @Override
@@ -489,7 +491,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
     public Frozen freeze() {
         QueueStateMachine.FrozenQueues frozenQueues = queues.freeze();
         List<StateMachine.Frozen> parts = new ArrayList<>(List.of(sessions.freeze(level), frozenQueues, chat.freeze()));
-        if (level.isAtLeast(Level.SECOND)) {
+        if (LevelRule.ACCESS_CONTROL.appliesAt(level)) {
             parts.add(access.freeze(level));
         }
         return new HostSnapshot(index, chain.value(), level, stampNanos, clusterId, parts, frozenQueues);
@@ -509,7 +511,7 @@ public final class StateMachineHost implements ReplicatedStateMachine {
         queues.restore(in);
         queues.restoreTime(stampNanos);
         chat.restore(in);
-        if (level.isAtLeast(Level.SECOND)) {
+        if (LevelRule.ACCESS_CONTROL.appliesAt(level)) {
             access.restore(in, level);
         } else {
             access.clear();

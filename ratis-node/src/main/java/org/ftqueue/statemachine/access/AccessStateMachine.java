@@ -22,6 +22,7 @@ import org.ftqueue.api.RejectionDetail.LockedOut;
 import org.ftqueue.api.RejectionHints;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.Rights;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.TextSize;
@@ -372,7 +373,7 @@ public final class AccessStateMachine {
         return out -> {
             SnapshotFormat.writeBytes(out, AccessCodec.rules(frozen));
             frozenKeys.writeTo(out);
-            if (level.isAtLeast(Level.THIRD)) {
+            if (LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level)) {
                 frozenRevocations.writeTo(out);
                 frozenChat.writeTo(out);
                 frozenLockouts.writeTo(out);
@@ -395,7 +396,7 @@ public final class AccessStateMachine {
                         .put(grant.pattern(), grant.rights()));
         derive();
         keys.restore(in);
-        if (level.isAtLeast(Level.THIRD)) {
+        if (LevelRule.REVOCATIONS_AND_CHAT_RIGHT.appliesAt(level)) {
             revocations.restore(in);
             chat.restore(in);
             lockouts.restore(in);

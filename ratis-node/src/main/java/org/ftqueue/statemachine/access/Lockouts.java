@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Identity;
 import org.ftqueue.api.Level;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.machine.TextSize;
@@ -41,7 +42,7 @@ final class Lockouts {
 
     /** Takes the replicated time of an entry, and the level at which it begins. */
     void entryBegins(long stampNanos, Level level) {
-        afterEntryNanos = level.isAtLeast(Level.THIRD) ? stampNanos + 1 : NEVER;
+        afterEntryNanos = LevelRule.LOCKOUT_EXCUSES_LEASE.appliesAt(level) ? stampNanos + 1 : NEVER;
     }
 
     /** Notes that the client with this name loses access now; the empty name stands for clients without one. */

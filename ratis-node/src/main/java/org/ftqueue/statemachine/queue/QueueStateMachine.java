@@ -35,6 +35,7 @@ import org.ftqueue.ordering.ReplicatedStateMachine;
 import org.ftqueue.schedule.Step;
 import org.ftqueue.schedule.StoredSchedule;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.StateMachine;
 import org.ftqueue.statemachine.queue.command.Batches;
 import org.ftqueue.statemachine.queue.command.DeadLetters;
@@ -182,13 +183,13 @@ public final class QueueStateMachine implements StateMachine {
 
     /** To be called when the level is raised, and before {@link #restore}. */
     public void setLevel(Level level) {
-        boolean hadAges = queues.isAt(Level.SECOND);
-        boolean hadIds = queues.isAt(Level.THIRD);
+        boolean hadAges = queues.follows(LevelRule.ITEM_AGES);
+        boolean hadIds = queues.follows(LevelRule.ITEM_RECORDS);
         queues.setLevel(level);
-        if (queues.isAt(Level.SECOND) && !hadAges) {
+        if (queues.follows(LevelRule.ITEM_AGES) && !hadAges) {
             queues.noteAges(nowNanos);
         }
-        if (queues.isAt(Level.THIRD) && !hadIds) {
+        if (queues.follows(LevelRule.ITEM_RECORDS) && !hadIds) {
             queues.beginIds();
         }
     }
@@ -202,8 +203,10 @@ public final class QueueStateMachine implements StateMachine {
      */
     public void entryBegins(long logEra, int crc, long dayMillis) {
         queues.idEra().entryBegins(logEra, crc);
-        if (queues.isAt(Level.THIRD)) {
+        if (queues.follows(LevelRule.ITEM_RECORDS)) {
             queues.idEra().renewIfRestored();
+        }
+        if (queues.follows(LevelRule.TIME_OF_DAY)) {
             queues.timeOfDay().follow(dayMillis, queues.level());
         }
     }
@@ -299,7 +302,7 @@ public final class QueueStateMachine implements StateMachine {
 
     /** Executes a command that a leader got from {@link #backlog}. */
     public Outcome applyToBacklog(Position at, byte[] command) {
-        if (!queues.isAt(Level.THIRD)) {
+        if (!queues.follows(LevelRule.BACKLOG_ON_DISK)) {
             return Outcome.rejected(at, Reason.MALFORMED, "items go to disk from level 3 on");
         }
         try {

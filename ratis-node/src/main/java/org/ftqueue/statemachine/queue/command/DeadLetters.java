@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -78,13 +78,14 @@ public final class DeadLetters {
             return Optional.empty();
         }
         queue.remove(item, Departure.DEAD_LETTERED);
-        if (queues.isAt(Level.THIRD)) {
+        if (queues.follows(LevelRule.ITEM_RECORDS)) {
             StoredFailure failure = failed.extras().failure();
             StoredFailure here = failure == null ? Failures.unknown(queue) : failure;
             here = here.in(queue.label(), item.counted());
             ItemExtras extras = failed.extras().withFailure(here).moved(queue.idOf(item), true);
             dead.arrive(
-                    failed.with(extras.withTies(extras.ties() | (queues.isAt(Level.FOURTH) ? Ties.DEAD_LETTER : 0))),
+                    failed.with(extras.withTies(
+                            extras.ties() | (queues.follows(LevelRule.DEAD_LETTERS_BY_ORIGIN) ? Ties.DEAD_LETTER : 0))),
                     stampNanos);
         } else {
             dead.arrive(item, stampNanos);

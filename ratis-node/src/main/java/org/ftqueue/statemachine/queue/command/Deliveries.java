@@ -8,7 +8,6 @@ import org.ftqueue.api.GivenBack;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.Extend;
 import org.ftqueue.api.QueueCommand.GiveBack;
 import org.ftqueue.api.QueueCommand.Settlement;
@@ -17,6 +16,7 @@ import org.ftqueue.api.QueuedItem.Failure;
 import org.ftqueue.api.QueuedItem.Holder;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.DoneItems;
@@ -106,7 +106,7 @@ public final class Deliveries {
 
     private void expire(Queue queue, long stampNanos, StoredItem item, String reason) {
         StoredItem after = item.leaseHolds() ? failures.failed(queue, item, "", reason) : item;
-        if (isExhausted(queue, item) && item.leaseHolds() && queues.isAt(Level.THIRD)) {
+        if (isExhausted(queue, item) && item.leaseHolds() && queues.follows(LevelRule.STRANDED_ITEM_WAITS)) {
             endLease(queue, stampNanos, item, after, 0, true);
         } else if (!isExhausted(queue, item)
                 || deadLetters.move(queue, stampNanos, item, after).isEmpty()) {
@@ -117,12 +117,12 @@ public final class Deliveries {
     /** Returns an item as released. Unlike a release, it leaves the lease valid until the item is delivered again. */
     public Result expireNow(Lease lease, long stampNanos) {
         StoredItem before = held(lease);
-        if (before != null && queues.isAt(Level.FOURTH)) {
+        if (before != null && queues.follows(LevelRule.SQS_RELEASE_AT_ONCE)) {
             countFailure(queues.write(lease.queueId()), before);
         }
         Result result = extend(new Extend(lease, 1), stampNanos - TimeUnit.MILLISECONDS.toNanos(1));
         // Below level 4 the next entry expires it.
-        if (!Result.isRejected(result) && queues.isAt(Level.FOURTH)) {
+        if (!Result.isRejected(result) && queues.follows(LevelRule.SQS_RELEASE_AT_ONCE)) {
             expire(queues.write(lease.queueId()), stampNanos, held(lease), Failure.RELEASED);
         }
         return result;
@@ -131,7 +131,7 @@ public final class Deliveries {
     /** An extension proves access, so only a lockout after the last one excuses. */
     private boolean isExcused(StoredItem item, ToLongFunction<String> excusedBeforeNanos) {
         return item.leaseHolds()
-                && queues.isAt(Level.THIRD)
+                && queues.follows(LevelRule.LOCKOUT_EXCUSES_LEASE)
                 && item.excuses() < MOST_EXCUSES
                 && item.renewedAtNanos()
                         < excusedBeforeNanos.applyAsLong(holder(item).identity());
@@ -210,7 +210,7 @@ public final class Deliveries {
         return new Result.Rejected(
                 Reason.LEASE_LOST,
                 "lease " + lease + " is over: the item was settled, given to another worker, moved"
-                        + (queues.isAt(Level.THIRD) ? ", deleted" : "") + " or purged");
+                        + (queues.follows(LevelRule.ITEM_RECORDS) ? ", deleted" : "") + " or purged");
     }
 
     private Result extend(Extend extend, long stampNanos) {
@@ -233,7 +233,9 @@ public final class Deliveries {
                     "lease " + extend.lease() + " has expired, and an earlier item of its group is not finished");
         }
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(extend.leaseMillis());
-        queue.holdUntilDue(item, item.extendedUntil(untilNanos, queues.isAt(Level.THIRD) ? extend.leaseMillis() : 0));
+        queue.holdUntilDue(
+                item,
+                item.extendedUntil(untilNanos, queues.follows(LevelRule.ITEM_RECORDS) ? extend.leaseMillis() : 0));
         return Result.DONE;
     }
 
@@ -279,7 +281,7 @@ public final class Deliveries {
         if (movedTo.isPresent()) {
             return new GivenBack(movedTo, 0);
         }
-        boolean stranded = dead && queues.isAt(Level.THIRD);
+        boolean stranded = dead && queues.follows(LevelRule.STRANDED_ITEM_WAITS);
         long millis = stranded && delayMillis == 0 ? DeadLetters.STRANDED_MILLIS : delayMillis;
         StoredItem released = after.releasedUntil(stampNanos + TimeUnit.MILLISECONDS.toNanos(millis));
         if (millis == 0 || (dead && !stranded)) {

@@ -1,8 +1,8 @@
 package org.ftqueue.statemachine.queue.command;
 
 import java.nio.charset.StandardCharsets;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueuedItem;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.statemachine.queue.state.QueueView;
@@ -28,7 +28,7 @@ public record Failures(QueueTable queues) {
     StoredItem failed(QueueView queue, StoredItem item, String reason, String otherwise) {
         StoredFailure before = item.extras().failure();
         boolean dead = before != null && before.dead();
-        if (!queues.isAt(Level.THIRD) || (dead && reason.isEmpty())) {
+        if (!queues.follows(LevelRule.ITEM_RECORDS) || (dead && reason.isEmpty())) {
             return item;
         }
         StoredFailure failure = new StoredFailure(

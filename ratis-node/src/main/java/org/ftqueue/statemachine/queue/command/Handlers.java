@@ -1,9 +1,9 @@
 package org.ftqueue.statemachine.queue.command;
 
 import java.util.List;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.QueueTable;
 import org.ftqueue.wire.queue.QueueOps;
@@ -62,7 +62,8 @@ public final class Handlers {
     /** Applies a step of a transaction, and then does the bookkeeping, so that the next step finds each queue's next item. */
     Result executeStep(Handler.Call call, QueueCommand step) {
         // An earlier step can create a dead-letter queue, whose id needed no right when the transaction began.
-        return finish(queues.isAt(Level.THIRD) ? run(of(step), call, step) : apply(call, step));
+        return finish(
+                queues.follows(LevelRule.RIGHTS_CHECKED_AT_EACH_STEP) ? run(of(step), call, step) : apply(call, step));
     }
 
     private Result finish(Result result) {

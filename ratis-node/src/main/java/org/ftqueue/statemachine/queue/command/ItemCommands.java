@@ -14,6 +14,7 @@ import org.ftqueue.api.QueueCommand.RetryItems;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Queue;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -93,7 +94,7 @@ public final class ItemCommands {
     private boolean needsLoad(QueueRef ref, List<ItemId> ids) {
         QueueView queue = queues.existing(ref);
         QueueView dead = deadLettersOf(queue);
-        if (dead != null && queue.indexes()) {
+        if (dead != null && queue.follows(LevelRule.KNOWN_IDS_NEED_NO_LOAD)) {
             // The search for an id that a queue lacks passes over all its moved ids.
             List<ItemId> elsewhere = ids.stream()
                     .filter(id -> queue.find(id) == null && dead.find(id) == null)

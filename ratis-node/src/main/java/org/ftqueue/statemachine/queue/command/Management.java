@@ -3,7 +3,6 @@ package org.ftqueue.statemachine.queue.command;
 import java.util.List;
 import java.util.Optional;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand.Configure;
 import org.ftqueue.api.QueueCommand.Create;
 import org.ftqueue.api.QueueCommand.Destroy;
@@ -13,6 +12,7 @@ import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.DoneItems;
@@ -101,7 +101,7 @@ public final class Management {
         String lacking = QueueAccess.both(
                 access.needs(Right.MANAGE, set.queue()),
                 named.isPresent() ? access.needs(Right.PUSH, QueueRef.of(named.get())) : null);
-        return lacking == null && queues.isAt(Level.THIRD) && redirects(set)
+        return lacking == null && queues.follows(LevelRule.REDIRECT_NEEDS_TAKE) && redirects(set)
                 ? access.needs(Right.TAKE, set.queue())
                 : lacking;
     }

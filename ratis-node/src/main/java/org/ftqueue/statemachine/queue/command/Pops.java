@@ -2,13 +2,13 @@ package org.ftqueue.statemachine.queue.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Move;
 import org.ftqueue.api.QueueCommand.Pop;
 import org.ftqueue.api.QueueCommand.Query;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.NextItem;
@@ -149,7 +149,10 @@ public final class Pops {
             if (!items.isEmpty() && bytes > QueueCommand.MAX_BATCH_BYTES) {
                 break;
             }
-            items.add(queues.isAt(Level.THIRD) ? item.with(item.extras().moved(queue.idOf(item), false)) : item);
+            items.add(
+                    queues.follows(LevelRule.ITEM_RECORDS)
+                            ? item.with(item.extras().moved(queue.idOf(item), false))
+                            : item);
             queue.remove(item, Departure.MOVED);
             heads.advance(queue);
         }

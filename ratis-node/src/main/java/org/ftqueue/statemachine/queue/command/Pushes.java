@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.PushOptions;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.ForgetKey;
@@ -16,6 +15,7 @@ import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
 import org.ftqueue.api.SqsCommands;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.state.Bookkeeping;
 import org.ftqueue.statemachine.queue.state.Queue;
@@ -105,7 +105,7 @@ public final class Pushes {
             return Result.noSuchQueue(push.queue());
         }
         PushOptions options = push.options();
-        if (isStoredBefore(queue, options, stampNanos) && queues.isAt(Level.THIRD)) {
+        if (isStoredBefore(queue, options, stampNanos) && queues.follows(LevelRule.DUPLICATE_CHECKED_FIRST)) {
             return storedBefore(answersIds, Optional.empty());
         }
         Label batch = options.batch().orElse(null);
@@ -157,7 +157,7 @@ public final class Pushes {
         if (refusal != null) {
             return refusal;
         }
-        if (options.key().isPresent() && !queues.isAt(Level.THIRD)) {
+        if (options.key().isPresent() && !queues.follows(LevelRule.KEYS_EXPIRE_BY_TIMER)) {
             while (queue.keys().firstEndNanos() <= stampNanos) {
                 queue.forgetFirstKey();
             }
@@ -228,7 +228,7 @@ public final class Pushes {
             }
         }
         int count = push.items().size();
-        if (!queue.indexes()
+        if (!queue.follows(LevelRule.UNLIMITED_DELAYED_ITEMS)
                 && isDelayed(options)
                 && queue.tracked().delayedCount() > QueueCommand.MAX_UNREADY - count) {
             return Takes.tooMany(queue, queue.tracked().delayedCount() + " delayed");
@@ -238,7 +238,9 @@ public final class Pushes {
 
     /** Returns null if the queue may have so many more items with a time to live. */
     private static @Nullable Result expiringRefusal(QueueView queue, long added) {
-        return added > 0 && !queue.indexes() && queue.tracked().withTtlCount() > QueueCommand.MAX_UNREADY - added
+        return added > 0
+                        && !queue.follows(LevelRule.UNLIMITED_DELAYED_ITEMS)
+                        && queue.tracked().withTtlCount() > QueueCommand.MAX_UNREADY - added
                 ? Takes.tooMany(queue, queue.tracked().withTtlCount() + " expiring")
                 : null;
     }
@@ -324,7 +326,7 @@ public final class Pushes {
     // ---- time
 
     public void timePasses(long stampNanos) {
-        if (queues.isAt(Level.THIRD)) {
+        if (queues.follows(LevelRule.KEYS_EXPIRE_BY_TIMER)) {
             bookkeeping.runDue(Timer.KEY, stampNanos, Queue::forgetFirstKey);
         }
     }

@@ -7,12 +7,12 @@ import org.ftqueue.api.Envelope;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueCommand.Take;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Reason;
 import org.ftqueue.api.Right;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.Departure;
 import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.NextItem;
@@ -74,7 +74,7 @@ public final class Takes {
         if (onDisk != null) {
             return onDisk;
         }
-        byte[] holder = queues.isAt(Level.THIRD)
+        byte[] holder = queues.follows(LevelRule.ITEM_RECORDS)
                 ? ItemCodec.holder(queues.timeOfDay().millis(), call.caller().name(), worker)
                 : StoredItem.NOBODY;
         deliver(queues.write(first), count, take.leaseMillis(), call.stampNanos(), holder, answer);
@@ -90,7 +90,7 @@ public final class Takes {
                     .map(queue -> NextItem.obstacle(queue, stampNanos))
                     .orElse(null);
             return Result.emptyBecause(
-                    throttled == null && queues.isAt(Level.FOURTH) ? firstStall(refs) : throttled,
+                    throttled == null && queues.follows(LevelRule.TAKE_REPORTS_STALL) ? firstStall(refs) : throttled,
                     new Result.Rejected(
                             Reason.QUEUE_EMPTY, "none of the " + refs.size() + " queues has an item that is ready"));
         }
@@ -118,7 +118,7 @@ public final class Takes {
 
     private void deliver(Queue queue, int count, long leaseMillis, long stampNanos, byte[] holder, Answer answer) {
         long untilNanos = stampNanos + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
-        long storedMillis = queues.isAt(Level.THIRD) ? leaseMillis : 0;
+        long storedMillis = queues.follows(LevelRule.ITEM_RECORDS) ? leaseMillis : 0;
         for (int taken = 0; taken < count; taken++) {
             StoredItem first = answer.successor(queue);
             if (first == null) {
@@ -133,7 +133,7 @@ public final class Takes {
             // Each item is counted with a holder of its own, as it has after a snapshot.
             StoredItem leased = answer.marked(first.leasedUntil(
                     untilNanos, storedMillis, taken == 0 || holder.length == 0 ? holder : holder.clone()));
-            if (first.extras().expires() && queues.isAt(Level.FOURTH)) {
+            if (first.extras().expires() && queues.follows(LevelRule.TTL_SURVIVES_UNCOUNTED_DELIVERY)) {
                 leased = leased.with(leased.extras().suspendedUntil(first.expiresAtNanos()));
             }
             if (!answer.add(queue, new Lease(queue.id(), leased.number(), leased.deliveries()), leased)) {
@@ -188,7 +188,7 @@ public final class Takes {
         private boolean fits(int items, long itemBytes) {
             long replyBytes = QueueReplies.BEFORE_ELEMENTS + (long) items * QueueReplies.BESIDE_LEASED_ITEM + itemBytes;
             return itemBytes <= QueueCommand.MAX_BATCH_BYTES
-                    && (replyBytes <= Envelope.MAX_COMMAND_BYTES || !queues.isAt(Level.THIRD));
+                    && (replyBytes <= Envelope.MAX_COMMAND_BYTES || !queues.follows(LevelRule.TAKE_FILLS_REPLY));
         }
 
         @Override

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.items;
 
 import java.util.concurrent.TimeUnit;
 import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.machine.LevelRule;
 
 /**
  * The cluster's time of day, which the leader puts into each entry from level 3 on. It does not go back when the next leader's clock is
@@ -24,7 +25,8 @@ public final class TimeOfDay {
 
     /** Takes the time of an entry, in milliseconds since 1970; does nothing if that is {@link #UNKNOWN}. */
     public void follow(long entryMillis, Level level) {
-        long correction = level.isAtLeast(Level.FOURTH) ? CORRECTION_MILLIS : LEVEL_3_CORRECTION_MILLIS;
+        long correction =
+                LevelRule.TIME_OF_DAY_CORRECTED_SOONER.appliesAt(level) ? CORRECTION_MILLIS : LEVEL_3_CORRECTION_MILLIS;
         if (entryMillis > UNKNOWN && (entryMillis > millis || entryMillis < millis - correction)) {
             millis = Math.min(entryMillis, LAST_MILLIS);
         }

@@ -2,9 +2,9 @@ package org.ftqueue.statemachine.queue.paging;
 
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.ftqueue.api.Level;
 import org.ftqueue.ordering.Backlog;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.state.BacklogCommand;
 import org.ftqueue.statemachine.queue.state.Heads;
 import org.ftqueue.statemachine.queue.state.QueueTable;
@@ -35,7 +35,8 @@ public record QueueBacklog(QueueTable queues, ItemStore store, Chunks chunks, Lo
 
     @Override
     public View view() {
-        Moment now = new Moment(stampNanos.getAsLong(), queues.timeOfDay().nanos(), queues.isAt(Level.FOURTH));
+        Moment now = new Moment(
+                stampNanos.getAsLong(), queues.timeOfDay().nanos(), queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK));
         return new BacklogView(queues.freezeWithDone(), now, store, chunks, queues.mostReferenceBytes());
     }
 

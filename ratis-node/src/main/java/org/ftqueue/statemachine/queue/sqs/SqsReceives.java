@@ -9,7 +9,6 @@ import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Lease;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueCommand;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.api.Right;
@@ -18,6 +17,7 @@ import org.ftqueue.api.SqsCommands.Change;
 import org.ftqueue.api.SqsCommands.SqsReceive;
 import org.ftqueue.api.SqsCommands.SqsSettle;
 import org.ftqueue.api.SqsReplies.Status;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Deliveries;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Handlers;
@@ -215,7 +215,7 @@ public final class SqsReceives {
         Lease lease = change.lease();
         return switch (change.seconds()) {
             case Change.DELETE ->
-                queues.isAt(Level.FOURTH)
+                queues.follows(LevelRule.SQS_LATE_DELETE)
                         ? deletes.inPlace(lease, call.stampNanos())
                         : handlers.apply(call, new QueueCommand.Acknowledge(lease));
             case Change.UNDO ->
@@ -264,7 +264,7 @@ public final class SqsReceives {
         public boolean add(QueueView queue, Lease lease, StoredItem item) {
             ItemExtras extras = item.extras();
             WireWriter head = SqsCodec.beforeItem(lease, extras.firstReceivedMillis(), extras.isDead());
-            if (!reply.addForSqs(head, queue, item, extras.id() != null && queues.isAt(Level.FOURTH))) {
+            if (!reply.addForSqs(head, queue, item, extras.id() != null && queues.follows(LevelRule.SQS_LATE_DELETE))) {
                 return false;
             }
             if (extras.group() != null) {

@@ -17,6 +17,7 @@ import org.ftqueue.api.SqsCommands.SqsStartMove;
 import org.ftqueue.api.SqsReplies.MoveState;
 import org.ftqueue.api.SqsReplies.MoveTask;
 import org.ftqueue.statemachine.access.Permissions;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.command.Handler;
 import org.ftqueue.statemachine.queue.command.Pushes;
 import org.ftqueue.statemachine.queue.command.QueueAccess;
@@ -219,7 +220,7 @@ public final class SqsTasks {
         long periodNanos = TimeUnit.SECONDS.toNanos(queue.sqs().number(SqsAttribute.RETENTION_PERIOD));
         Retention retention = queue.sqs().retention().at(stampNanos, periodNanos, queue.pushed());
         expireTracked(queue, Standing.UNREADY, retention);
-        if (queue.indexes()) {
+        if (queue.follows(LevelRule.SQS_RETENTION_WITHOUT_LOADS)) {
             // Without loading them, which a full heap or disk may not allow.
             expireTracked(queue, Standing.HELD_BACK, retention);
             expireTracked(queue, Standing.DELIVERABLE, retention);

@@ -2,6 +2,7 @@ package org.ftqueue.statemachine.queue.state;
 
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.store.StoredItem;
 
@@ -15,7 +16,7 @@ final class GroupLeases {
     /** Ends the expired leases that follow an item in its group, from level 4 on; {@code item} is as it was before its delivery. */
     static void endAfter(Queue queue, StoredItem item, Level level) {
         Label group = item.extras().group();
-        if (group == null || item.deliveries() == 0 || !level.isAtLeast(Level.FOURTH)) {
+        if (group == null || item.deliveries() == 0 || !LevelRule.REDELIVERY_ENDS_LATER_LEASES.appliesAt(level)) {
             return;
         }
         Group members = queue.groups().get(group);

@@ -2,7 +2,7 @@ package org.ftqueue.statemachine.queue.state;
 
 import java.util.Iterator;
 import java.util.TreeSet;
-import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.FreshList;
 
 /**
@@ -78,7 +78,7 @@ public final class Heads {
 
     private boolean hasSpace(QueueView queue) {
         Totals totals = queues.totals();
-        if (queues.isAt(Level.FOURTH)) {
+        if (queues.follows(LevelRule.LEADER_LIMITS_SEARCH)) {
             boolean hasOwn =
                     queue.tracked().waitingCount() < OWN_WAITING && totals.ownWaitingItems() < MOST_WAITING / 2;
             return (hasOwn || totals.waitingItems() < MOST_WAITING) && !NextItem.isStopped(queue);

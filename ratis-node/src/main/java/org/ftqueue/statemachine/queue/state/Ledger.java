@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOutcomes;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.machine.SnapshotFormat;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Group;
@@ -120,7 +120,7 @@ public final class Ledger {
     }
 
     void attemptFailed() {
-        failed += context.level.isAtLeast(Level.FOURTH) ? 1 : 0;
+        failed += LevelRule.QUEUE_OUTCOMES.appliesAt(context.level) ? 1 : 0;
         totals.attemptFailed();
     }
 
@@ -153,7 +153,7 @@ public final class Ledger {
         popped += cause.countsAsPopped() ? count : 0;
         unacknowledged -= cause == Departure.ACKNOWLEDGED ? count : 0;
         totals.depart(cause, count);
-        if (context.level.isAtLeast(Level.FOURTH)) {
+        if (LevelRule.QUEUE_OUTCOMES.appliesAt(context.level)) {
             acknowledged += cause == Departure.ACKNOWLEDGED ? count : 0;
             deadLettered += cause == Departure.DEAD_LETTERED ? count : 0;
             dropped += cause.countsAsDropped() ? count : 0;

@@ -5,6 +5,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.api.RejectionDetail.Obstacle;
 import org.ftqueue.api.RejectionHints;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.FreshList;
 import org.ftqueue.statemachine.queue.items.Group;
 import org.ftqueue.statemachine.queue.items.Standing;
@@ -74,7 +75,7 @@ public final class NextItem {
 
     /** Below level 4 such a queue counts as empty, as on replicas of FTQueue 0.3.0. */
     private static boolean removesExpired(QueueView queue, long stampNanos) {
-        return queue.indexes() && queue.firstIsOverdue(stampNanos);
+        return queue.follows(LevelRule.EXPIRY_THROTTLES_TAKE) && queue.firstIsOverdue(stampNanos);
     }
 
     /** Returns how many consumers can get an item now, at least 1 if any can. More may follow when these have taken theirs. */

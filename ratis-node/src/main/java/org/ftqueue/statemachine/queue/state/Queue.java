@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
 import org.ftqueue.statemachine.machine.HeapSize;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
@@ -218,7 +218,7 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
 
     /** Notes when the next fresh items come, to know their age. */
     private void noteArrival(long stampNanos) {
-        if (context.level.isAtLeast(Level.SECOND)) {
+        if (LevelRule.ITEM_AGES.appliesAt(context.level)) {
             fresh.tail().noteTime(pushed, stampNanos, context.timeOfDay.millis());
         }
     }
@@ -474,8 +474,8 @@ public final class Queue extends CopyOnWriteTable.Row<Queue> implements QueueVie
     // ---- all
 
     @Override
-    public boolean indexes() {
-        return context.level.isAtLeast(Level.FOURTH);
+    public boolean follows(LevelRule rule) {
+        return rule.appliesAt(context.level);
     }
 
     /** Bytes of heap that it takes with all that it holds, and that time alone can add. */

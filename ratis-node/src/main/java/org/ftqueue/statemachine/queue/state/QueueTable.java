@@ -15,6 +15,7 @@ import org.ftqueue.api.QueueLimits;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueRef;
 import org.ftqueue.statemachine.machine.CopyOnWriteTable;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ItemIds;
 import org.ftqueue.statemachine.queue.items.TimeOfDay;
 import org.ftqueue.statemachine.queue.store.ItemStore;
@@ -222,9 +223,9 @@ public final class QueueTable {
         return context.level;
     }
 
-    /** Whether the cluster is at this level or above. */
-    public boolean isAt(Level least) {
-        return context.level.isAtLeast(least);
+    /** Returns whether the rule applies at the cluster's level. */
+    public boolean follows(LevelRule rule) {
+        return rule.appliesAt(context.level);
     }
 
     /** Bytes of heap that all queues take. */

@@ -8,6 +8,7 @@ import org.ftqueue.api.Label;
 import org.ftqueue.api.QueueOptions;
 import org.ftqueue.api.QueueSettings;
 import org.ftqueue.ordering.ChunkName;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.Due;
 import org.ftqueue.statemachine.queue.items.FreshListView;
@@ -47,8 +48,13 @@ public interface QueueView {
                 && firstReady().expiresAtNanos() <= stampNanos;
     }
 
-    /** Returns whether the cluster is at level 4 or above by now, so that any tracked item can go to disk. */
-    boolean indexes();
+    /** Returns whether the rule applies at the level that the cluster has by now. */
+    boolean follows(LevelRule rule);
+
+    /** Returns whether any tracked item can go to disk, and keep only an index entry in the heap. */
+    default boolean indexes() {
+        return follows(LevelRule.TRACKED_ITEMS_ON_DISK);
+    }
 
     /** Returns whether the body of any ready item is on disk, apart from those that wait with their groups. */
     default boolean hasReadyOnDisk() {

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.Label;
-import org.ftqueue.api.Level;
 import org.ftqueue.ordering.ChunkBytes;
 import org.ftqueue.ordering.ChunkName;
 import org.ftqueue.ordering.Chunks;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.ColdPart;
 import org.ftqueue.statemachine.queue.items.FreshItems;
 import org.ftqueue.statemachine.queue.items.FreshItemsView;
@@ -66,7 +66,7 @@ public final class Spills {
             loadBodies(queue, load);
         } else if (command instanceof BacklogCommand.Stall stall) {
             queue.setMissingChunk(stall.chunk());
-        } else if (!queues.isAt(Level.FOURTH)) {
+        } else if (!queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK)) {
             throw new IOException("it needs level 4");
         } else if (command instanceof BacklogCommand.Relist relist) {
             new Relisting(queue.freshToPage(), queue.trackedToPage(), relist).apply(store);
@@ -139,7 +139,7 @@ public final class Spills {
     }
 
     private void spillBodies(TrackedItems tracked, List<Long> numbers) {
-        boolean notes = queues.isAt(Level.FOURTH);
+        boolean notes = queues.follows(LevelRule.TRACKED_ITEMS_ON_DISK);
         List<StoredItem> items = new ArrayList<>();
         int length = 0;
         for (long number : new TreeSet<>(numbers)) {
@@ -192,7 +192,7 @@ public final class Spills {
             return;
         }
         List<ItemPack.Entry> front = load.pack().length == 0 ? List.of() : ItemPack.read(load.pack(), store);
-        if (queues.isAt(Level.FOURTH)
+        if (queues.follows(LevelRule.OUTDATED_LOAD_IGNORED)
                 && front.size()
                                 + load.picked().size()
                                 + load.rest().stream().mapToInt(ColdPart::size).sum()

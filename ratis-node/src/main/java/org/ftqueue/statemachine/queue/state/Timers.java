@@ -1,7 +1,7 @@
 package org.ftqueue.statemachine.queue.state;
 
 import java.util.Arrays;
-import org.ftqueue.api.Level;
+import org.ftqueue.statemachine.machine.LevelRule;
 import org.ftqueue.statemachine.queue.items.Deadline;
 
 /** Knows for each {@link Timer} in which queue something is due next. It is derived from the queues. */
@@ -60,7 +60,8 @@ final class Timers {
 
     /** Returns whether a key has yet to expire, or to be removed. Below level 3, time removes none. */
     boolean keysNeedTime(long nowNanos) {
-        return of(Timer.KEY).nextNanos() != Deadline.NEVER && (queues.isAt(Level.THIRD) || lastKeyEndNanos > nowNanos);
+        return of(Timer.KEY).nextNanos() != Deadline.NEVER
+                && (queues.follows(LevelRule.KEYS_EXPIRE_BY_TIMER) || lastKeyEndNanos > nowNanos);
     }
 
     long heldBytes() {

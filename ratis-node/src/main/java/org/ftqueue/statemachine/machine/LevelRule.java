@@ -1,0 +1,105 @@
+package org.ftqueue.statemachine.machine;
+
+import java.util.Optional;
+import org.ftqueue.api.Level;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes in what replicas do, each with the level at which it begins. Below that level a replica must do what the earlier
+ * releases did, so a released row never changes. The level of a command or an option is in its own row in {@code wire}.
+ */
+public enum LevelRule {
+    /** A leader orders only commands that every replica knows. At level 1, replicas reject the others as malformed. */
+    LEADER_ORDERS_KNOWN_COMMANDS(Level.SECOND),
+    /** Sessions have owners, and snapshots store grants and access keys. */
+    ACCESS_CONTROL(Level.SECOND),
+    /** A queue records when its items arrived. */
+    ITEM_AGES(Level.SECOND),
+
+    /** The leader moves items to chunks and back. */
+    BACKLOG_ON_DISK(Level.THIRD, "a backlog"),
+    /** An item has an id, a holder and a last failure, keeps them when it is moved, and can be deleted. */
+    ITEM_RECORDS(Level.THIRD, "ids, attributes, times and failures of items"),
+    /** Log entries carry the leader's time of day. */
+    TIME_OF_DAY(Level.THIRD),
+    /** The leases count towards the size of a take's reply. Before, the node that ordered a take limited its count. */
+    TAKE_FILLS_REPLY(Level.THIRD, "a take of more than 2,051 items"),
+    /** A timer removes expired push keys. Before, the next push with a key did. */
+    KEYS_EXPIRE_BY_TIMER(Level.THIRD, "expired push keys"),
+    /** A push is recognised as a duplicate before the limits of its queue are checked. */
+    DUPLICATE_CHECKED_FIRST(Level.THIRD, "a push with a duplicate key to a full queue"),
+    /** An item that cannot become a dead letter is delayed. Before, it was ready again at once. */
+    STRANDED_ITEM_WAITS(Level.THIRD, "an item that cannot become a dead letter"),
+    /** A lease that expires because its worker lost access uses up no delivery. */
+    LOCKOUT_EXCUSES_LEASE(Level.THIRD, "the expired lease of a worker that"),
+    /** Choosing another dead-letter queue needs the right {@code take}. */
+    REDIRECT_NEEDS_TAKE(Level.THIRD, "changing the dead-letter queue of a queue"),
+    /** The rights of a transaction's step are checked again when it runs, since an earlier step can create its queue. */
+    RIGHTS_CHECKED_AT_EACH_STEP(Level.THIRD, "a step of a transaction on a dead-letter queue"),
+    /** Certificates can be revoked, and chat needs a right. Snapshots store both, and who lost access. */
+    REVOCATIONS_AND_CHAT_RIGHT(Level.THIRD, "chat, while access control is on"),
+    /** An answer from before access control needs the rights for its queues, and is refused with {@code SESSION_EXPIRED}. */
+    EARLIER_ANSWERS_PROTECTED(Level.THIRD),
+    /** A new session can evict an idle one. */
+    SESSION_EVICTION(Level.THIRD, "sessions of crashed clients"),
+    /** Admins can list and close sessions. */
+    SESSION_COMMANDS(Level.THIRD),
+
+    /** Any tracked item can go to disk with its failure, and keeps only an index entry in the heap. */
+    TRACKED_ITEMS_ON_DISK(Level.FOURTH, "a leased, delayed or expiring item"),
+    /** A queue has no fixed limit on its delayed or expiring items. */
+    UNLIMITED_DELAYED_ITEMS(Level.FOURTH, "delayed or expiring items of a queue"),
+    /** The leader limits the items behind blocked groups by its free space. Before, the limit was fixed. */
+    LEADER_LIMITS_SEARCH(Level.FOURTH, "interleaved items behind blocked groups"),
+    /** A load is ignored if items have left its part since it was planned. Before, it was malformed. */
+    OUTDATED_LOAD_IGNORED(Level.FOURTH),
+    /** A command that names items waits for no load of ids that it finds in the heap. */
+    KNOWN_IDS_NEED_NO_LOAD(Level.FOURTH),
+    /** Each queue counts its acknowledged, failed, dead-lettered and dropped items. */
+    QUEUE_OUTCOMES(Level.FOURTH, "[outcomes]"),
+    /** A dead-letter queue counts its items by the queue that they came from. */
+    DEAD_LETTERS_BY_ORIGIN(Level.FOURTH, "`dead`, if queues share a dead-letter queue"),
+    /** A delivery suspends the time to live, and an uncounted return resumes it. Before, a delivery ended it. */
+    TTL_SURVIVES_UNCOUNTED_DELIVERY(Level.FOURTH, "an uncounted delivery"),
+    /** A take is throttled while expired items are being removed. Before, it found the queue empty. */
+    EXPIRY_THROTTLES_TAKE(Level.FOURTH, "a take while more items expire"),
+    /** A take of several queues names the one that is stalled. */
+    TAKE_REPORTS_STALL(Level.FOURTH, "a take of several queues, one of them stalled"),
+    /** The redelivery of an item ends the expired leases of the later items of its group. */
+    REDELIVERY_ENDS_LATER_LEASES(Level.FOURTH),
+    /** The time of day follows a leader's clock back if that is a minute behind. Before, it had to be an hour. */
+    TIME_OF_DAY_CORRECTED_SOONER(Level.FOURTH, "the cluster's time of day follows a leader's clock back"),
+    /** A delete with an expired receipt handle deletes its message or fails, and the handle of a moved message has its id. */
+    SQS_LATE_DELETE(Level.FOURTH, "SQS: a [late delete]"),
+    /** A visibility timeout of 0 releases the message in the same entry. Before, its lease expired in the next one. */
+    SQS_RELEASE_AT_ONCE(Level.FOURTH, "SQS: the reason of a message returned with a timeout of 0"),
+    /** The retention period removes ready tracked items without loading them. */
+    SQS_RETENTION_WITHOUT_LOADS(Level.FOURTH);
+
+    private final int firstLevel;
+    private final @Nullable String upgradeNote;
+
+    /** A rule that needs no row in the upgrade notes. */
+    LevelRule(Level first) {
+        this(first, null);
+    }
+
+    LevelRule(Level first, @Nullable String upgradeNote) {
+        this.firstLevel = first.number();
+        this.upgradeNote = upgradeNote;
+    }
+
+    /** Returns whether replicas follow this rule in a cluster at this level. */
+    public boolean appliesAt(Level level) {
+        return level.number() >= firstLevel;
+    }
+
+    int firstLevel() {
+        return firstLevel;
+    }
+
+    /** Returns how the rule's row begins in the table "Changes at level N" of {@code upgrading.md}; empty if it has no row. */
+    Optional<String> upgradeNote() {
+        return Optional.ofNullable(upgradeNote);
+    }
+}
