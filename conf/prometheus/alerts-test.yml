@@ -288,6 +288,19 @@ tests:
               summary: "Many attempts fail in a queue"
               description: "Read why with 'ftq queue items LABEL --state retrying', or '--state dead'; the console lists failing queues first."
       - {eval_time: 25m, alertname: FtqueueJobsFail, exp_alerts: []}
+  # A deployment at minute 5; from minute 70 on, one job is excused every 10 minutes.
+  - interval: 5m
+    input_series:
+      - {series: 'ftqueue_uncounted_returns_total{job="ftqueue", instance="n1:7301"}', values: '0 40x12 41 41 42 42 43 43 44 44 45 45 46 46'}
+    alert_rule_test:
+      - {eval_time: 55m, alertname: FtqueueJobsReturnUncounted, exp_alerts: []}
+      - eval_time: 120m
+        alertname: FtqueueJobsReturnUncounted
+        exp_alerts:
+          - exp_labels: {job: 'ftqueue', severity: 'warning'}
+            exp_annotations:
+              summary: "Workers keep giving jobs back uncounted"
+              description: "A worker is broken or restarts again and again; read the workers' logs, or 'ftq queue items LABEL --state retrying'."
   # A consumer takes the dead letters between two scrapes.
   - interval: 1m
     input_series:

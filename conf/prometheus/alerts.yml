@@ -185,6 +185,15 @@ groups:
           summary: Many attempts fail in {{ with $labels.queue }}queue '{{ . }}'{{ else }}a queue{{ end }}
           description: Read why with 'ftq queue items LABEL --state retrying', or '--state dead'; the console lists failing queues first.
 
+      # One deployment returns its running jobs once. A job that is excused again and again returns at least every 10 minutes.
+      - alert: FtqueueJobsReturnUncounted
+        expr: max by (job) (increase(ftqueue_uncounted_returns_total[15m])) > 0
+        for: 45m
+        labels: {severity: warning}
+        annotations:
+          summary: Workers keep giving jobs back uncounted
+          description: A worker is broken or restarts again and again; read the workers' logs, or 'ftq queue items LABEL --state retrying'.
+
       - alert: FtqueueDeadLetters
         expr: >-
           max by (job, queue) (ftqueue_queue_recently_dead_lettered_items) > 0

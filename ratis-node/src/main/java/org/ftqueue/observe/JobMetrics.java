@@ -40,6 +40,8 @@ final class JobMetrics {
         recent("recently_dropped_items", "Items that were dropped", RecentOutcomes::dropped);
 
         JobFigures jobs = overview.jobs();
+        total("uncounted_returns", "Items that were given back without using up a delivery", (double)
+                jobs.uncountedReturns());
         ToDoubleFunction<Ranked> done =
                 queue -> (double) queue.details().outcomes().done();
         double doneOfOthers = (double) jobs.outcomes().done()
@@ -59,9 +61,13 @@ final class JobMetrics {
         for (Ranked queue : overview.queues()) {
             Samples.add(each, count.applyAsDouble(queue.details().outcomes()), QueueMetrics.QUEUE, label(queue));
         }
-        CounterSnapshot.Builder all = Samples.counter("ftqueue_" + name, help + ", since this node was ready");
-        Samples.add(all, count.applyAsDouble(overview.jobs().outcomes()));
         metrics.add(each.build());
+        total(name, help, count.applyAsDouble(overview.jobs().outcomes()));
+    }
+
+    private void total(String name, String help, double count) {
+        CounterSnapshot.Builder all = Samples.counter("ftqueue_" + name, help + ", since this node was ready");
+        Samples.add(all, count);
         metrics.add(all.build());
     }
 

@@ -200,7 +200,7 @@ class WorkerFailuresTest extends WorkerFixture {
 
     /** Handlers of 0.2.0 can meet both, and their workers went on. */
     @Test
-    void aMissingClassOrResultQueueEndsNoWorkerAndUsesUpNoDelivery() {
+    void aMissingClassOrResultQueueEndsNoWorkerAndCountsOnlyAfterAnotherJobHasSucceeded() {
         push("a", "b", "c", "d", "good");
         WorkLoop loop = work(JOBS, 0, item -> {
             if (item.text().equals("a")) {
@@ -212,17 +212,14 @@ class WorkerFailuresTest extends WorkerFixture {
         cluster.pass(10 * SECOND);
 
         assertThat(loop.ended()).isNotDone();
-        assertThat(heard)
-                .contains("done good")
-                .filteredOn(event -> !event.equals("done good"))
-                .hasSizeGreaterThan(4)
-                .allMatch(event -> event.startsWith("returned "));
+        assertThat(heard.subList(0, 5)).containsOnlyOnce("done good").noneMatch(event -> event.startsWith("dead "));
+        assertThat(heard.subList(5, heard.size())).hasSize(4).allMatch(event -> event.startsWith("dead "));
     }
 
     @Test
     void aWorkerThatBreaksLaterEndsToo() {
         push("a");
-        WorkLoop loop = work(JOBS, 0, this::failAtOdd);
+        WorkLoop loop = work(WorkOptions.of("jobs"), 0, this::failAtOdd);
         for (String item : List.of("odd 1", "odd 2", "odd 3")) {
             cluster.pass(MINUTE);
             assertThat(loop.ended()).isNotDone();
@@ -235,12 +232,15 @@ class WorkerFailuresTest extends WorkerFixture {
 
     @Test
     void oneOddItemNeitherEndsTheWorkerNorSpins() {
+        allowDeliveries(2);
         push("odd", "a", "b");
         WorkLoop loop = work(JOBS.withDelays(Duration.ZERO, Duration.ZERO), 0, this::failAtOdd);
         cluster.pass(10 * SECOND);
         assertThat(loop.ended()).isNotDone();
         assertThat(handled).containsExactly("a", "b");
-        assertThat(heard).containsOnly("done a", "done b", "returned odd 1000").hasSizeLessThan(13);
+        assertThat(heard)
+                .containsExactlyInAnyOrder(
+                        "done a", "done b", "returned odd 1000", "failed odd 0", "dead odd in jobs.dead");
         assertThat(storedReason()).isEqualTo("no converter");
     }
 

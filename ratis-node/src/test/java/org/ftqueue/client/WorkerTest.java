@@ -137,7 +137,7 @@ class WorkerTest extends WorkerFixture {
     @Test
     void aLateAcknowledgementCountsIfNobodyElseGotTheItem() {
         push("a");
-        work(JOBS.withLimit(Duration.ofMinutes(10)), HOUR, this::note);
+        work(JOBS.withLimit(Duration.ofMinutes(10)), HOUR, item -> Thread.interrupted());
         cluster.pass(2 * HOUR);
         assertThat(heard).containsExactly("overdue a", "done a");
     }

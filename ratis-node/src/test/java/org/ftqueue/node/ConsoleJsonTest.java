@@ -80,7 +80,7 @@ class ConsoleJsonTest {
                         100,
                         90,
                         TRAFFIC,
-                        new JobFigures(QueueOutcomes.NONE, 0, 0, 0)));
+                        new JobFigures(QueueOutcomes.NONE, 0, 0, 0, 0)));
     }
 
     @Test

@@ -48,7 +48,7 @@ class QueueHistoryTest {
                 0,
                 0,
                 TRAFFIC,
-                new JobFigures(outcomes, 0, 0, 0));
+                new JobFigures(outcomes, 0, 0, 0, 0));
     }
 
     @Test

@@ -66,7 +66,7 @@ class NodeMetricsTest {
                     20,
                     10,
                     traffic,
-                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6), 7, 9, 8))));
+                    new JobFigures(new QueueOutcomes(1, 2, 3, 4, 5, 6), 11, 7, 9, 8))));
             String name = "queue=\"a \\\"b\\\\c\\\"\\nftqueue_live 0 <é>\"";
             assertThat(metrics.text().lines())
                     .contains(
@@ -90,6 +90,7 @@ class NodeMetricsTest {
                             "ftqueue_queue_done_items{queue=\"\"} 5.0",
                             "ftqueue_acknowledged_items_total 1.0",
                             "ftqueue_failed_attempts_total 2.0",
+                            "ftqueue_uncounted_returns_total 11.0",
                             "ftqueue_dead_lettered_items_total 3.0",
                             "ftqueue_dropped_items_total 4.0",
                             "ftqueue_done_items 5.0",

@@ -32,8 +32,17 @@ public final class Batches {
                 client, new QueueCommand.OpenBatch(batch), reply -> JobOps.OPEN_BATCH.decodeReply(reply) > 0);
     }
 
-    /** Says that the producer has no more members; returns false if the batch was no longer open. */
+    /**
+     * Says that the producer has no more members; returns false if the batch was no longer open.
+     *
+     * @throws IllegalStateException if a handler calls this before its own pushes have added their members; see {@link WorkItem#closeBatch}
+     */
     public CompletableFuture<Boolean> close(Label name) {
+        if (HandlerCall.currentItem().filter(item -> item.needsOpenBatch(name)).isPresent()) {
+            throw new IllegalStateException(
+                    "batch '" + name + "' would be closed before its members exist, since a handler's"
+                            + " pushes wait for its acknowledgement; call closeBatch of the item");
+        }
         return TypedCalls.call(
                 client, new QueueCommand.CloseBatch(name), reply -> JobOps.CLOSE_BATCH.decodeReply(reply) > 0);
     }

@@ -44,7 +44,7 @@ final class FailureText {
     }
 
     /** Removes the stack of an exception that the worker itself has made, since it would show only the client's code. */
-    static RuntimeException withoutFrames(RuntimeException own) {
+    static <T extends Exception> T withoutFrames(T own) {
         own.setStackTrace(new StackTraceElement[0]);
         return own;
     }

@@ -1,10 +1,14 @@
 package org.ftqueue.client;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.ftqueue.api.QueueCommand;
 
 /** One call of a handler. It can be interrupted, and nothing that its thread does afterwards. */
 final class HandlerCall implements Runnable {
+    private static final ThreadLocal<WorkItem> HANDLED = new ThreadLocal<>();
+
     private final WorkHandler handler;
     private final WorkItem item;
     private final CompletableFuture<QueueCommand> ended = new CompletableFuture<>();
@@ -18,6 +22,11 @@ final class HandlerCall implements Runnable {
     HandlerCall(WorkHandler handler, WorkItem item) {
         this.handler = handler;
         this.item = item;
+    }
+
+    /** Returns the item whose handler runs on this thread. */
+    static Optional<WorkItem> currentItem() {
+        return Optional.ofNullable(HANDLED.get());
     }
 
     /** What acknowledges the item with its results, or what the handler threw. */
@@ -40,7 +49,10 @@ final class HandlerCall implements Runnable {
         } catch (Exception | Error thrown) {
             failure = thrown;
         }
-        end();
+        if (end() && failure == null) {
+            failure = FailureText.withoutFrames(
+                    new InterruptedException("the handler returned with its interrupt pending, so it may not be done"));
+        }
         if (failure == null) {
             ended.complete(acknowledgement);
         } else {
@@ -58,15 +70,26 @@ final class HandlerCall implements Runnable {
 
     private synchronized void begin() {
         thread = Thread.currentThread();
+        HANDLED.set(item);
         if (interrupted) {
             thread.interrupt();
         }
     }
 
-    private synchronized void end() {
+    /** Returns whether the handler has left the worker's interrupt pending. */
+    private synchronized boolean end() {
         thread = null;
+        HANDLED.remove();
         // It was meant for the handler, and the thread goes on with another item.
-        Thread.interrupted();
+        return Thread.interrupted() && interrupted;
+    }
+
+    /** Returns whether the handler has called {@code System.exit}, in which it waits for the shutdown hooks and never returns. */
+    synchronized boolean isExiting() {
+        return thread != null
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                                && frame.getMethodName().equals("exit"));
     }
 
     synchronized void interrupt() {

@@ -55,6 +55,10 @@ final class HeldItem {
     private final WorkLoop loop;
     private final EventThread thread;
     private final WorkItem item;
+
+    /** The number of the take that delivered it. */
+    private final long take;
+
     private final HandlerCall call;
     private State state = State.RUNNING;
     private EventThread.Timer extension = () -> {};
@@ -75,10 +79,11 @@ final class HeldItem {
     private long pauseMillis;
     private long pausedSinceStopMillis;
 
-    HeldItem(WorkLoop loop, EventThread thread, WorkItem item) {
+    HeldItem(WorkLoop loop, EventThread thread, WorkItem item, long take) {
         this.loop = loop;
         this.thread = thread;
         this.item = item;
+        this.take = take;
         this.call = new HandlerCall(loop.handler(), item);
     }
 
@@ -141,6 +146,18 @@ final class HeldItem {
         }
     }
 
+    /** Settles the item if its handler is what ends the JVM. As an ordinary stop, that would repeat the job without limit. */
+    void failIfExiting() {
+        if (!handled && call.isExiting()) {
+            handled = true;
+            timer.cancel();
+            if (state == State.RUNNING) {
+                postponeOrCount(new WorkerFaultException("the handler called System.exit"));
+            }
+            loop.handled(this, state == State.TOLD);
+        }
+    }
+
     /** Gives the item back without its handler, which does not end. */
     void takeBack() {
         if (!handled) {
@@ -179,7 +196,7 @@ final class HeldItem {
         } else if (thrown instanceof WorkerFaultException fault) {
             suspect(fault);
         } else if (thrown instanceof LinkageError) {
-            postpone(thrown);
+            postponeOrCount(thrown);
         } else if (thrown instanceof PermanentFailureException) {
             count(How.REJECT, thrown);
         } else if (loop.isStopped() && !overdue) {
@@ -190,10 +207,14 @@ final class HeldItem {
     }
 
     private void count(How how, Throwable why) {
-        String timeout = overdue ? "timeout after " + loop.options().limit().toMillis() + " ms: " : "";
-        long delayMillis = loop.delayAfter(item.deliveries()).toMillis();
-        giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why)), why);
+        count(how, why, Duration.ZERO);
         loop.worked();
+    }
+
+    private void count(How how, Throwable why, Duration shortest) {
+        String timeout = overdue ? "timeout after " + loop.options().limit().toMillis() + " ms: " : "";
+        long delayMillis = Math.max(loop.delayAfter(item.deliveries()).toMillis(), shortest.toMillis());
+        giveBack(new GiveBack(lease(), how, delayMillis, FailureText.of(timeout, why)), why);
     }
 
     private void returnUncounted(Throwable why) {
@@ -203,6 +224,11 @@ final class HeldItem {
     private void suspect(WorkerFaultException fault) {
         if (loop.isStopped()) {
             returnUncounted(fault);
+            return;
+        }
+        Excuses excuses = loop.excuses();
+        if (!(fault.isIntermittent() ? excuses.hasExcusesLeft(item) : excuses.excuse(item, take))) {
+            count(How.RELEASE, fault, Duration.ZERO);
             return;
         }
         state = State.SUSPECT;
@@ -215,15 +241,23 @@ final class HeldItem {
     void returnSuspect(boolean delayed) {
         RuntimeException fault = obstacle.orElseThrow();
         if (delayed) {
-            postpone(fault);
+            postpone(fault, SHORTEST_UNCOUNTED_DELAY);
         } else {
             giveBack(new GiveBack(lease(), How.UNCOUNTED, 0, FailureText.of(fault)), fault);
         }
     }
 
-    /** Gives the item back uncounted and with a backoff. The worker goes on, since other items may not meet this fault. */
-    private void postpone(Throwable why) {
-        postpone(why, SHORTEST_UNCOUNTED_DELAY);
+    /** Gives the item back with a backoff. The worker goes on, since other items may not meet this fault. */
+    private void postponeOrCount(Throwable why) {
+        postponeOrCount(why, SHORTEST_UNCOUNTED_DELAY);
+    }
+
+    private void postponeOrCount(Throwable why, Duration shortest) {
+        if (loop.excuses().excuse(item, take)) {
+            postpone(why, shortest);
+        } else {
+            count(How.RELEASE, why, shortest);
+        }
     }
 
     private void postpone(Throwable why, Duration shortest) {
@@ -262,6 +296,7 @@ final class HeldItem {
             } else if (KeptResults.wasDropped(acknowledgement, applied.reply())) {
                 loop.resultNotKept(item, KeptResults.DROPPED);
             }
+            loop.excuses().succeeded(item, take);
             loop.worked();
             tell(listener -> listener.done(item));
             return;
@@ -275,7 +310,7 @@ final class HeldItem {
             case LEASE_LOST -> tell(listener -> listener.lost(item));
             case LIMIT_EXCEEDED -> {
                 if (OversizedResults.neverFit(acknowledgement, refusal)) {
-                    postpone(why, oversizedDelay());
+                    postponeOrCount(why, oversizedDelay());
                 } else {
                     block(acknowledgement, why);
                 }
@@ -284,15 +319,14 @@ final class HeldItem {
             case TOO_LARGE, NO_SUCH_BATCH, BATCH_CLOSED, BATCH_CONFLICT -> count(How.RELEASE, why);
             case NOT_YET, MALFORMED ->
                 KeptResults.withoutResult(acknowledgement)
-                        .ifPresentOrElse(this::acknowledgeWithoutResult, () -> postpone(why));
-            default -> postpone(why);
+                        .ifPresentOrElse(this::acknowledgeWithoutResult, () -> postponeOrCount(why));
+            default -> postponeOrCount(why);
         }
     }
 
     /** A redelivered item keeps its place. With delays that are shorter than their runs, two items would take turns for ever. */
     private Duration oversizedDelay() {
-        int uncounted = lease().delivery() - item.deliveries();
-        Duration doubled = FIRST_OVERSIZED_DELAY.multipliedBy(1L << Math.min(uncounted, Integer.SIZE));
+        Duration doubled = FIRST_OVERSIZED_DELAY.multipliedBy(1L << Math.min(item.uncountedDeliveries(), Integer.SIZE));
         return doubled.compareTo(LONGEST_OVERSIZED_DELAY) < 0 ? doubled : LONGEST_OVERSIZED_DELAY;
     }
 

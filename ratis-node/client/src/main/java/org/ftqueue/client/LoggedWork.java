@@ -4,6 +4,8 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import org.ftqueue.api.Label;
+import org.ftqueue.api.QueueRef;
+import org.ftqueue.wire.OneLine;
 
 /** For a program that does not listen: what went wrong is in its log all the same. */
 final class LoggedWork implements WorkListener {
@@ -11,50 +13,46 @@ final class LoggedWork implements WorkListener {
 
     @Override
     public void failed(WorkItem item, Throwable why, Duration delay) {
-        LOG.log(Level.WARNING, "item " + item.id() + " failed and is ready again in " + delay.toMillis() + " ms", why);
+        LOG.log(Level.WARNING, name(item) + " failed and is ready again in " + delay.toMillis() + " ms", why);
     }
 
     @Override
     public void dead(WorkItem item, Throwable why, Optional<Label> deadLetters) {
         String where = deadLetters.map(label -> " in '" + label + "'").orElse("");
-        LOG.log(Level.ERROR, "item " + item.id() + " failed and is now a dead letter" + where, why);
+        LOG.log(Level.ERROR, name(item) + " failed and is now a dead letter" + where, why);
     }
 
     @Override
     public void returned(WorkItem item, Throwable why, Duration delay) {
         LOG.log(
                 Level.WARNING,
-                "item " + item.id() + " went back uncounted and is ready again in " + delay.toMillis() + " ms",
+                name(item) + " went back uncounted and is ready again in " + delay.toMillis() + " ms",
                 why);
     }
 
     @Override
     public void blocked(WorkItem item, Throwable why) {
-        LOG.log(
-                Level.WARNING,
-                "item " + item.id() + " is done, but its results cannot be pushed yet: " + why.getMessage());
+        LOG.log(Level.WARNING, name(item) + " is done, but its results cannot be pushed yet: " + why.getMessage());
     }
 
     @Override
     public void resultNotKept(WorkItem item, String why) {
-        LOG.log(Level.WARNING, "the result of item " + item.id() + " was not kept: " + why);
+        LOG.log(Level.WARNING, "the result of " + name(item) + " was not kept: " + why);
     }
 
     @Override
     public void lost(WorkItem item) {
-        LOG.log(Level.WARNING, "the work on item " + item.id() + " is discarded: its lease was lost");
+        LOG.log(Level.WARNING, "the work on " + name(item) + " is discarded: its lease was lost");
     }
 
     @Override
     public void unsettled(WorkItem item) {
-        LOG.log(
-                Level.WARNING,
-                "item " + item.id() + " may be delivered again: the cluster has not confirmed its settlement");
+        LOG.log(Level.WARNING, name(item) + " may be delivered again: the cluster has not confirmed its settlement");
     }
 
     @Override
     public void overdue(WorkItem item) {
-        LOG.log(Level.WARNING, "the handler of item " + item.id() + " has timed out; its lease is no longer extended");
+        LOG.log(Level.WARNING, "the handler of " + name(item) + " has timed out; its lease is no longer extended");
     }
 
     @Override
@@ -77,17 +75,24 @@ final class LoggedWork implements WorkListener {
         LOG.log(Level.ERROR, "the worker has ended, and takes no more items: " + why.getMessage(), why);
     }
 
+    private static String name(WorkItem item) {
+        return "item " + item.id()
+                + (item.queue() instanceof QueueRef.ByLabel queue
+                        ? " of queue '" + OneLine.of(queue.label().toString()) + "'"
+                        : "");
+    }
+
     /** Logs a handler that ignores its timeout, and how many of all handlers do. */
     static void stuck(WorkItem item, int stuck, int parallel) {
         LOG.log(
                 Level.ERROR,
-                "the handler of item " + item.id() + " ignores the interrupt at its timeout; " + stuck + " of "
+                "the handler of " + name(item) + " ignores the interrupt at its timeout; " + stuck + " of "
                         + parallel + " handlers are stuck"
                         + (stuck < parallel ? "" : ", so the worker takes no items; restart the process"));
     }
 
     /** Logs a failure after which the item may be retried or a dead letter. */
     static void unheard(WorkItem item, Throwable why) {
-        LOG.log(Level.WARNING, "item " + item.id() + " failed", why);
+        LOG.log(Level.WARNING, name(item) + " failed", why);
     }
 }

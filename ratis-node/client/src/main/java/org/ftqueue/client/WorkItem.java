@@ -1,12 +1,14 @@
 package org.ftqueue.client;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.ftqueue.api.BatchDefinition;
 import org.ftqueue.api.Item;
 import org.ftqueue.api.ItemId;
 import org.ftqueue.api.Label;
@@ -83,6 +85,15 @@ public final class WorkItem {
         return record.map(QueuedItem::deliveries).orElse(lease().delivery());
     }
 
+    int uncountedDeliveries() {
+        return lease().delivery() - deliveries();
+    }
+
+    /** Returns when this delivery began, by the cluster's clock; empty below level 3, and in a sequencer group. */
+    Optional<Instant> takenAt() {
+        return record.flatMap(QueuedItem::holder).flatMap(QueuedItem.Holder::since);
+    }
+
     /** Returns why its last attempt failed; empty if none did, and below level 3. */
     public Optional<QueuedItem.Failure> failure() {
         return record.flatMap(QueuedItem::failure);
@@ -130,6 +141,35 @@ public final class WorkItem {
         PushOptions options = batch().map(PushOptions.NONE::inBatch).orElse(PushOptions.NONE);
         push(new QueueCommand.Push(
                 QueueRef.of(Label.of(label)), Stream.of(items).map(Item::of).toList(), options));
+    }
+
+    /**
+     * Opens a batch in the step that acknowledges this item, in order with its pushes. Nothing is opened if the handler throws. From
+     * level 4 on.
+     *
+     * @throws IllegalStateException if the handler has ended
+     */
+    public void openBatch(BatchDefinition batch) {
+        whileHandling("stored", () -> results.add(new QueueCommand.OpenBatch(batch)));
+    }
+
+    /**
+     * Closes a batch in the step that acknowledges this item, after the members that the handler has pushed so far. From level 4 on.
+     *
+     * @throws IllegalStateException if the handler has ended
+     */
+    public void closeBatch(Label name) {
+        whileHandling("stored", () -> results.add(new QueueCommand.CloseBatch(name)));
+    }
+
+    /** Returns whether the acknowledgement adds members to this batch, and would be rejected if the batch were closed before. */
+    boolean needsOpenBatch(Label name) {
+        synchronized (results) {
+            return !batch().equals(Optional.of(name))
+                    && results.stream()
+                            .anyMatch(step -> step instanceof QueueCommand.Push push
+                                    && push.options().batch().equals(Optional.of(name)));
+        }
     }
 
     /**

@@ -46,6 +46,7 @@ final class WorkLoop {
     private final Randomness jitter;
     private final WorkRequests requests;
     private final WorkerFaults faults;
+    private final Excuses excuses = new Excuses();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private final CompletableFuture<Void> over = new CompletableFuture<>();
@@ -65,6 +66,7 @@ final class WorkLoop {
     private int late;
 
     private long left;
+    private long takes;
     private ItemWait wait;
     private boolean taking;
     private boolean paused;
@@ -149,10 +151,18 @@ final class WorkLoop {
         stopping = true;
         stopped = true;
         faults.release();
+        List.copyOf(held).forEach(HeldItem::failIfExiting);
         if (wait != null) {
             wait.cancel();
         }
         next();
+    }
+
+    /** Stops, and leaves if the handlers have not ended after so many milliseconds. */
+    void stop(long graceMillis) {
+        EventThread.Timer grace = thread.schedule(graceMillis, this::leave);
+        over.thenRun(grace::cancel);
+        stop();
     }
 
     /** Stops, and ends with the first such reason. */
@@ -286,10 +296,11 @@ final class WorkLoop {
             });
             return;
         }
+        takes++;
         for (WorkItem each : items) {
             left--;
             running++;
-            HeldItem item = new HeldItem(this, thread, each);
+            HeldItem item = new HeldItem(this, thread, each, takes);
             held.add(item);
             item.start(handlers);
         }
@@ -311,6 +322,10 @@ final class WorkLoop {
 
     WorkRequests requests() {
         return requests;
+    }
+
+    Excuses excuses() {
+        return excuses;
     }
 
     Duration delayAfter(int deliveries) {

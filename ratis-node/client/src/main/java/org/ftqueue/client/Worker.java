@@ -5,7 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ftqueue.api.PushOptions;
 
 /**
  * Works at the items of queues until it is closed: each is leased to it, handed to the handler, and acknowledged when that
@@ -59,6 +61,16 @@ public final class Worker implements AutoCloseable {
      */
     public void stop() {
         thread.execute(loop::stop);
+    }
+
+    /**
+     * As {@link #stop()}, followed by {@link #stopNow} unless the worker has ended by then. Returns at once.
+     *
+     * @param grace how long handlers may take
+     */
+    public void stop(Duration grace) {
+        long graceMillis = Math.min(Math.max(0, TimeUnit.MILLISECONDS.convert(grace)), PushOptions.MAX_MILLIS);
+        thread.execute(() -> loop.stop(graceMillis));
     }
 
     /**

@@ -2,13 +2,15 @@ package org.ftqueue.client;
 
 /**
  * Thrown by a {@link WorkHandler} that cannot work for a reason of its own, such as a missing tool or a full disk. The item goes back
- * without using up a delivery.
+ * without using up a delivery. If it fails so again although other jobs succeed on the worker, that counts.
  *
  * <p>The worker then tries other items. {@link Worker#ended} completes with this exception after three different items in a row, or
  * if no other item is ready and the handler has not worked yet. Below level 3 the first one ends the worker, and the delivery counts.
  */
 public final class WorkerFaultException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private boolean intermittent;
 
     /** @param reason what is wrong with the worker */
     public WorkerFaultException(String reason) {
@@ -18,5 +20,20 @@ public final class WorkerFaultException extends RuntimeException {
     /** @param reason what is wrong with the worker */
     public WorkerFaultException(String reason, Throwable cause) {
         super(reason, cause);
+    }
+
+    /**
+     * Marks a fault that comes and goes, so that the success of other jobs does not prove that the item is its cause. It counts only
+     * after ten uncounted deliveries of the item.
+     *
+     * @return this exception
+     */
+    public WorkerFaultException intermittent() {
+        intermittent = true;
+        return this;
+    }
+
+    boolean isIntermittent() {
+        return intermittent;
     }
 }

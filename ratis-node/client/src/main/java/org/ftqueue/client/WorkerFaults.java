@@ -79,8 +79,7 @@ final class WorkerFaults {
     void release() {
         boolean inTheWay = inARow.size() >= MOST_IN_A_ROW;
         for (HeldItem suspect : takeSuspects()) {
-            int uncounted = suspect.item().lease().delivery() - suspect.item().deliveries();
-            suspect.returnSuspect(inTheWay && uncounted > 1);
+            suspect.returnSuspect(inTheWay && suspect.item().uncountedDeliveries() > 1);
         }
     }
 

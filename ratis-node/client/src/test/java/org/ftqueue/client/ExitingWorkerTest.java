@@ -13,8 +13,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ExitingWorkerTest {
     @Test
     void aListenerCanExitTheJvm(@TempDir Path directory) throws Exception {
+        assertExits(directory, "take > NO_SUCH_QUEUE", "listener has not returned");
+    }
+
+    /** The grace period of an hour is not waited for, and the item gets a backoff and a failure for the next worker to see. */
+    @Test
+    void aHandlerThatExitsTheJvmIsAFaultWithABackoff(@TempDir Path directory) throws Exception {
+        assertExits(directory, "take > item 1+0, uncounted 1..2", "the handler called System.exit");
+    }
+
+    private static void assertExits(Path directory, String exchange, String told) throws Exception {
         Path output = directory.resolve("output.txt");
-        try (ScriptedQueue queue = new ScriptedQueue(Level.NEWEST, "take > NO_SUCH_QUEUE")) {
+        try (ScriptedQueue queue = new ScriptedQueue(Level.NEWEST, exchange)) {
             String java =
                     Path.of(System.getProperty("java.home"), "bin", "java").toString();
             Process program = new ProcessBuilder(
@@ -29,7 +39,8 @@ class ExitingWorkerTest {
                     .start();
             try {
                 assertThat(program.waitFor(2, TimeUnit.MINUTES)).isTrue();
-                assertThat(output).content().contains("listener has not returned");
+                assertThat(output).content().contains(told);
+                assertThat(queue.exchange()).isEqualTo(exchange);
                 assertThat(program.exitValue()).isEqualTo(3);
             } finally {
                 program.destroyForcibly();
@@ -42,12 +53,16 @@ class ExitingWorkerTest {
 
         public static void main(String[] args) {
             FtqClient.connect(ClientOptions.of(NodeAddress.parseList(args[0])))
-                    .work(WorkOptions.of("jobs"), item -> {}, new Program())
+                    .work(WorkOptions.of("jobs"), new Program()::exit, new Program())
                     .run(Duration.ofHours(1));
         }
 
         @Override
         public void workerFailed(RuntimeException why) {
+            exit(why);
+        }
+
+        private void exit(Object cause) {
             while (main.getState() != Thread.State.WAITING) {
                 Thread.onSpinWait();
             }

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.ftqueue.api.Envelope;
 import org.ftqueue.api.GivenBack;
+import org.ftqueue.api.Item;
+import org.ftqueue.api.ItemId;
+import org.ftqueue.api.ItemState;
 import org.ftqueue.api.Label;
 import org.ftqueue.api.Level;
 import org.ftqueue.api.Outcome;
@@ -80,6 +83,15 @@ public final class ScriptedQueue implements AutoCloseable {
         if (command instanceof QueueCommand.Extend) {
             return ONE;
         }
+        if (command instanceof QueueCommand.Transaction all
+                && all.operations().get(all.operations().size() - 1) instanceof QueueCommand.TakeItems) {
+            // A worker may acknowledge and take in one request, or in two.
+            return new Outcome.Applied(
+                    AT,
+                    QueueReplies.replies(all.operations().stream()
+                            .map(each -> ((Outcome.Applied) answer(each)).reply())
+                            .toList()));
+        }
         String[] step =
                 (seen.size() < script.size() ? script.get(seen.size()) : "nothing > MALFORMED").split(" > ", -1);
         seen.add(describe(command, step[0]) + (step.length > 1 ? " > " + step[1] : ""));
@@ -88,7 +100,9 @@ public final class ScriptedQueue implements AutoCloseable {
         }
         String[] words = step[1].split("[ +]", -1);
         return switch (words[0]) {
-            case "item" -> new Outcome.Applied(AT, item(Integer.parseInt(words[1]), Integer.parseInt(words[2])));
+            case "item" ->
+                new Outcome.Applied(AT, item(1, "a", Integer.parseInt(words[1]), Integer.parseInt(words[2])));
+            case "good" -> new Outcome.Applied(AT, item(2, "good", 1, 0));
             case "full" -> full(3);
             case "oversized" -> full(2);
             case "PAUSED", "RATE", "MAX_LEASED", "SEARCHING", "GROUPS", "STALLED" ->
@@ -154,12 +168,32 @@ public final class ScriptedQueue implements AutoCloseable {
                 : new byte[0];
     }
 
-    private static byte[] item(int counted, int uncounted) {
+    /** Each request comes a second after the one before; an earlier failure was before all of them. */
+    private byte[] item(int number, String body, int counted, int uncounted) {
+        Label queue = Label.of("jobs");
+        byte[] failure = counted + uncounted == 1
+                ? new byte[0]
+                : ItemCodec.failure(
+                        1_500, queue, counted - 1, Item.of("earlier"), ItemCodec.holder(1_000, "", "other"));
         WireWriter reply = new WireWriter().u16(1);
-        reply.u32(1).u64(1).u32(counted + uncounted); // lease
-        reply.u32(1).u64(1).u32(0).text8("jobs"); // id and queue
-        reply.u8(2).u32(counted).u32(1).u8(0); // state, deliveries, length, no tags
-        return reply.u16(0).text32("a").toByteArray(); // no attributes, body
+        reply.u32(1).u64(number).u32(counted + uncounted); // lease
+        byte[] holder = ItemCodec.holder(1_000L * (1 + seen.size()), "", "this");
+        return new ItemCodec.Head(
+                        new ItemId(1, number, 0),
+                        queue,
+                        ItemState.LEASED,
+                        counted,
+                        0,
+                        0,
+                        0,
+                        holder,
+                        failure,
+                        Optional.empty(),
+                        0,
+                        body.length())
+                .writeTo(reply, body.length())
+                .raw(Item.of(body))
+                .toByteArray();
     }
 
     @Override

@@ -261,7 +261,9 @@ public final class Deliveries {
                         ? item.withoutLastDelivery()
                         : failures.failed(queue, item.withoutLastDelivery(), back.reason(), "");
         };
-        if (back.how() != GiveBack.How.UNCOUNTED) {
+        if (back.how() == GiveBack.How.UNCOUNTED) {
+            queues.totals().returnedUncounted();
+        } else {
             countFailure(queue, item);
         }
         boolean dead =

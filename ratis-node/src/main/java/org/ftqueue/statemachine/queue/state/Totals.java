@@ -15,10 +15,11 @@ public final class Totals {
     /** No item is longer. No part of the state: it falls only when all queues are empty. */
     private int longestBytes;
 
-    /** These four count what happened since {@link #countAnew}, and are no part of the state. */
+    /** These five count what happened since {@link #countAnew}, and are no part of the state. */
     private long pushed;
 
     private long failedAttempts;
+    private long uncountedReturns;
     private long evicted;
     private final long[] departed = new long[Departure.values().length];
 
@@ -102,6 +103,15 @@ public final class Totals {
         failedAttempts++;
     }
 
+    /** Counts an item that was given back without using up a delivery. */
+    public void returnedUncounted() {
+        uncountedReturns++;
+    }
+
+    public long uncountedReturns() {
+        return uncountedReturns;
+    }
+
     void evicted(long count) {
         evicted += count;
     }
@@ -123,6 +133,7 @@ public final class Totals {
 
     public void countAnew() {
         failedAttempts = 0;
+        uncountedReturns = 0;
         evicted = 0;
         pushed = 0;
         Arrays.fill(departed, 0);
@@ -153,6 +164,7 @@ public final class Totals {
         longestBytes = other.longestBytes;
         pushed = other.pushed;
         failedAttempts = other.failedAttempts;
+        uncountedReturns = other.uncountedReturns;
         evicted = other.evicted;
         System.arraycopy(other.departed, 0, departed, 0, departed.length);
     }

@@ -16,11 +16,22 @@ import org.ftqueue.statemachine.queue.state.Totals;
  * @param outcomes without the done items
  */
 public record FrozenTotals(
-        long pushed, long popped, QueueOutcomes outcomes, Collection<StoredSchedule> schedules, BatchTable batches) {
+        long pushed,
+        long popped,
+        QueueOutcomes outcomes,
+        long uncountedReturns,
+        Collection<StoredSchedule> schedules,
+        BatchTable batches) {
     /** Takes them in constant time, while the state does not change. */
     public static FrozenTotals of(QueueTable queues, Collection<StoredSchedule> schedules) {
         Totals totals = queues.totals();
-        return new FrozenTotals(totals.pushed(), totals.popped(), totals.outcomes(0), schedules, queues.batches());
+        return new FrozenTotals(
+                totals.pushed(),
+                totals.popped(),
+                totals.outcomes(0),
+                totals.uncountedReturns(),
+                schedules,
+                queues.batches());
     }
 
     /** Returns the popped items without those that became dead letters. */
@@ -43,6 +54,7 @@ public record FrozenTotals(
                         outcomes.dropped(),
                         kept,
                         outcomes.doneEvicted()),
+                uncountedReturns,
                 failing,
                 batches.unfinishedCount(),
                 batches.blockedCount());

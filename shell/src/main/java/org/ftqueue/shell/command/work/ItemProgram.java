@@ -23,8 +23,7 @@ record ItemProgram(
         Set<Integer> rejectOn,
         QueueLabels labels,
         WorkReport report,
-        StopSignals signals,
-        OddItems oddItems)
+        StopSignals signals)
         implements WorkHandler {
 
     /**
@@ -41,7 +40,6 @@ record ItemProgram(
     public void handle(WorkItem item) throws ProgramFailure {
         Results results = use.newResults();
         ErrorTail errors = new ErrorTail(new WholeLines(report::complained));
-        long number = oddItems.begin();
         ReaderWaits waits = new ReaderWaits(System::nanoTime);
         AtomicReference<CompletableFuture<Void>> lastWrite = new AtomicReference<>();
         try {
@@ -52,19 +50,20 @@ record ItemProgram(
             fail(item, failure.withErrors(errors.text(program.secrets())), waits);
         } catch (InterruptedException ended) {
             if (waits.heldUpTheRun()) {
-                throw new WorkerFaultException(UNREAD);
+                throw new WorkerFaultException(UNREAD).intermittent();
             }
             throw ProgramFailure.of("it was terminated").withErrors(errors.text(program.secrets()));
         } catch (IOException ownFault) {
             throw new WorkerFaultException(Failures.of(ownFault).getMessage());
         }
-        oddItems.succeeded(number);
+        // The program has finished by itself, so an interrupt that came meanwhile has cut nothing short.
+        Thread.interrupted();
         use.addTo(item, results);
     }
 
     /**
      * Delays the acknowledgement until the output is written. Standard output that is only in the backlog would be lost with the
-     * worker, so then the item goes back. That never counts, since its program has succeeded.
+     * worker, so then the item goes back.
      *
      * @param lastWrite of the run's standard output; empty if none was to be written
      */
@@ -77,7 +76,7 @@ record ItemProgram(
         // The last write may have succeeded after an earlier one failed.
         if (lastWrite.isPresent()
                 && (!lastWrite.get().isDone() || report.unread().isDone())) {
-            throw new WorkerFaultException(UNREAD);
+            throw new WorkerFaultException(UNREAD).intermittent();
         }
     }
 
@@ -86,7 +85,7 @@ record ItemProgram(
             // Without a backlog this does not look for an interrupt, which the run will then find.
             waits.await(() -> report.isWrittenWithin(Long.MAX_VALUE));
         } catch (InterruptedException ended) {
-            throw new WorkerFaultException(UNREAD);
+            throw new WorkerFaultException(UNREAD).intermittent();
         }
         Map<String, String> variables = ItemVariables.of(
                 item.id(), item.deliveries(), labels.of(item), item.group(), item.batch(), item.attributes());
@@ -101,8 +100,11 @@ record ItemProgram(
         }
         // A program may have a timeout of its own, and any exit code for it.
         boolean heldUp = failure.code().isPresent() && waits.heldUpTheRun();
-        if (heldUp || (failure.isNotRunnable() && !oddItems.blames(item.id()))) {
-            throw new WorkerFaultException(heldUp ? UNREAD + "; " + failure : failure.toString(), failure);
+        if (heldUp) {
+            throw new WorkerFaultException(UNREAD + "; " + failure, failure).intermittent();
+        }
+        if (failure.isNotRunnable()) {
+            throw new WorkerFaultException(failure.toString(), failure);
         }
         signals.await(failure.isStopSignal() ? LIKELY_SIGNAL_MILLIS : SIGNAL_MILLIS);
         throw failure;

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
             "exit code and the end of standard error. A fault of the worker uses up no delivery.",
             "Of several queues, the first that has an item is served.",
             "",
-            "Ctrl-C lets running programs finish; a second one ends them and gives their items back. What a",
+            "Ctrl-C lets running programs finish; a second one or --grace ends them and gives their items back. What a",
             "program leaves running when it ends is ended, too. A program gets FTQ_ITEM (the item's id),",
             "FTQ_DELIVERY, FTQ_QUEUE, FTQ_GROUP and FTQ_BATCH if it has them, and FTQ_ATTR_NAME per attribute.",
             "FTQ_DELIVERY counts from 1 and, unlike 'ftq queue take', leaves out uncounted deliveries.",
@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  ftq work photos --parallel 4 -- ./resize.sh",
+            "  ftq work photos --parallel 4 --grace 20s -- ./resize.sh",
             "  ftq work urgent jobs -- python3 work.py          urgent ones first",
             "  ftq work pages --to words -- wc -w               push what it prints, exactly once",
             "  ftq work reports --keep-output -- ./report.sh    for 'ftq queue status'",
@@ -123,6 +123,14 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
             paramLabel = "DURATION",
             description = "Timeout for each run; it ends the program and all that it started (default: 1h).")
     private Duration limit;
+
+    @Option(
+            names = "--grace",
+            paramLabel = "DURATION",
+            description =
+                    "How long programs may run on after Ctrl-C or SIGTERM. Then they are terminated, and their items "
+                            + "go back uncounted (default: no limit).")
+    private Duration grace;
 
     @Option(
             names = "--backoff",
@@ -253,12 +261,11 @@ public final class WorkCommand extends ShellCommand implements DashedWords {
                     Set.copyOf(rejectOn),
                     labels,
                     report,
-                    signals,
-                    new OddItems());
+                    signals);
             try (Worker worker = client.work(options, handler, report)) {
                 signals.obey(
                         () -> {
-                            worker.stop();
+                            Optional.ofNullable(grace).ifPresentOrElse(worker::stop, worker::stop);
                             report.finishing();
                         },
                         worker::stopNow);

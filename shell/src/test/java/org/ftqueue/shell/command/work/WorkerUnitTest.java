@@ -41,7 +41,7 @@ class WorkerUnitTest {
     }
 
     @Test
-    void aStopLetsTheLongestRunFinish() {
+    void theGracePeriodEndsWellBeforeSystemdKills() {
         String[] words = value("ExecStart").replaceFirst("^/usr/bin/ftq ", "").split(" ", -1);
         ParseResult work = TestEnvironment.tree().parseArgs(words).subcommand();
 
@@ -49,6 +49,7 @@ class WorkerUnitTest {
         assertThat(work.unmatched()).isEmpty();
         assertThat(value("KillMode")).isEqualTo("mixed");
         assertThat(Durations.parse(value("TimeoutStopSec")))
-                .isGreaterThan(work.matchedOptionValue("--limit", Duration.ofHours(1)));
+                .isGreaterThanOrEqualTo(
+                        work.matchedOptionValue("--grace", Duration.ofHours(1)).plusSeconds(10));
     }
 }
